@@ -19,6 +19,8 @@ export {
   type ResourceId,
   resourceId,
 } from './identifiers.ts';
+export { listed } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable } from './printable.ts';
+export { within } from './within.ts';

@@ -132,6 +132,18 @@ export interface LinkView {
   /** The smoothed round trip in microseconds, or `null` before the first answer. */
   readonly roundTripUs: number | null;
   readonly flaps: number;
+  /** Milliseconds since the peer was last heard on any link, whether it hears this node or not. */
+  readonly heardMsAgo: number;
+}
+
+/**
+ * A member has missed a heartbeat on every link, which says little yet: it is suspected much later. Or a node of which that was told
+ * answers again, be it a member still or not.
+ */
+export interface PeerSilence {
+  readonly node: NodeId;
+  readonly incarnation: Incarnation;
+  readonly isSilent: boolean;
 }
 
 /** The ring's timing in force, all in milliseconds. */

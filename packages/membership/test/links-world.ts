@@ -3,6 +3,7 @@
  * test loses, delays or keeps it. Ciphers are the real ones.
  */
 import { type Incarnation, incarnation, type NodeId, nodeId, nodeName, type Random } from '@nyx/foundation';
+import type { PeerSilence } from '../src/contract.ts';
 import type { FrameToSend, LinkEvent } from '../src/core/boundary.ts';
 import { LinksCore } from '../src/core/links/links-core.ts';
 import type { LinkedNode, LinkPolicy, LinksEffects, LinksTrace } from '../src/core/links/links-io.ts';
@@ -45,6 +46,7 @@ export interface WorldNode {
   core: LinksCore;
   incarnation: Incarnation;
   readonly events: LinkEvent[];
+  readonly silences: PeerSilence[];
   readonly traces: LinksTrace[];
   timerAtMs: number;
   /** Until then this node's loop does not run. */
@@ -76,7 +78,8 @@ export class LinksWorld {
     }));
     this.nodes = list.map((node, index) => {
       const { core, started } = this.#build(list, index);
-      return { node, core, incarnation: started, events: [], traces: [], timerAtMs: 0, stalledUntilMs: 0, inbox: [] };
+      const told = { events: [], silences: [], traces: [] };
+      return { node, core, incarnation: started, ...told, timerAtMs: 0, stalledUntilMs: 0, inbox: [] };
     });
     for (const node of this.nodes) this.#perform(node, node.core.start(this.nowMs));
   }
@@ -105,6 +108,13 @@ export class LinksWorld {
   send(index: number, frames: readonly FrameToSend[]): void {
     const node = this.at(index);
     this.#perform(node, node.core.step({ type: 'send', frames, nowMs: this.nowMs }));
+  }
+
+  /** Tells a node that the present start of another one is dead. */
+  giveUp(index: number, peer: number): void {
+    const node = this.at(index);
+    const { node: dead, incarnation: started } = this.at(peer);
+    this.#perform(node, node.core.giveUp(dead.id, started, this.nowMs));
   }
 
   /** Gives a node's links new shared keys. */
@@ -180,6 +190,7 @@ export class LinksWorld {
     }
     for (const { atMs } of effects.timers) node.timerAtMs = atMs;
     node.events.push(...effects.events);
+    node.silences.push(...effects.silences);
     node.traces.push(...effects.traces);
   }
 

@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { statSync } from 'node:fs';
 import { connect } from 'node:net';
+import { nodeId, nodeName } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
 import { encodePreamble, LENGTH_BYTES, writeLength } from '../src/client/frame-stream.ts';
 import { type GroupEvent, type GroupHandle, ringConnections } from '../src/client/index.ts';
@@ -202,7 +203,10 @@ describe('rings over UDP', () => {
     }));
     // Link 0 becomes what link 1 was, which both sides must do before it is up again; links 1 and 2 are new.
     for (const { ring } of rings)
-      await ring.changeLinks(nodes.map((node) => ({ ...node, addresses: node.addresses.slice(1) })));
+      await ring.changeNodes(
+        nodes.map((node) => ({ ...node, addresses: node.addresses.slice(1) })),
+        { twoNode: true, waitForAll: true },
+      );
     const states = (): readonly (readonly string[])[] =>
       rings.map(({ ring }) => ring.status().links.map(({ state, localAddress }) => `${localAddress} ${state}`));
     await reached(
@@ -215,8 +219,46 @@ describe('rings over UDP', () => {
     expect(states()[0]).toEqual([`${bed.address(0, 2)} up`, `${bed.address(0, 3)} up`]);
     await formed(rings);
     expect(before.length).toBe(2);
-    const other = nodes.slice(0, 1);
-    await expect(rings[0]?.ring.changeLinks(other)).rejects.toMatchObject({ code: 'NYX_RING_ADDRESS_INVALID' });
+    const alone = rings[0]?.ring.changeNodes(nodes.slice(0, 1), { twoNode: true, waitForAll: true });
+    await expect(alone).rejects.toMatchObject({ code: 'NYX_RING_QUORUM_IMPOSSIBLE' });
+  });
+
+  it('grow from one node to three and shrink again while running, and stay quorate', async () => {
+    const bed = newBed(3);
+    const all = [0, 1, 2].map((index) => ({
+      id: nodeId(index + 1),
+      name: nodeName(`node-${index + 1}`),
+      addresses: [bed.address(index, 0), bed.address(index, 1)],
+    }));
+    const of = (count: number) => ({
+      nodes: all.slice(0, count),
+      quorum: { twoNode: count === 2, waitForAll: count === 2 },
+    });
+    const rings = [await bed.start(0, of(1))];
+    await formed(rings);
+    const quorum = () => rings.map(({ ring }) => ring.status().membership.quorum);
+    const wasQuorate: boolean[] = [];
+    const views = (await rings[0]?.client())?.membership();
+    const watching = (async () => {
+      for await (const view of views ?? []) wasQuorate.push(view.quorum.quorate);
+    })();
+    for (const count of [2, 3]) {
+      const { nodes, quorum: options } = of(count);
+      for (const { ring } of rings) await ring.changeNodes(nodes, options);
+      expect(absentStates(rings[0] as RingUnderTest)).toEqual([`node-${count} never-seen`]);
+      rings.push(await bed.start(count - 1, of(count)));
+      await formed(rings);
+      expect(quorum().map(({ expectedVotes }) => expectedVotes)).toEqual(rings.map(() => count));
+    }
+    await rings.pop()?.ring.leave();
+    await formed(rings);
+    const { nodes, quorum: options } = of(2);
+    for (const { ring } of rings) await ring.changeNodes(nodes, options);
+    expect(rings.map(absentStates)).toEqual([[], []]);
+    expect(quorum()).toMatchObject(rings.map(() => ({ quorate: true, expectedVotes: 2, twoNode: true })));
+    await rings[0]?.ring.leave();
+    await watching.catch(() => {});
+    expect(new Set(wasQuorate)).toEqual(new Set([true]));
   });
 
   it('take a restarted node for a new incarnation, and both agree again', async () => {

@@ -144,6 +144,19 @@ describe('operations in flight', () => {
     );
     expect(isBefore(graph, 'res_nginx_start_0@nyx-primary', 'res_nginx_stop_0@nyx-primary')).toBe(true);
   });
+
+  it('come before a monitor of what they stop, also where it is not to be stopped any more', () => {
+    const { graph } = schedule(
+      twoNodes({
+        history: serviceOn('nyx-primary').map((entry) =>
+          entry.resource === 'res_nginx' ? { ...entry, operations: entry.operations.slice(0, 1) } : entry,
+        ),
+        inFlight: [{ kind: 'stop', node: 'nyx-primary', resource: 'res_nginx' }],
+      }),
+    );
+    const monitor = graph.actions.find(({ kind, resource }) => kind === 'monitor' && resource === 'res_nginx');
+    expect(isBefore(graph, 'res_nginx_stop_0@nyx-primary', monitor?.id ?? '')).toBe(true);
+  });
 });
 
 describe('what is ordered after a group', () => {

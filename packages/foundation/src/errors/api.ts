@@ -15,7 +15,8 @@ export const API_ERRORS = {
     remedy: 'The change may still be going on; see it with: nyxctl status',
   },
   NYX_API_CERTIFICATE_MISMATCH: {
-    meaning: 'The server showed another certificate than the one whose fingerprint was given.',
+    meaning:
+      'The server showed no certificate that the given fingerprint vouches for. A new key of the cluster is a new fingerprint too.',
     remedy: 'Compare with the fingerprint that the node itself shows: nyxctl token fingerprint',
   },
   NYX_API_INVALID_REQUEST: {
@@ -50,13 +51,37 @@ export const API_ERRORS = {
     meaning: 'The request carries no token that this node knows.',
     remedy: 'Make one on the node itself: nyxctl token create NAME',
   },
+  NYX_API_SIGN_IN_FAILED: {
+    meaning: 'Nobody could be signed in with these words.',
+    remedy: 'Try again. Root sets a new password on any node with: nyxctl passwd NAME',
+  },
+  NYX_API_WRONG_PASSWORD: {
+    meaning: 'A user changes their password by giving the old one too, and that was wrong.',
+    remedy: 'Try again. Root sets a new password on any node with: nyxctl passwd NAME',
+  },
+  NYX_API_SIGN_IN_BUSY: {
+    meaning: 'More people sign in at once than the manager has time for.',
+    remedy: 'Try again in a moment.',
+  },
+  NYX_API_NOT_SIGNED_IN: {
+    meaning: 'Only a user of the cluster who has signed in has a session and a password.',
+    remedy: 'Sign in, or manage users with: nyxctl user',
+  },
   NYX_API_FORBIDDEN: {
-    meaning: 'The token may read only.',
-    remedy: 'Use a token made with: nyxctl token create NAME --scope admin',
+    meaning: 'This token or user may read only.',
+    remedy: 'Use a token made with: nyxctl token create NAME --scope admin. Or sign in as a user of that scope.',
+  },
+  NYX_API_INVITATION_INVALID: {
+    meaning: 'The text is no invitation, or not all of one.',
+    remedy: 'Copy the whole line that nyxctl invite has shown, from nyxi_ to its end.',
+  },
+  NYX_API_INVITATION_OVER: {
+    meaning: 'The invitation has expired, or another host has used it.',
+    remedy: 'Make another one on a node of the cluster: nyxctl invite',
   },
   NYX_API_TOO_MANY_FAILURES: {
-    meaning: 'Too many requests with a wrong token came from this address.',
-    remedy: 'Wait as long as the answer says, then use a valid token.',
+    meaning: 'Too many requests with a wrong token or password came from this address.',
+    remedy: 'Wait as long as the answer says, then use the right one.',
   },
   NYX_API_BODY_TOO_LARGE: {
     meaning: 'The body of the request is larger than the API takes.',
@@ -105,6 +130,27 @@ export const API_ERRORS = {
   NYX_CLI_FILE_EXISTS: {
     meaning: 'The command would overwrite a file that exists.',
     remedy: 'Choose another file, or add --force where the old one is not needed any more.',
+  },
+  NYX_CLI_DISK_NOT_EMPTY: {
+    meaning: 'The disk that is to be replicated has data, which would be destroyed.',
+    remedy: 'Choose another one, or add --overwrite where nobody needs them.',
+  },
+  NYX_CLI_DISK_FAILED: {
+    meaning: 'The disk could not be made one that is replicated.',
+    remedy:
+      'Mend what the message names, and repeat the command: it goes on where it was left. Its programs are in the packages drbd-utils and e2fsprogs.',
+  },
+  NYX_CLI_NO_BACKUP: {
+    meaning: 'The file is no backup of a cluster, or one of another version.',
+    remedy: 'Name a file that nyxctl backup has written.',
+  },
+  NYX_CLI_NO_NETWORK: {
+    meaning: 'A node needs a network that leads to others and has an address that lasts.',
+    remedy: 'Give this host one, or name the address of each link: nyxctl setup --link ADDRESS',
+  },
+  NYX_CLI_SERVICE_NOT_STARTED: {
+    meaning: 'The service nyxd of this host could not be started.',
+    remedy: 'See why with: journalctl -u nyxd -n 20. Then repeat the command, which goes on from there.',
   },
   NYX_CLI_PACEMAKER_FAILED: {
     meaning: 'A program of the Pacemaker on this host is missing, or did not do what it was asked.',

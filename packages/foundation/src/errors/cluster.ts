@@ -31,6 +31,15 @@ export const CLUSTER_ERRORS = {
     meaning: 'A node can be taken out of the configuration once it runs nothing, and only by a majority of the nodes.',
     remedy: 'Let it leave first: nyxctl leave',
   },
+  NYX_CLUSTER_NODE_EXISTS: {
+    meaning: 'The cluster has a node of this name already, and has met it.',
+    remedy:
+      'If this host takes its place, have the other one leave, then on a member: nyxctl remove NODE. Else give this host another name.',
+  },
+  NYX_CLUSTER_NO_COMMON_NETWORK: {
+    meaning: 'A new node must share a network with all others for each link.',
+    remedy: 'Give it an address there, or name its address for each link: nyxctl join ADDRESS --link ADDRESS',
+  },
   NYX_CLUSTER_RESOURCE_IN_USE: {
     meaning:
       'A resource that may run and is not managed cannot be taken out of the configuration: it would run on unseen.',
@@ -81,6 +90,22 @@ export const CLUSTER_ERRORS = {
     meaning: 'No constraint of the configuration is about a ticket of that name.',
     remedy: 'See the constraints with: nyxctl constraint list',
   },
+  NYX_CLUSTER_UNKNOWN_USER: {
+    meaning: 'The cluster has no user of that name.',
+    remedy: 'See the names with: nyxctl user list. To add one: nyxctl passwd NAME',
+  },
+  NYX_CLUSTER_USER_CHANGED: {
+    meaning: 'Somebody else has changed the user at the same time, so nothing was changed.',
+    remedy: 'Sign in again, and repeat it.',
+  },
+  NYX_CLUSTER_TOO_MANY_USERS: {
+    meaning: 'The cluster has as many users as it keeps.',
+    remedy: 'Remove one who does not need it any more: nyxctl user remove NAME',
+  },
+  NYX_CLUSTER_OLDER_MEMBER: {
+    meaning: 'A member runs an earlier version of Nyx, which does not know this command.',
+    remedy: 'Install the same version on all nodes, and repeat it.',
+  },
   NYX_CLUSTER_SERVICE_STOPS: {
     meaning: 'The command would leave a running service without any node to run on.',
     remedy: 'Bring another node back first, or repeat the command with --yes to stop the service.',
@@ -96,6 +121,10 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_START_REFUSED: {
     meaning: 'The resource cannot be started or restarted in this way.',
     remedy: 'See why it does not run with: nyxctl why RESOURCE',
+  },
+  NYX_CLUSTER_REHEARSAL_REFUSED: {
+    meaning: 'A failover cannot be rehearsed now: a service would run nowhere, or nobody would see what comes of it.',
+    remedy: 'See what is missing with: nyxctl status',
   },
   NYX_CLUSTER_RESTART_REFUSED: {
     meaning: 'A restart cannot be announced, because the peers would not wait for this node to come back.',
@@ -156,7 +185,8 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_SETTINGS_DIFFER: {
     meaning: 'What must be the same on all nodes differs between two of them.',
-    remedy: 'Make that part of the configuration file equal on both nodes and restart the service.',
+    remedy:
+      'Make that part of the configuration file equal on both nodes and restart the service. If the cluster has removed that host: systemctl disable --now nyxd there.',
   },
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The state directory cannot be read or was written by a newer version.',
@@ -174,6 +204,15 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_ALERT_UNDELIVERED: {
     meaning: 'An alert could not be delivered. It is kept, and tried again for a day.',
     remedy: 'See whether its receiver is addressed rightly and can be reached from that node.',
+  },
+  NYX_CLUSTER_DATA_PARTED: {
+    meaning:
+      'The copies of a replicated disk are not kept the same any more: both were written while they were apart, or somebody has disconnected them.',
+    remedy: 'Decide whose changes are given up, as docs/replicated-disk.md says.',
+  },
+  NYX_CLUSTER_DATA_DISK_LOST: {
+    meaning: 'The disk below a replicated one has failed, or was detached. Its data are read from the other copy.',
+    remedy: 'Replace the disk, then on that node: drbdadm create-md NAME; drbdadm attach NAME',
   },
   NYX_CLUSTER_RESOURCE_BANNED: {
     meaning:

@@ -118,11 +118,6 @@ export const CONFIG_ERRORS = {
     meaning: 'A fencing device names no node that it can isolate.',
     remedy: 'List the nodes under targets.',
   },
-  NYX_CONFIG_LEAVES_RUNNING: {
-    meaning:
-      'A fencing device leaves nodes running. Simulated clusters with faults on top of faults still find cases in which a resource runs on two nodes then.',
-    remedy: 'Use devices that switch nodes off for what must never run twice.',
-  },
   NYX_CONFIG_NOTHING_STARTS: {
     meaning:
       'There is no fencing device, and nothing says that the cluster shall do without: it starts no resource then.',
@@ -171,6 +166,10 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_STARTED_AT_BOOT: {
     meaning: 'The host starts a service at boot that the cluster is to run: it may then run on two nodes.',
     remedy: 'Disable it on every node with the command that the message names.',
+  },
+  NYX_CONFIG_PROGRAM_MISSING: {
+    meaning: 'An agent runs a program that the host does not have.',
+    remedy: 'Install the package that the message names, on every node.',
   },
   NYX_CONFIG_MISSING_PARAMETER: {
     meaning: 'A parameter that the agent requires is missing.',

@@ -15,7 +15,8 @@ export const HOST_ERRORS = {
     remedy: 'Give its file mode 0600, and replace the secret if others may have read it.',
   },
   NYX_HOST_RESTART_NEEDED: {
-    meaning: 'The configuration file differs from what the daemon was started with in more than keys and links.',
+    meaning:
+      'The configuration file differs from what the daemon was started with in more than keys, nodes, links and quorum.',
     remedy: 'Restart the daemon on one node after the other, or undo the other changes: systemctl restart nyxd',
   },
   NYX_HOST_WRONG_OPTION: {

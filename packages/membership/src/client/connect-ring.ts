@@ -7,7 +7,7 @@
  */
 import { connect, type Socket } from 'node:net';
 import { ERROR_CATALOGUE, type Incarnation, type NodeId, NyxError, type NyxErrorCode } from '@nyx/foundation';
-import type { GroupEvent, GroupMember, MembershipView, RingStatus } from '../contract.ts';
+import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
 import { ReceivedEncodings, SentEncodings } from '../core/remembered-encodings.ts';
 import {
   ClientFrame,
@@ -25,6 +25,7 @@ import {
   decodeGroupConfiguration,
   decodeGroupMember,
   decodeMembership,
+  decodeSilence,
   groupMessageEncoding,
   multicastFrameEncoding,
 } from './view-codec.ts';
@@ -71,6 +72,7 @@ class RingConnection implements RingClient {
   readonly #multicasts: Pending<void>[] = [];
   readonly #groups = new Map<string, UnreadEvents<GroupEvent>>();
   readonly #views = new Set<UnreadEvents<MembershipView>>();
+  readonly #silences = new Set<UnreadEvents<PeerSilence>>();
   readonly #welcome = Promise.withResolvers<void>();
   readonly #closing = Promise.withResolvers<Error>();
   readonly #statuses = new Set<UnreadEvents<RingStatus>>();
@@ -104,11 +106,22 @@ class RingConnection implements RingClient {
     if (this.#ended) queue.end(this.#ended);
     if (this.#latestView) queue.push(this.#latestView);
     this.#views.add(queue);
-    if (!this.#isWatching && !this.#ended) {
-      this.#isWatching = true;
-      this.#post({ type: 'watch-membership' });
-    }
+    this.#watch();
     return queue;
+  }
+
+  silences(): AsyncIterable<PeerSilence> {
+    const queue = new UnreadEvents<PeerSilence>();
+    if (this.#ended) queue.end(this.#ended);
+    this.#silences.add(queue);
+    this.#watch();
+    return queue;
+  }
+
+  #watch(): void {
+    if (this.#isWatching || this.#ended) return;
+    this.#isWatching = true;
+    this.#post({ type: 'watch-membership' });
   }
 
   async join(group: string): Promise<GroupHandle> {
@@ -140,6 +153,10 @@ class RingConnection implements RingClient {
 
   async reportFenced(node: NodeId, incarnation: Incarnation): Promise<void> {
     await this.#ask({ type: 'report-fenced', node, incarnation });
+  }
+
+  async giveUp(node: NodeId, incarnation: Incarnation): Promise<void> {
+    await this.#ask({ type: 'give-up', node, incarnation });
   }
 
   watchStatus(intervalMs = DEFAULT_STATUS_INTERVAL_MS): AsyncIterable<RingStatus> {
@@ -332,6 +349,9 @@ class RingConnection implements RingClient {
         this.#latestView = decodeMembership(body);
         for (const queue of this.#views) queue.push(this.#latestView);
         break;
+      case 'silence':
+        this.#onSilence(decodeSilence(body));
+        break;
       case 'ping':
         this.#onPing();
         break;
@@ -342,6 +362,13 @@ class RingConnection implements RingClient {
       default:
         if (body.type === 'status' && request === 0) this.#onStatus(body.json);
         else this.#onAnswer(request, body);
+    }
+  }
+
+  #onSilence(silence: PeerSilence): void {
+    for (const queue of this.#silences) {
+      if (queue.isEnded) this.#silences.delete(queue);
+      else queue.push(silence);
     }
   }
 
@@ -415,6 +442,7 @@ class RingConnection implements RingClient {
     for (const { reject } of this.#multicasts) reject(error);
     for (const queue of this.#groups.values()) queue.end(error);
     for (const queue of this.#views) queue.end(error);
+    for (const queue of this.#silences) queue.end(error);
     for (const queue of this.#statuses) queue.end(error);
     this.#requests.clear();
     this.#multicasts.length = 0;

@@ -3,7 +3,7 @@
  * quorum, joins groups, reports what it has isolated and shows the ring's status.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
-import type { GroupEvent, GroupMember, MembershipView, RingStatus } from '../contract.ts';
+import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
 import type { SupervisedProcess, SupervisionOptions } from './supervised-process.ts';
 
 export interface RingClientOptions {
@@ -37,6 +37,16 @@ export interface RingClient {
   status(): Promise<RingStatus>;
   /** Tells every member that this incarnation of a node was isolated, by whoever isolated it. */
   reportFenced(node: NodeId, incarnation: Incarnation): Promise<void>;
+  /**
+   * Each member that misses a heartbeat on every link, from now on, and each that answers after that. Silence of so little time has many causes:
+   * it is when to look at a node by other means, and nothing else follows from it.
+   */
+  silences(): AsyncIterable<PeerSilence>;
+  /**
+   * Has the ring go on without this start of a node now, instead of once it has been silent for the suspicion timeout. For whoever knows by
+   * other means that it is dead. One that answers after all is let in again. Changes nothing where the node is no member, or in another start.
+   */
+  giveUp(node: NodeId, incarnation: Incarnation): Promise<void>;
   /**
    * The status at once and then every `intervalMs` (1000 by default, 50 at least), until the connection ends. A program that
    * is slow to read is given fewer.

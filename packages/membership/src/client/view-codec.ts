@@ -9,6 +9,7 @@ import type {
   GroupMember,
   MembershipView,
   NodeGuard,
+  PeerSilence,
   QuorumView,
   RingConfiguration,
   RingId,
@@ -144,6 +145,12 @@ export function decodeMembership(membership: Membership): MembershipView {
     guards: guards.map(decodeGuard),
   };
 }
+
+export const decodeSilence = ({ node, incarnation, isSilent }: RingFrameBodyOf<'silence'>): PeerSilence => ({
+  node: checked(node, isAnyNodeId, 'a node id'),
+  incarnation: checked(incarnation, isAnyIncarnation, 'an incarnation'),
+  isSilent,
+});
 
 const decodeRingMember = ({ node, name, incarnation }: Element<Membership['members']>): RingMember => ({
   node: checked(node, isAnyNodeId, 'a node id'),

@@ -6,7 +6,8 @@
  * much too late is the sign of a stall of this node's loop, and the ring is told of it before any
  * timer that ran out meanwhile, so that silence which nobody listened to accuses nobody.
  */
-import { assertNever } from '@nyx/foundation';
+import { assertNever, type Incarnation, type NodeId } from '@nyx/foundation';
+import type { PeerSilence } from '../contract.ts';
 import type { LinkEvent } from './boundary.ts';
 import { SelfFencing } from './guard/self-fencing.ts';
 import type { LinksCore } from './links/links-core.ts';
@@ -20,6 +21,7 @@ import type {
   FencedReported,
   GuardChanged,
   LeaveRequested,
+  NodesChanged,
   RingEvent,
   RingSeqReserved,
   RingTimer,
@@ -30,6 +32,19 @@ import type {
 import type { MembershipStepper } from './ring/membership-core.ts';
 
 export type NodeTimer = 'links' | 'self-fencing' | RingTimer;
+
+/** Somebody knows by other means that this start of a node is dead: the ring goes on without it now, and not once it has been silent for long. */
+export interface GivenUp {
+  readonly type: 'give-up';
+  readonly node: NodeId;
+  readonly incarnation: Incarnation;
+}
+
+/** What a member's silence looks like before anybody suspects it. */
+export type SilenceDelivery = { readonly type: 'silence' } & PeerSilence;
+
+/** What clients are told. */
+export type NodeDelivery = RingDelivery | SilenceDelivery;
 
 export type NodeEvent =
   /** The first input, exactly once. */
@@ -43,10 +58,12 @@ export type NodeEvent =
   | ClientGone
   | ClientMulticast
   | FencedReported
+  | GivenUp
   | GuardChanged
   | VotesExpected
   | VotesStored
   | WaitForAllEnded
+  | NodesChanged
   | LeaveRequested;
 
 /** `nowMs` is a reading of the monotonic clock and never goes back. Datagrams that wait in the sockets are given before timers that ran out. */
@@ -63,7 +80,7 @@ export interface NodeEffects {
   readonly persist: readonly PersistRequest[];
   readonly send: readonly OutgoingDatagram[];
   readonly timers: readonly NodeTimerChange[];
-  readonly deliver: readonly RingDelivery[];
+  readonly deliver: readonly NodeDelivery[];
   readonly trace: readonly (LinksTrace | RingTrace)[];
 }
 
@@ -71,7 +88,7 @@ interface MutableNodeEffects {
   readonly persist: PersistRequest[];
   readonly send: OutgoingDatagram[];
   readonly timers: NodeTimerChange[];
-  readonly deliver: RingDelivery[];
+  readonly deliver: NodeDelivery[];
   readonly trace: (LinksTrace | RingTrace)[];
 }
 
@@ -118,6 +135,9 @@ export class NodeCore {
       case 'timer':
         this.#onTimer(input.timer, nowMs);
         break;
+      case 'give-up':
+        this.#take(this.links.giveUp(input.node, input.incarnation, nowMs), nowMs);
+        break;
       case 'ring-seq-reserved':
       case 'client-join':
       case 'client-leave':
@@ -128,6 +148,7 @@ export class NodeCore {
       case 'expect-votes':
       case 'votes-stored':
       case 'end-wait-for-all':
+      case 'nodes-changed':
       case 'leave-cluster':
         this.#stepRing(input, nowMs);
         break;
@@ -170,6 +191,7 @@ export class NodeCore {
     this.#effects.send.push(...effects.datagrams);
     for (const { atMs } of effects.timers) this.#setTimer('links', atMs);
     this.#effects.trace.push(...effects.traces);
+    for (const silence of effects.silences) this.#effects.deliver.push({ type: 'silence', ...silence });
     for (const event of effects.events) this.#onLinkEvent(event, nowMs);
     if (effects.hasBeaten) this.#letTokenGo(nowMs);
   }

@@ -6,7 +6,7 @@
  */
 import { assertNever, type Log, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { groupMessageEncoding } from '../client/view-codec.ts';
-import type { ClientView, GroupMember, MembershipView, RingStatus, StatisticsView } from '../contract.ts';
+import type { ClientView, GroupMember, MembershipView, PeerSilence, RingStatus, StatisticsView } from '../contract.ts';
 import type { NodeEvent } from '../core/node.ts';
 import { SentEncodings } from '../core/remembered-encodings.ts';
 import type { GroupDelivery } from '../core/ring/effects.ts';
@@ -202,6 +202,14 @@ export class ClientService implements ConnectionOwner {
     }
   }
 
+  /** Tells all who watch the membership that a peer is silent, or is so no more. */
+  deliverSilence(silence: PeerSilence): void {
+    const frame = ringFrames.silence(silence);
+    for (const [number, client] of this.#clients) {
+      if (client.isWatching) this.#options.connection(number)?.send(frame);
+    }
+  }
+
   #serve(connection: ClientConnection, client: ClientState, number: number, request: ClientRequest): void {
     switch (request.type) {
       case 'multicast':
@@ -225,6 +233,7 @@ export class ClientService implements ConnectionOwner {
         connection.send(ringFrames.done(number));
         break;
       case 'report-fenced':
+      case 'give-up':
       case 'end-wait-for-all':
         this.#options.step(request);
         connection.send(ringFrames.done(number));

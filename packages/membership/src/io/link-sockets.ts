@@ -83,6 +83,11 @@ export class LinkSockets {
   }
 
   async #bind(link: LinkSocket): Promise<void> {
+    // Some kernels are set to let sockets have addresses that the host does not (`ip_nonlocal_bind`). That comes out when something is sent.
+    if (link.problem !== null && !isLocalAddress(link.address)) {
+      this.#onUnusable(link, bindingProblem('EADDRNOTAVAIL', link.address, this.#options.port + link.link));
+      return;
+    }
     const type = isIPv6(link.address) ? 'udp6' : 'udp4';
     const socket = createSocket({
       type,

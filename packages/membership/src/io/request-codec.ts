@@ -6,7 +6,7 @@
  */
 import { type Incarnation, isIncarnation, isNodeId, type NodeId, type NyxError } from '@nyx/foundation';
 import { encodeGroupConfiguration, encodeMembership, MalformedFrame } from '../client/view-codec.ts';
-import type { GroupConfiguration, GroupMember, MembershipView, RingStatus } from '../contract.ts';
+import type { GroupConfiguration, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
 import type { SupervisionTerms } from '../core/supervision/terms.ts';
 import { ClientFrame, type RequestBody, RingFrame, type RingFrameBody } from '../protocol/client.ts';
 
@@ -25,6 +25,7 @@ export type ClientRequest =
   | { readonly type: 'leave-group'; readonly group: string }
   | { readonly type: 'multicast'; readonly group: string; readonly payload: Uint8Array; readonly isSafe: boolean }
   | { readonly type: 'report-fenced'; readonly node: NodeId; readonly incarnation: Incarnation | null }
+  | { readonly type: 'give-up'; readonly node: NodeId; readonly incarnation: Incarnation }
   | { readonly type: 'supervise'; readonly processId: number | null; readonly terms: SupervisionTerms }
   | { readonly type: 'start-checks' }
   | { readonly type: 'stop-checks' }
@@ -68,6 +69,8 @@ function checkedRequest(body: RequestBody): ClientRequest {
       return { type: body.type, group: groupName(body.group) };
     case 'report-fenced':
       return fencedOf(body);
+    case 'give-up':
+      return givenUpOf(body);
     case 'supervise':
       return superviseOf(body);
     case 'store-state':
@@ -99,6 +102,13 @@ function fencedOf({ node, incarnation }: Extract<RequestBody, { type: 'report-fe
     throw new MalformedFrame(`a report of fencing names incarnation ${incarnation}`);
   }
   return { type: 'report-fenced', node, incarnation: incarnation === 0 ? null : incarnation };
+}
+
+function givenUpOf({ node, incarnation }: Extract<RequestBody, { type: 'give-up' }>): ClientRequest {
+  if (!isNodeId(node) || !isIncarnation(incarnation)) {
+    throw new MalformedFrame(`node ${node} is to be given up in its start ${incarnation}`);
+  }
+  return { type: 'give-up', node, incarnation };
 }
 
 const isRecovery = (word: string): word is SupervisionTerms['recovery'] =>
@@ -139,6 +149,7 @@ export const ringFrames = {
   ping: () => encode({ type: 'ping' }),
   multicastsTaken: (count: number) => encode({ type: 'multicasts-taken', count }),
   membership: (view: MembershipView) => encode(encodeMembership(view)),
+  silence: (silence: PeerSilence) => encode({ ...silence, type: 'silence' }),
   groupConfiguration: (group: string, configuration: GroupConfiguration) =>
     encode(encodeGroupConfiguration(group, configuration)),
 };

@@ -5,8 +5,8 @@
  * Between an input and its effects nothing else runs, and no effect is waited for.
  */
 import { assertNever, type Log, type MonotonicClock } from '@nyx/foundation';
-import type { NodeCore, NodeEffects, NodeEvent, NodeTimer } from '../core/node.ts';
-import type { PersistRequest, RingDelivery } from '../core/ring/effects.ts';
+import type { NodeCore, NodeDelivery, NodeEffects, NodeEvent, NodeTimer } from '../core/node.ts';
+import type { PersistRequest } from '../core/ring/effects.ts';
 import type { LinkSockets } from './link-sockets.ts';
 import type { DatagramInFlight } from './ring-options.ts';
 import type { RingStore } from './ring-store.ts';
@@ -19,7 +19,7 @@ export interface RingDriverOptions {
   readonly log: Log;
   readonly store: RingStore;
   readonly sockets: LinkSockets;
-  readonly onDelivery: (delivery: RingDelivery) => void;
+  readonly onDelivery: (delivery: NodeDelivery) => void;
   readonly passesDatagram: ((datagram: DatagramInFlight) => boolean) | undefined;
 }
 

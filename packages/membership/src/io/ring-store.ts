@@ -7,10 +7,10 @@
  * that no further block of sequences is reserved, and one that fails is tried again.
  */
 import { mkdirSync } from 'node:fs';
-import { open, rename } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Log, NyxError } from '@nyx/foundation';
+import { replaceFile } from '@nyx/foundation/files';
 import type { SetVotes } from '../core/quorum/expected-votes.ts';
 import { BootMark, readIfThere } from './boot-mark.ts';
 
@@ -166,23 +166,5 @@ function makeDirectory(path: string, mode: number): void {
     mkdirSync(path, { recursive: true, mode });
   } catch (cause) {
     throw new NyxError('NYX_RING_STATE_UNUSABLE', `The directory ${path} cannot be made.`, { data: { path }, cause });
-  }
-}
-
-async function replaceFile(path: string, text: string): Promise<void> {
-  const besides = `${path}.new`;
-  const file = await open(besides, 'w', 0o600);
-  try {
-    await file.writeFile(text);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  await rename(besides, path);
-  const directory = await open(dirname(path), 'r');
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
   }
 }

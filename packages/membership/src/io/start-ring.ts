@@ -16,12 +16,17 @@ import { TWO_NODE_REFUSAL } from '../core/guard/guard-terms.ts';
 import { quorumAnsweredMs, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
 import { LinksCore } from '../core/links/links-core.ts';
 import type { LinkedNode } from '../core/links/links-io.ts';
-import { NodeCore } from '../core/node.ts';
+import { NodeCore, type NodeDelivery } from '../core/node.ts';
 import { EXPECTED_VOTES_MAX } from '../core/quorum/expected-votes.ts';
 import { quorumContradiction, quorumVotes } from '../core/quorum/quorum.ts';
-import type { RingDelivery } from '../core/ring/effects.ts';
 import { createMembershipCore } from '../core/ring/membership-core.ts';
-import { DEFAULT_RING_LIMITS, type MembershipOptions, type QuorumOptions, RING_FORMAT } from '../core/ring/options.ts';
+import {
+  type ClusterNode,
+  DEFAULT_RING_LIMITS,
+  type MembershipOptions,
+  type QuorumOptions,
+  RING_FORMAT,
+} from '../core/ring/options.ts';
 import type { SupervisionNews } from '../core/supervision/terms.ts';
 import { withCanonicalAddresses } from './addresses.ts';
 import { ClientServer } from './client-server.ts';
@@ -31,7 +36,7 @@ import { localSettings } from './local-settings.ts';
 import { createNodeKeyring } from './node-keyring.ts';
 import { nodeRandom } from './node-random.ts';
 import { RingDriver } from './ring-driver.ts';
-import { DEFAULT_RING_PORT, type RingOptions, type RunningRing } from './ring-options.ts';
+import { DEFAULT_RING_PORT, type RingOptions, type RingQuorumOptions, type RunningRing } from './ring-options.ts';
 import { type RememberedState, RingStore } from './ring-store.ts';
 import { Supervision } from './supervision.ts';
 import { checkTiming, ringTimingOf } from './timing-profiles.ts';
@@ -77,19 +82,11 @@ export async function startRing(options: RingOptions): Promise<RunningRing> {
 
 function layFoundations(options: RingOptions): Foundations {
   checkTiming(options.timing);
-  checkQuorum(options);
-  const nodes = withCanonicalAddresses(options.nodes);
-  const self = nodes.find((node) => node.name === options.self);
-  if (!self) {
-    const names = nodes.map((node) => node.name);
-    const message = `${options.self} is not among the nodes of the cluster ${options.cluster}: ${names.join(', ')}.`;
-    throw new NyxError('NYX_RING_SELF_UNKNOWN', message, { data: { self: options.self, nodes: names } });
-  }
+  const settled = settleNodes(options);
   const store = new RingStore(options);
   return {
     options,
-    self,
-    nodes,
+    ...settled,
     incarnation: incarnation(1 + (options.random ?? nodeRandom).below(INCARNATION_BOUND)),
     port: options.port ?? DEFAULT_RING_PORT,
     clock: options.clock ?? monotonicClock,
@@ -98,12 +95,25 @@ function layFoundations(options: RingOptions): Foundations {
   };
 }
 
+/** Throws where the nodes, their addresses or the quorum options cannot be. */
+function settleNodes(options: RingOptions): Pick<Foundations, 'self' | 'nodes'> {
+  checkQuorum(options);
+  const nodes = withCanonicalAddresses(options.nodes);
+  const self = nodes.find((node) => node.name === options.self);
+  if (self) return { self, nodes };
+  const names = nodes.map((node) => node.name);
+  const message = `${options.self} is not among the nodes of the cluster ${options.cluster}: ${names.join(', ')}.`;
+  throw new NyxError('NYX_RING_SELF_UNKNOWN', message, { data: { self: options.self, nodes: names } });
+}
+
+const votersOf = ({ nodes, quorum }: RingOptions): readonly ClusterNode[] =>
+  nodes.map(({ id, name }) => ({ id, name, votes: quorum.votes?.[name] ?? 1 }));
+
 function checkQuorum(options: RingOptions): void {
   if (options.selfFencing && options.quorum.twoNode) {
     throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `Self-fencing is no fencing method here: ${TWO_NODE_REFUSAL}.`);
   }
-  const nodes = options.nodes.map(({ id, name }) => ({ id, name, votes: options.quorum.votes?.[name] ?? 1 }));
-  const contradiction = quorumContradiction(nodes, quorumOptions(options));
+  const contradiction = quorumContradiction(votersOf(options), quorumOptions(options));
   if (contradiction === null) return;
   throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `The quorum options contradict each other: ${contradiction}.`);
 }
@@ -114,11 +124,11 @@ const quorumOptions = ({ quorum }: RingOptions): QuorumOptions => ({
   expectedVotes: null,
 });
 
-function membershipOptions({ options, self, nodes, incarnation, remembered, store }: Foundations): MembershipOptions {
+function membershipOptions({ options, self, incarnation, remembered, store }: Foundations): MembershipOptions {
   return {
     self: self.id,
     incarnation,
-    nodes: nodes.map(({ id, name }) => ({ id, name, votes: options.quorum.votes?.[name] ?? 1 })),
+    nodes: votersOf(options),
     quorum: quorumOptions(options),
     timing: ringTimingOf(options.timing),
     limits: DEFAULT_RING_LIMITS,
@@ -126,17 +136,6 @@ function membershipOptions({ options, self, nodes, incarnation, remembered, stor
     setVotes: store.loadVotes(),
     formats: { min: RING_FORMAT, max: RING_FORMAT },
   };
-}
-
-function checkSameNodes(former: readonly LinkedNode[], nodes: readonly LinkedNode[]): void {
-  const listed = (list: readonly LinkedNode[]): string =>
-    list
-      .map(({ id, name }) => `${name} (${id})`)
-      .sort()
-      .join(', ');
-  if (listed(former) === listed(nodes)) return;
-  const message = `Only the addresses of ${listed(former)} can be changed while running, but the nodes given are ${listed(nodes)}.`;
-  throw new NyxError('NYX_RING_ADDRESS_INVALID', message);
 }
 
 function buildCore(foundations: Foundations): NodeCore {
@@ -161,7 +160,7 @@ function buildCore(foundations: Foundations): NodeCore {
 class Ring implements RunningRing {
   readonly socketPath: string;
   readonly ended: Promise<'left' | 'closed'>;
-  readonly #foundations: Foundations;
+  #foundations: Foundations;
   readonly #core: NodeCore;
   readonly #driver: RingDriver;
   readonly #sockets: LinkSockets;
@@ -264,15 +263,16 @@ class Ring implements RunningRing {
     this.#finish('closed');
   }
 
-  async changeLinks(nodes: readonly LinkedNode[]): Promise<void> {
-    const { options, port, clock } = this.#foundations;
-    const canonical = withCanonicalAddresses(nodes);
-    checkSameNodes(options.nodes, canonical);
-    const self = canonical.find((node) => node.name === options.self);
+  async changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void> {
+    const { port, clock } = this.#foundations;
+    const options = { ...this.#foundations.options, nodes, quorum };
+    const settled = settleNodes(options);
+    this.#foundations = { ...this.#foundations, ...settled, options };
     const nowMs = clock.nowMs();
-    const effects = this.#core.links.reconfigure(canonical, localSettings(options, canonical, port), nowMs);
+    const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
-    await this.#sockets.reconfigure(self?.addresses ?? []);
+    this.#driver.step({ type: 'nodes-changed', nodes: votersOf(options), quorum: quorumOptions(options) });
+    await this.#sockets.reconfigure(settled.self.addresses);
   }
 
   replaceKeys(keys: readonly Uint8Array[]): void {
@@ -304,11 +304,10 @@ class Ring implements RunningRing {
   /** Throws `NYX_RING_QUORUM_IMPOSSIBLE` with the reason where the number cannot be. */
   #expectVotes(votes: number): void {
     const { options } = this.#foundations;
-    const nodes = options.nodes.map(({ id, name }) => ({ id, name, votes: options.quorum.votes?.[name] ?? 1 }));
     const contradiction =
       votes > EXPECTED_VOTES_MAX
         ? `no cluster has more than ${EXPECTED_VOTES_MAX} votes`
-        : quorumContradiction(nodes, { ...quorumOptions(options), expectedVotes: votes });
+        : quorumContradiction(votersOf(options), { ...quorumOptions(options), expectedVotes: votes });
     if (contradiction !== null) {
       throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `The expected votes cannot be ${votes}: ${contradiction}.`);
     }
@@ -347,7 +346,7 @@ class Ring implements RunningRing {
     };
   }
 
-  #onDelivery(delivery: RingDelivery): void {
+  #onDelivery(delivery: NodeDelivery): void {
     switch (delivery.type) {
       case 'group':
         this.#service.deliverGroupEvent(delivery);
@@ -356,6 +355,9 @@ class Ring implements RunningRing {
         this.#supervision.onQuorum(delivery.view.quorum.quorate);
         if (delivery.view.quorum.quorate) this.#watchdog.onQuorate();
         this.#service.deliverMembership(delivery.view);
+        break;
+      case 'silence':
+        this.#service.deliverSilence(delivery);
         break;
       case 'client-throttled':
         this.#server.connection(delivery.client)?.throttle(delivery.throttled);

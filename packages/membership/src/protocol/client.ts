@@ -48,6 +48,7 @@ export const ClientFrame = message({
     'rotate-key': [19, Nothing],
     'expect-votes': [20, message({ votes: [1, uint32] })],
     'end-wait-for-all': [21, message({ reason: [1, string] })],
+    'give-up': [22, message({ node: [1, uint32], incarnation: [2, uint64] })],
   }),
 });
 
@@ -111,6 +112,7 @@ export const RingFrame = message({
     supervised: [10, message({ instance: [1, uint32], hasState: [2, bool], state: [3, bytes] })],
     ping: [11, Nothing],
     report: [12, message({ sentences: [1, list(string)] })],
+    silence: [13, message({ node: [1, uint32], incarnation: [2, uint64], isSilent: [3, bool] })],
   }),
 });
 

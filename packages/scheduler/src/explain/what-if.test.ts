@@ -31,7 +31,7 @@ describe('what if', () => {
     expect(whatIf(running, ['move nyx-service to nyx-secondary']).differences).toHaveLength(1);
     expect(whatIf(running, ['set nyx-service target-role=Stopped']).differences[0]?.after).toBe('nowhere');
     expect(whatIf(running, ['set cluster stop-all-resources=true']).differences[0]?.after).toBe('nowhere');
-    expect(whatIf(running, ['quorum lost']).changes).not.toEqual([]);
+    expect(whatIf(running, ['quorum lost']).differences[0]?.after).toBe('nowhere');
   });
 
   it.each([

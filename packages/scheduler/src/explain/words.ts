@@ -1,7 +1,7 @@
 /**
  * Puts parts of plans into plain words. Decides nothing.
  */
-import { formatDuration } from '@nyx/foundation';
+import { formatDuration, listed } from '@nyx/foundation';
 import { OCF } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
@@ -13,10 +13,6 @@ import { stripInstance } from '../state/names.ts';
  */
 export const intervalWords = (intervalMs: number): string =>
   formatDuration(intervalMs % 1000 < 10 ? Math.max(1000, intervalMs - (intervalMs % 1000)) : intervalMs);
-
-/** `a`, `a and b`, `a, b and c`. */
-export const enumerated = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
@@ -97,17 +93,20 @@ export function resultWords({
 
 type Place = { readonly role: string; readonly nodes: readonly string[] };
 
-/** What is not managed stays assigned to its node, also while that is fenced: then it has ended there. */
+/**
+ * What is not managed stays assigned to its node, also while that is fenced: then it has ended there. What a partition without quorum stops
+ * stays assigned too.
+ */
 const nextPlace =
-  (fenced: ReadonlySet<string | null>) =>
-  ({ nextRole, nextNode }: ResourceAssignment): Place => ({
-    role: nextRole,
-    nodes: nextNode === null || nextRole === 'Stopped' || fenced.has(nextNode) ? [] : [nextNode],
-  });
+  (fenced: ReadonlySet<string | null>, stopped: ReadonlySet<string | null>) =>
+  ({ resource, nextRole, nextNode }: ResourceAssignment): Place => {
+    const isNowhere = nextNode === null || nextRole === 'Stopped' || fenced.has(nextNode) || stopped.has(resource);
+    return { role: nextRole, nodes: isNowhere ? [] : [nextNode] };
+  };
 
 function placeWords({ role, nodes }: Place): string {
   if (nodes.length === 0) return 'nowhere';
-  return `${role === 'Promoted' || role === 'Unpromoted' ? `${role} ` : ''}on ${enumerated(nodes)}`;
+  return `${role === 'Promoted' || role === 'Unpromoted' ? `${role} ` : ''}on ${listed(nodes)}`;
 }
 
 /** Where the members of a resource are, together: `on nyx-primary`, `Promoted on a, Unpromoted on b`, `x on a, y nowhere`. */
@@ -133,7 +132,7 @@ function joinPlaces(places: readonly string[]): string {
     const [role, nodes] = place.startsWith('on ') ? ['', place.slice(3)] : (place.split(' on ') as [string, string]);
     byRole.set(role, [...(byRole.get(role) ?? []), nodes]);
   }
-  return [...byRole].map(([role, nodes]) => `${role === '' ? '' : `${role} `}on ${enumerated(nodes)}`).join(', ');
+  return [...byRole].map(([role, nodes]) => `${role === '' ? '' : `${role} `}on ${listed(nodes)}`).join(', ');
 }
 
 /** Where the members are to be once the plan is carried out. */
@@ -144,7 +143,8 @@ export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
       verb === 'Fence' && fenceOperation !== 'on' ? [node] : [],
     ),
   );
-  const places = placesWords(members, nextPlace(fenced));
+  const stopped = new Set(plan.summary.flatMap(({ verb, resource }) => (verb === 'Stop' ? [resource] : [])));
+  const places = placesWords(members, nextPlace(fenced, stopped));
   const isLeft = members.some(({ managed, nextNode }) => !managed && fenced.has(nextNode));
   return isLeft ? `${places}, because nobody starts elsewhere what is not managed` : places;
 }

@@ -5,7 +5,8 @@
  * links a frame travels. Does not decide who is a member: it tells the ring whom it reaches.
  * `docs/membership/links.md` and `docs/membership/protection.md` describe what it follows.
  */
-import { assert, assertNever, type NodeId, type Random } from '@nyx/foundation';
+import { assert, assertNever, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
+import type { PeerSilence } from '../../contract.ts';
 import type { FrameToSend, LinkEvent } from '../boundary.ts';
 import { Handshake } from '../protection/handshake.ts';
 import type { Keyring } from '../protection/keyring.ts';
@@ -39,11 +40,12 @@ const ASK_INTERVAL_MIN_MS = 10;
 interface MutableEffects {
   readonly timers: LinksTimerRequest[];
   readonly events: LinkEvent[];
+  readonly silences: PeerSilence[];
   readonly traces: LinksTrace[];
   hasBeaten: boolean;
 }
 
-const noEffects = (): MutableEffects => ({ timers: [], events: [], traces: [], hasBeaten: false });
+const noEffects = (): MutableEffects => ({ timers: [], events: [], silences: [], traces: [], hasBeaten: false });
 
 export class LinksCore {
   readonly #digest: (settings: LinksConfiguration['settings']) => Uint8Array;
@@ -52,8 +54,9 @@ export class LinksCore {
   readonly #stallMeter: StallMeter;
   readonly #admission: DatagramAdmission;
   /** In ascending order of node id. */
-  readonly #peers: readonly PeerLinks[];
+  #peers: readonly PeerLinks[] = [];
   readonly #peerByAddress = new Map<string, PeerLinks>();
+  readonly #random: Random;
   #configuration: LinksConfiguration;
   #heartbeatDueMs: number;
   /** Not before then are links in doubt asked again. */
@@ -68,17 +71,8 @@ export class LinksCore {
     this.#sender = new LinkSender(configuration, keyring, random, this.#ledger);
     const { heartbeatIntervalMs, suspicionTimeoutMs } = configuration.timing;
     this.#stallMeter = new StallMeter(suspicionTimeoutMs, heartbeatIntervalMs);
-    const handshakeOptions = {
-      random,
-      linkCount: selfAmong(configuration).addresses.length,
-      ownSession: this.#sender.session,
-      settingsDigest: this.#digest(configuration.settings),
-    };
-    this.#peers = configuration.nodes
-      .filter((node) => node.id !== configuration.self)
-      .sort((a, b) => a.id - b.id)
-      .map((node) => new PeerLinks(node, new Handshake(handshakeOptions, nowMs), configuration, nowMs));
-    this.#listAddresses();
+    this.#random = random;
+    this.#listPeers(nowMs);
     this.#admission = new DatagramAdmission({
       self: configuration.self,
       keyring,
@@ -127,8 +121,8 @@ export class LinksCore {
   }
 
   /**
-   * Adds, changes and removes links. The nodes must be the same as before; only their addresses may differ. A link whose
-   * two addresses remain keeps its state, sessions go on, and a peer whose last link that was up is gone is suspected.
+   * Adds, changes and removes nodes and links. A link whose two addresses remain keeps its state, sessions go on, and a peer
+   * that is gone, or whose last link that was up is, is suspected.
    */
   reconfigure(nodes: readonly LinkedNode[], settings: LinksConfiguration['settings'], nowMs: number): LinksEffects {
     const former = selfAmong(this.#configuration);
@@ -137,32 +131,36 @@ export class LinksCore {
     const self = selfAmong(this.#configuration);
     const settingsDigest = this.#digest(settings);
     for (const peer of this.#peers) {
-      const node = nodes.find(({ id }) => id === peer.id);
-      assert(node, 'a change of links keeps every node');
+      const node = nodes.find(({ id, name }) => id === peer.id && name === peer.node.name);
+      if (!node) {
+        if (peer.isReachable) this.#suspect(peer);
+        continue;
+      }
       peer.handshake.reconfigure(node.addresses.length, settingsDigest);
       peer.reconfigure(node, (link) => self.addresses[link] === former.addresses[link], nowMs);
       if (peer.isReachable && !peer.hasLinkUp) this.#suspect(peer);
     }
-    this.#listAddresses();
+    this.#listPeers(nowMs);
     for (const peer of this.#peers) this.#sender.beat(peer, nowMs);
+    return this.#takeEffects();
+  }
+
+  /** Somebody knows that this start of a node is dead, so it is suspected now. If it answers after all, its links rise again. */
+  giveUp(node: NodeId, incarnation: Incarnation, nowMs: number): LinksEffects {
+    const peer = this.#peers.find(({ id }) => id === node);
+    if (peer?.isReachable && peer.handshake.accepted?.incarnation === incarnation) {
+      peer.detectors.forEach((_, link) => {
+        this.#failLink(peer, link, nowMs);
+      });
+      this.#suspect(peer);
+    }
     return this.#takeEffects();
   }
 
   view(nowMs: number): LinksView {
     const self = selfAmong(this.#configuration);
     return {
-      links: this.#peers.flatMap((peer) =>
-        peer.detectors.map((detector, link) => ({
-          peer: peer.node.name,
-          link,
-          localAddress: self.addresses[link] ?? '',
-          peerAddress: peer.node.addresses[link] ?? '',
-          state: detector.state,
-          sinceMs: Math.round(nowMs - detector.changedAtMs),
-          roundTripUs: detector.roundTripUs,
-          flaps: detector.flaps,
-        })),
-      ),
+      links: this.#peers.flatMap((peer) => peer.view(self.addresses, nowMs)),
       drops: this.drops(),
       refusedPeers: this.#ledger.refusedPeers(nowMs),
       stalls: this.#stallMeter.view(nowMs),
@@ -195,7 +193,23 @@ export class LinksCore {
     return this.#stallMeter.capMs;
   }
 
-  #listAddresses(): void {
+  /** Those that are known stay as they are. */
+  #listPeers(nowMs: number): void {
+    const { self, nodes, settings } = this.#configuration;
+    const handshakeOptions = {
+      random: this.#random,
+      linkCount: selfAmong(this.#configuration).addresses.length,
+      ownSession: this.#sender.session,
+      settingsDigest: this.#digest(settings),
+    };
+    this.#peers = nodes
+      .filter((node) => node.id !== self)
+      .sort((a, b) => a.id - b.id)
+      .map(
+        (node) =>
+          this.#peers.find((peer) => peer.node === node) ??
+          new PeerLinks(node, new Handshake(handshakeOptions, nowMs), this.#configuration, nowMs),
+      );
     this.#peerByAddress.clear();
     for (const peer of this.#peers) {
       peer.node.addresses.forEach((address, link) => {
@@ -288,13 +302,18 @@ export class LinksCore {
     probe.onHeartbeat(heartbeat.paddingBytes, heartbeat.longestArrived, nowMs);
     peer.heardAtMs = nowMs;
     const finding = detector.onHeartbeat(heartbeat, echoesUs, nowMs);
+    if (finding !== 'nothing' && peer.isCalledSilent) this.#tellSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
     // While a link is down each side answers at once what has proven nothing yet, so that it rises within
     // round trips and not within heartbeat intervals.
     const wantsAnswer =
       heartbeat.asks || (detector.state === 'down' && (finding === 'proof' || heartbeat.echoSeq === 0));
     if (this.#mayFollow(nowMs)) this.#follow(nowMs);
-    else if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
+    else {
+      if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
+      // The timer was to tell of this peer's silence.
+      if (finding === 'proof' && this.#timerAtMs < this.#heartbeatDueMs) this.#armNext(nowMs);
+    }
   }
 
   /** Whether this node's own heartbeats are due soon enough to go out with a peer's. */
@@ -399,13 +418,26 @@ export class LinksCore {
         if (detector.state === 'down') return;
         const isBeyondCap = hasRun && detector.unprovenMs(nowMs) >= this.#stallMeter.capMs;
         if (detector.silentMs(nowMs) < timeoutMs && !isBeyondCap) return;
-        const silentMs = Math.round(detector.unprovenMs(nowMs));
-        detector.fail(nowMs);
-        peer.probes[link]?.restart();
-        this.#trace({ type: 'link-down', peer: peer.node.name, link, silentMs });
+        this.#failLink(peer, link, nowMs);
       });
       if (peer.isReachable && !peer.hasLinkUp) this.#suspect(peer);
+      if (peer.isReachable && !peer.isCalledSilent && peer.silentAtMs <= nowMs) this.#tellSilence(peer, true);
     }
+  }
+
+  #failLink(peer: PeerLinks, link: number, nowMs: number): void {
+    const detector = peer.detectors[link];
+    if (detector?.state !== 'up') return;
+    const silentMs = Math.round(detector.unprovenMs(nowMs));
+    detector.fail(nowMs);
+    peer.probes[link]?.restart();
+    this.#trace({ type: 'link-down', peer: peer.node.name, link, silentMs });
+  }
+
+  #tellSilence(peer: PeerLinks, isSilent: boolean): void {
+    const incarnation = peer.handshake.accepted?.incarnation;
+    peer.isCalledSilent = isSilent;
+    if (incarnation !== undefined) this.#effects.silences.push({ node: peer.id, incarnation, isSilent });
   }
 
   #suspect(peer: PeerLinks): void {
@@ -413,7 +445,7 @@ export class LinksCore {
     this.#effects.events.push({ type: 'peer-suspected', node: peer.id });
   }
 
-  /** The earliest moment at which a link that is up may have to be called down. */
+  /** The earliest moment at which a link that is up may have to be called down, or a peer silent. */
   #nextSuspicionMs(nowMs: number): number {
     const timeoutMs = this.#stallMeter.timeoutMs(nowMs);
     let earliestMs = Number.POSITIVE_INFINITY;
@@ -421,6 +453,7 @@ export class LinksCore {
       for (const detector of peer.detectors) {
         if (detector.state === 'up') earliestMs = Math.min(earliestMs, detector.silentAtMs(timeoutMs));
       }
+      if (peer.isReachable && !peer.isCalledSilent) earliestMs = Math.min(earliestMs, peer.silentAtMs);
     }
     return Math.max(nowMs + 1, earliestMs);
   }

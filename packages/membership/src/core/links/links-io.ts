@@ -5,7 +5,7 @@
  * of every other. Addresses are texts without a port: each link has one port, the same on all nodes.
  */
 import type { Incarnation, NodeId, NodeName } from '@nyx/foundation';
-import type { DropCounters, LinkView, StallView, TimingView } from '../../contract.ts';
+import type { DropCounters, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
 import type { FrameToSend, LinkEvent } from '../boundary.ts';
 
 /** The most links between two nodes. */
@@ -83,6 +83,8 @@ export interface LinksEffects {
   readonly datagrams: readonly OutgoingDatagram[];
   readonly timers: readonly LinksTimerRequest[];
   readonly events: readonly LinkEvent[];
+  /** For whoever wants to know before the ring does. */
+  readonly silences: readonly PeerSilence[];
   readonly traces: readonly LinksTrace[];
   /** This node and its peers are awake for their heartbeats: what is to be done soon is done now at less cost. */
   readonly hasBeaten: boolean;

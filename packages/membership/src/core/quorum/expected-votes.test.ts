@@ -85,4 +85,29 @@ describe('expected votes that are set while running', () => {
     votes.stored(ONE, set);
     expect(votes.inForce).toBe(3);
   });
+
+  it('are those of all nodes where none were set, also while members have heard of different nodes', () => {
+    const votes = new ExpectedVotes(1, null);
+    votes.enter([ONE, TWO]);
+    const ahead = { version: 0, votes: 2 };
+    const told = [
+      { member: ONE, set: votes.tell() },
+      { member: TWO, set: ahead },
+    ];
+    // Nothing that nobody has set is written down: it would outlive the nodes.
+    expect(votes.synchronise(told)).toBeNull();
+    expect(votes.inForce).toBe(2);
+    votes.configure(3);
+    expect(votes.inForce).toBe(3);
+    votes.configure(2);
+    expect(votes.inForce).toBe(2);
+  });
+
+  it('that were set stay while they are no fewer than the votes of other nodes', () => {
+    const votes = new ExpectedVotes(2, { version: 1, votes: 4 });
+    votes.configure(3);
+    expect(votes.inForce).toBe(4);
+    votes.configure(5);
+    expect(votes.inForce).toBe(5);
+  });
 });

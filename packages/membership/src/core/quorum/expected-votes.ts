@@ -18,7 +18,7 @@ export interface SetVotes {
 export const EXPECTED_VOTES_MAX = 65_535;
 
 export class ExpectedVotes {
-  readonly #total: number;
+  #total: number;
   /** What this node has on its disk. */
   #durable: SetVotes;
   #effective: SetVotes;
@@ -28,9 +28,16 @@ export class ExpectedVotes {
   /** `total`: the votes of all nodes, or the larger number of the configuration. `durable`: what was read from the disk. */
   constructor(total: number, durable: SetVotes | null) {
     this.#total = total;
-    const isPossible = durable !== null && durable.votes >= total;
-    this.#durable = isPossible ? durable : { version: 0, votes: total };
+    this.#durable = this.#setOrAll(durable);
     this.#effective = this.#durable;
+  }
+
+  /** The nodes have other votes from now on. What was set and is fewer than those is void. */
+  configure(total: number): void {
+    this.#total = total;
+    this.#durable = this.#setOrAll(this.#durable);
+    this.#effective = this.#setOrAll(this.#effective);
+    if (this.#pending && !this.#isPossible(this.#pending.set)) this.#pending = null;
   }
 
   /** What is in force. */
@@ -91,6 +98,8 @@ export class ExpectedVotes {
     const latest = sets.reduce((best, set) => (isLater(set, best) ? set : best), first);
     const stored = told.filter(({ set }) => set.version === latest.version && set.votes === latest.votes);
     this.#effective = { version: latest.version, votes: Math.max(...sets.map(({ votes }) => votes)) };
+    // Nobody has set any: members that differ have not all heard of the same nodes yet.
+    if (latest.version === 0) return null;
     this.#pending = { set: latest, stored: new Set(stored.map(({ member }) => member)) };
     if (this.#settle()) return null;
     return this.#durable.version === latest.version && this.#durable.votes === latest.votes ? null : latest;
@@ -99,6 +108,11 @@ export class ExpectedVotes {
   /** The latest that all members know of. What is on this node's own disk does not belong to it. */
   get #agreed(): SetVotes {
     return this.#pending?.set ?? this.#effective;
+  }
+
+  /** What was set, where it is still possible, else the votes of all nodes. */
+  #setOrAll(set: SetVotes | null): SetVotes {
+    return set !== null && set.version > 0 && this.#isPossible(set) ? set : { version: 0, votes: this.#total };
   }
 
   #isPossible({ votes }: SetVotes): boolean {

@@ -163,6 +163,8 @@ export type RingTrace =
     }
   /** Somebody knows by other means that this node need not wait for all. */
   | { readonly type: 'wait-for-all-ended'; readonly reason: string }
+  /** This member has waited long enough for a lost node to have been reset by its own watchdog, and tells the others. */
+  | { readonly type: 'reset-awaited'; readonly node: NodeId; readonly incarnation: Incarnation }
   /** All members hold a lost node for reset by its own watchdog. */
   | { readonly type: 'self-fenced'; readonly node: NodeId; readonly incarnation: Incarnation }
   | { readonly type: 'peer-refused'; readonly node: NodeId; readonly reason: string }

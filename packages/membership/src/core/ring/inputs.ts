@@ -9,6 +9,7 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { GuardTerms } from '../../contract.ts';
 import type { LinkEvent } from '../boundary.ts';
 import type { SetVotes } from '../quorum/expected-votes.ts';
+import type { ClusterNode, QuorumOptions } from './options.ts';
 
 /** Whether all members must hold a message before anyone is given it (`safe`), or its place in the order is enough. */
 export type DeliveryGuarantee = 'agreed' | 'safe';
@@ -120,6 +121,16 @@ export interface WaitForAllEnded {
   readonly reason: string;
 }
 
+/**
+ * The cluster has other nodes from now on, by this node's own files. The caller has found the quorum options possible. Members take it
+ * one after the other, and go by different nodes meanwhile.
+ */
+export interface NodesChanged {
+  readonly type: 'nodes-changed';
+  readonly nodes: readonly ClusterNode[];
+  readonly quorum: QuorumOptions;
+}
+
 /** Take leave in order: peers see `left`. The core ends with a delivery of type `left-cluster`. */
 export interface LeaveRequested {
   readonly type: 'leave-cluster';
@@ -141,6 +152,7 @@ export type RingEvent =
   | VotesExpected
   | VotesStored
   | WaitForAllEnded
+  | NodesChanged
   | LeaveRequested;
 
 export type RingInput = RingEvent & { readonly nowMs: number };

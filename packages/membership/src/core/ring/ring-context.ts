@@ -3,7 +3,7 @@ import type { NodeId } from '@nyx/foundation';
 import { CommittedRings } from './committed-rings.ts';
 import type { FrameDropReason } from './effects.ts';
 import { type FormatRange, RING_SEQ_JUMP_MAX } from './frames.ts';
-import type { MembershipOptions } from './options.ts';
+import type { ClusterNode, MembershipOptions } from './options.ts';
 import type { Outbox } from './outbox.ts';
 import { Peers } from './peers.ts';
 import { SequenceReservation } from './sequence-reservation.ts';
@@ -16,7 +16,7 @@ export class RingContext {
   readonly reservation: SequenceReservation;
   readonly committed = new CommittedRings();
   readonly drops = new Map<FrameDropReason, number>();
-  readonly #configured: ReadonlySet<NodeId>;
+  #configured: ReadonlySet<NodeId> = new Set();
   readonly #formats = new Map<NodeId, FormatRange>();
   /** The time of the present step. */
   nowMs = 0;
@@ -25,7 +25,7 @@ export class RingContext {
     this.self = options.self;
     this.options = options;
     this.outbox = outbox;
-    this.#configured = new Set(options.nodes.map((node) => node.id));
+    this.configure(options.nodes);
     this.reservation = new SequenceReservation(options.reservedRingSeq);
   }
 
@@ -40,6 +40,11 @@ export class RingContext {
    */
   followFromAfar(): void {
     this.reservation.foresee(this.reservation.reach + RING_SEQ_JUMP_MAX);
+  }
+
+  /** These are the nodes of the cluster from now on. */
+  configure(nodes: readonly ClusterNode[]): void {
+    this.#configured = new Set(nodes.map((node) => node.id));
   }
 
   /** Whether all these nodes are of the cluster. */

@@ -2,10 +2,10 @@
  * Who sets a node attribute: agents that measure something write what they find there, and rules read it. What is amiss is then that the
  * agent does not run, or what it measures, and not the rule.
  */
+import { listed } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { PrimitiveModel } from '../../model/resource.ts';
 import { configuredPrimitives } from '../../simulate/model-names.ts';
-import { enumerated } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { failuresBehind } from './failures.ts';
 import { nodeTrouble } from './nodes.ts';
@@ -73,7 +73,7 @@ export function attributeCauses(survey: Survey, attribute: string, node: string)
       {
         key: `${attribute} comes from ${primitive.id}, which does not run`,
         nodes: [node],
-        say: (nodes) => `${attribute} comes from ${primitive.id}, which does not run on ${enumerated(nodes)}`,
+        say: (nodes) => `${attribute} comes from ${primitive.id}, which does not run on ${listed(nodes)}`,
         remedy: remedy({ command: `why-not ${primitive.id} ${node}` }),
         behind: whyAbsent(survey, primitive.id, node),
       },

@@ -1,8 +1,9 @@
 /** Why something is done about a resource, followed back to what happened: a failure, a node, another resource, a better place. */
+import { listed } from '@nyx/foundation';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution, SummaryEntry } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { enumerated, reasonWords } from '../words.ts';
+import { reasonWords } from '../words.ts';
 import { type Cause, plainCause, remedy, together } from './cause.ts';
 import { failureCause, failureOn } from './failures.ts';
 import { fateWords } from './fate.ts';
@@ -66,7 +67,7 @@ function activeTwice(survey: Survey, { resource, currentNodes }: ResourceAssignm
   const policy = survey.setting(resource, 'multiple-active')?.value ?? 'stop_start';
   const base = stripInstance(resource);
   return plainCause(
-    `${base} is active on ${enumerated(currentNodes)}, and may be on one node only (multiple-active is ${policy})`,
+    `${base} is active on ${listed(currentNodes)}, and may be on one node only (multiple-active is ${policy})`,
     {
       remedy: remedy({
         words: `find out who started ${base} beside the cluster: a service that systemd starts at boot is the usual reason`,
@@ -129,9 +130,7 @@ function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): 
 function notProbed(survey: Survey, resource: string): Cause {
   const away = survey.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
   const where =
-    away.length === 0
-      ? 'everywhere'
-      : `on ${enumerated(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
+    away.length === 0 ? 'everywhere' : `on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
   return plainCause(`nobody can look yet whether ${stripInstance(resource)} runs ${where}`, {
     remedy: remedy({ command: 'status' }),
   });
@@ -163,7 +162,7 @@ export function whyNotStarted(survey: Survey, resource: string): readonly Cause[
 function withoutQuorum(survey: Survey): Cause {
   const away = survey.model.nodes.filter(({ name }) => survey.verdict(name)?.online !== true).map(({ name }) => name);
   const absent =
-    away.length === 0 ? '' : `, because ${enumerated(away)} ${away.length === 1 ? 'is' : 'are'} not in the cluster`;
+    away.length === 0 ? '' : `, because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} not in the cluster`;
   const { noQuorumPolicy } = survey.model.options;
   return plainCause(
     `this partition has no quorum${absent} (${survey.nameOf('no-quorum-policy')} is ${noQuorumPolicy})`,
@@ -203,7 +202,7 @@ function asWholes(survey: Survey, other: string, { resource, top }: ResourceAssi
   if (touched.length === 0 || touched.length >= places.size) return [];
   return [
     plainCause(
-      `${first.id} and ${then.id} are ordered as wholes, because interleave is not true: with interleave=true on both only ${enumerated([...new Set(touched)])} would be touched`,
+      `${first.id} and ${then.id} are ordered as wholes, because interleave is not true: with interleave=true on both only ${listed([...new Set(touched)])} would be touched`,
       { remedy: remedy({ assumption: `set ${first.id} interleave=true and set ${then.id} interleave=true` }) },
     ),
   ];
@@ -297,7 +296,7 @@ export function speaksFor(
   if (survey.isMeant(dependent, member.resource)) {
     const where = plannedNodes(survey, primary, primaryRole);
     const tie = constraint.score < 0 ? 'away from' : 'with';
-    const place = where.length === 0 ? '' : `, which is to be on ${enumerated(where)}`;
+    const place = where.length === 0 ? '' : `, which is to be on ${listed(where)}`;
     const words = `constraint ${source} wants ${dependent} ${tie} ${primary} (${formatScore(constraint.score)})${place}`;
     return [plainCause(words, { behind: whyChanged(survey, primary) })];
   }

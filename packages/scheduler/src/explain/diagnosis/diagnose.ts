@@ -1,8 +1,8 @@
 /**
  * Finds out what there is to say of a resource: that all is well, or what is amiss, the worst first.
  */
+import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
-import { enumerated } from '../words.ts';
 import { anyWeighed, type Cause, together } from './cause.ts';
 import { betterPlace, whyChanged, whyStays } from './changes.ts';
 import { fateWords } from './fate.ts';
@@ -70,7 +70,7 @@ function placed(survey: Survey, resource: string, members: readonly ResourceAssi
   if (survey.cloneOf(resource)) return clonePlaced(survey, resource, fate, kept);
   if (free.length > 0) {
     const obstacles = whyNotTakenOver(survey, resource, here);
-    if (obstacles === null) return well(`${fate}, and ${enumerated(free)} could take it over`);
+    if (obstacles === null) return well(`${fate}, and ${listed(free)} could take it over`);
     // Where nothing can be named, nothing is claimed either.
     if (obstacles.length === 0) return well(fate);
     return amiss(`${fate}, and no other node could take it over`, obstacles);
@@ -95,7 +95,7 @@ function clonePlaced(
     return amiss(`${fate}, and could be promoted nowhere else`, unfit.flat());
   }
   const causes = missing.flatMap((node) => kept.get(node) ?? []);
-  return causes.length === 0 ? well(fate) : amiss(`${fate}, not on ${enumerated(missing)}`, causes);
+  return causes.length === 0 ? well(fate) : amiss(`${fate}, not on ${listed(missing)}`, causes);
 }
 
 /** What keeps the resource off the node: of a clone, the instance without a node that is the nearest to running there. */

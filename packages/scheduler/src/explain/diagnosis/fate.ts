@@ -1,7 +1,7 @@
 /** Says in one sentence where a resource is and what becomes of it. */
+import { listed } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { enumerated } from '../words.ts';
 import type { Survey } from './survey.ts';
 
 /** The nodes on which a resource runs, and on which of them it is promoted. */
@@ -50,11 +50,11 @@ function knownWords(places: Places, isPromotable: boolean): string {
 /** `on alpha`; of what can be promoted also where it is. */
 function whereWords({ on, promoted }: Places, isPromotable: boolean): string {
   if (on.length === 0) return 'nowhere';
-  if (!isPromotable || promoted.length === 0) return `on ${enumerated(on)}`;
+  if (!isPromotable || promoted.length === 0) return `on ${listed(on)}`;
   const others = on.filter((node) => !promoted.includes(node));
   return others.length === 0
-    ? `promoted on ${enumerated(on)}`
-    : `promoted on ${enumerated(promoted)} and unpromoted on ${enumerated(others)}`;
+    ? `promoted on ${listed(on)}`
+    : `promoted on ${listed(promoted)} and unpromoted on ${listed(others)}`;
 }
 
 const TREATMENTS: Readonly<Record<Exclude<SummaryVerb, 'Fence'>, string>> = {
@@ -77,24 +77,24 @@ function treatmentWords(entries: readonly SummaryEntry[]): string {
     const words = verb === 'Fence' ? 'fenced' : TREATMENTS[verb];
     nodes.set(words, [...(nodes.get(words) ?? []), toNode ?? fromNode ?? '']);
   }
-  return [...nodes].map(([words, where]) => `${words} on ${enumerated(sorted(where))}`).join(' and ');
+  return [...nodes].map(([words, where]) => `${words} on ${listed(sorted(where))}`).join(' and ');
 }
 
 function changeOfPlaces(survey: Survey, now: Places, next: Places, isPromotable: boolean): string {
   if (now.on.length === 0) return `is to start ${whereWords(next, isPromotable)}`;
   if (next.on.length === 0) return `${restWords(survey, now, isPromotable)}, and is to be stopped`;
   if (now.promoted.join() !== next.promoted.join()) {
-    if (next.promoted.length === 0) return `is to be demoted on ${enumerated(now.promoted)}`;
+    if (next.promoted.length === 0) return `is to be demoted on ${listed(now.promoted)}`;
     const former = now.promoted.filter((node) => !next.promoted.includes(node));
-    const instead = former.length === 0 ? '' : ` instead of ${enumerated(former)}`;
-    return `is to be promoted on ${enumerated(next.promoted)}${instead}`;
+    const instead = former.length === 0 ? '' : ` instead of ${listed(former)}`;
+    return `is to be promoted on ${listed(next.promoted)}${instead}`;
   }
   if (now.on.length === 1 && next.on.length === 1) return `is to move from ${now.on[0]} to ${next.on[0]}`;
   const more = next.on.filter((node) => !now.on.includes(node));
   const fewer = now.on.filter((node) => !next.on.includes(node));
-  const starts = more.length === 0 ? [] : [`start on ${enumerated(more)}`];
-  const stops = fewer.length === 0 ? [] : [`be stopped on ${enumerated(fewer)}`];
-  return `${restWords(survey, now, isPromotable)}, and is to ${enumerated([...starts, ...stops])}`;
+  const starts = more.length === 0 ? [] : [`start on ${listed(more)}`];
+  const stops = fewer.length === 0 ? [] : [`be stopped on ${listed(fewer)}`];
+  return `${restWords(survey, now, isPromotable)}, and is to ${listed([...starts, ...stops])}`;
 }
 
 /** What is said of one primitive with all its instances, to be put behind a name. */
@@ -105,7 +105,7 @@ function predicate(survey: Survey, members: readonly ResourceAssignment[]): stri
   const now = placesNow(members);
   const next = placesNext(members);
   if (entries.some(({ verb, blocked }) => verb === 'Stop' && blocked)) {
-    return `is to be stopped on ${enumerated(now.on)}, and cannot be`;
+    return `is to be stopped on ${listed(now.on)}, and cannot be`;
   }
   if (entries.length > 0 && entries.every(({ blocked }) => blocked)) {
     return `${restWords(survey, now, isPromotable)}, and cannot be ${treatmentWords(entries)} yet`;
@@ -131,9 +131,9 @@ export function fateWords(survey: Survey, resource: string): string {
   const [first, ...others] = [...byWords].toSorted((left, right) => weight(right) - weight(left));
   if (first === undefined) return `nothing is known of ${resource}`;
   const exceptions = others.map(([words, names]) =>
-    names.length === 1 ? `${names[0]} ${words}` : `${enumerated(names)} ${inPlural(words)}`,
+    names.length === 1 ? `${names[0]} ${words}` : `${listed(names)} ${inPlural(words)}`,
   );
-  return `${resource} ${first[0]}${exceptions.length === 0 ? '' : `, but ${enumerated(exceptions)}`}`;
+  return `${resource} ${first[0]}${exceptions.length === 0 ? '' : `, but ${listed(exceptions)}`}`;
 }
 
 const inPlural = (words: string): string => words.replace(/^runs /, 'run ').replace(/^is /, 'are ');

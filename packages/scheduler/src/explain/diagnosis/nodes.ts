@@ -1,7 +1,7 @@
 /** Why a node runs nothing, or nothing new, at present. */
 
+import { listed } from '@nyx/foundation';
 import type { Remedy } from '../reasons.ts';
-import { enumerated } from '../words.ts';
 import { type Cause, remedy } from './cause.ts';
 import { nodeMaintenance } from './requests.ts';
 import type { Survey } from './survey.ts';
@@ -48,7 +48,7 @@ export function nodeTrouble(survey: Survey, name: string): Cause | null {
   return {
     key: `node ${trouble.words}`,
     nodes: [name],
-    say: (nodes) => `${enumerated(nodes)} ${nodes.length > 1 ? inPlural(trouble.words) : trouble.words}`,
+    say: (nodes) => `${listed(nodes)} ${nodes.length > 1 ? inPlural(trouble.words) : trouble.words}`,
     remedy: trouble.remedy(name),
     behind: [],
   };

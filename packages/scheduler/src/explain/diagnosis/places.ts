@@ -2,11 +2,11 @@
  * What keeps a resource off a node, or off all of them, followed back to where it begins: a resource that must be with another is
  * nowhere because of what keeps the other away.
  */
+import { listed } from '@nyx/foundation';
 import type { ColocationConstraint, ColocationSetConstraint } from '../../model/constraint.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { enumerated } from '../words.ts';
 import { type Cause, plainCause, remedy, together } from './cause.ts';
 import { failuresBehind } from './failures.ts';
 import { whyIdle } from './idle.ts';
@@ -123,7 +123,7 @@ function withinSets(
   );
   const opposed = hard(behind);
   const tie = score < 0 ? 'must not be with' : 'must be with';
-  const words = `${stripInstance(member.resource)} ${tie} ${enumerated(others)} (constraint ${id})`;
+  const words = `${stripInstance(member.resource)} ${tie} ${listed(others)} (constraint ${id})`;
   return [plainCause(words, { behind: opposed, isOutdone: opposed.length === 0 })];
 }
 
@@ -145,7 +145,7 @@ function besides(
   const places = plannedNodes(survey, primary, primaryRole);
   const other = `${primary}${inRole(primaryRole)}`;
   if (score < 0) {
-    const words = `${dependent} must not be where ${other} (constraint ${id}), which is on ${enumerated(places)}`;
+    const words = `${dependent} must not be where ${other} (constraint ${id}), which is on ${listed(places)}`;
     return [plainCause(words)];
   }
   const isPromotion = primaryRole === 'Promoted';
@@ -160,7 +160,7 @@ function besides(
   const [first] = survey.members(primary);
   const behind = isPromotion ? whyNotPromoted(survey, primary, node) : first ? whyNotTaken(survey, first, node) : [];
   const isOutdone = behind.every((cause) => cause.isOutdone || cause.isCompany);
-  return [plainCause(`${must}, which is on ${enumerated(places)}`, { behind, isOutdone })];
+  return [plainCause(`${must}, which is on ${listed(places)}`, { behind, isOutdone })];
 }
 
 /** What keeps the resource from being started on the node, were it not where it is. */
@@ -295,7 +295,7 @@ function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node
       key: `${base} has no promotion score`,
       nodes: [node],
       say: (nodes) =>
-        `the agent of ${base} has not said that it is fit to be promoted on ${enumerated(nodes)} (no promotion score, ${attribute}, is set ${isAnywhere ? 'there' : 'on any node'})`,
+        `the agent of ${base} has not said that it is fit to be promoted on ${listed(nodes)} (no promotion score, ${attribute}, is set ${isAnywhere ? 'there' : 'on any node'})`,
       remedy: ask,
       behind: [],
     };
@@ -313,7 +313,7 @@ function outdone(survey: Survey, clone: string, here: ResourceAssignment): reado
   const scores = promoted.map(({ nextNode, promotion }) => `${nextNode} ${formatScore(promotion?.score ?? 0)}`);
   const own = `${here.nextNode} ${formatScore(here.promotion?.score ?? 0)}`;
   const max = survey.cloneOf(here.resource)?.meta['promoted-max'] ?? '1';
-  const places = enumerated(plannedNodes(survey, clone, 'Promoted'));
+  const places = listed(plannedNodes(survey, clone, 'Promoted'));
   return [
     plainCause(`${places} is fitter to be promoted (${[...scores, own].join(', ')}), and promoted-max is ${max}`, {
       remedy: remedy({ command: `move ${clone} ${here.nextNode}`, assumption: `move ${clone} to ${here.nextNode}` }),

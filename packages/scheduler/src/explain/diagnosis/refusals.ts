@@ -1,7 +1,7 @@
 /** Causes that need no further explanation: limits, failures, tickets, room on a node, its health. */
+import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { enumerated } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { Survey } from './survey.ts';
 
@@ -22,7 +22,7 @@ export function notAllowed({ model }: Survey, { resource, top }: ResourceAssignm
     key: `${resource} is not allowed`,
     nodes: [node],
     say: (nodes) =>
-      `the cluster runs a resource only where a constraint allows it (${setting}), and none allows ${stripInstance(resource)} on ${enumerated(nodes)}`,
+      `the cluster runs a resource only where a constraint allows it (${setting}), and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
     remedy: remedy({
       command: `constraint add locate ${top} prefer ${node}`,
       assumption: 'set cluster symmetric-cluster=true',
@@ -67,7 +67,7 @@ export function tooLittleRoom(survey: Survey, { resource }: ResourceAssignment, 
     const free = size - others.reduce((sum, each) => sum + (neededBy(survey, each.resource)[name] ?? 0), 0);
     return free < amount ? [`${amount} ${name} and ${node} has ${Math.max(0, free)} of ${size} left`] : [];
   });
-  const words = short.length === 0 ? 'more room than there is' : enumerated(short);
+  const words = short.length === 0 ? 'more room than there is' : listed(short);
   return plainCause(`${stripInstance(resource)} needs ${words}`, {
     remedy: remedy({ words: `make room: move something else away, or lower what ${stripInstance(resource)} needs` }),
   });
@@ -93,7 +93,7 @@ export function sick(survey: Survey, node: string, strategy: string): Cause {
     ([name, value]) => name.startsWith('#health') && value !== 'green' && !(Number(value) >= 0),
   );
   const words = bad.map(([name, value]) => `${name} of ${node} is ${value}`);
-  return plainCause(`${enumerated(words)}, and node-health-strategy is ${strategy}`, {
+  return plainCause(`${listed(words)}, and node-health-strategy is ${strategy}`, {
     remedy: remedy({
       words: `mend what makes ${node} unhealthy`,
       assumption: bad[0] ? `set ${node} ${bad[0][0]}=green` : null,

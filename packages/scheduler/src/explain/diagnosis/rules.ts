@@ -1,6 +1,7 @@
 /**
  * Rules of location constraints in words: what they say, and the values by which they hold on a node.
  */
+import { listed } from '@nyx/foundation';
 import type { LocationConstraint, LocationRule } from '../../model/constraint.ts';
 import type {
   AttributeCondition,
@@ -12,7 +13,7 @@ import type {
 } from '../../model/rule.ts';
 import { holds, type RuleContext } from '../../rules/evaluate.ts';
 import type { Remedy } from '../reasons.ts';
-import { enumerated, momentWords } from '../words.ts';
+import { momentWords } from '../words.ts';
 import { attributeCauses } from './attribute-sources.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { nodeTrouble } from './nodes.ts';
@@ -40,7 +41,7 @@ const rangeWords = (name: string, { from, to }: CalendarRange): string =>
   from === to ? `${name} ${from}` : `${name} ${from ?? ''} to ${to ?? ''}`;
 
 const specWords = (spec: DateSpec): string =>
-  enumerated(Object.entries(spec).map(([name, range]) => rangeWords(name, range as CalendarRange)));
+  listed(Object.entries(spec).map(([name, range]) => rangeWords(name, range as CalendarRange)));
 
 function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
   const after = startMs === undefined ? null : `after ${momentWords(startMs)}`;
@@ -102,7 +103,7 @@ export function groundsWords(survey: Survey, condition: Condition, nodes: readon
   attributes.delete('#uname');
   const values = [...attributes].map((attribute) => valueWords(survey, attribute, nodes));
   const dated = grounds.some(({ kind }) => kind === 'date') ? [`it is ${momentWords(survey.model.nowMs)}`] : [];
-  return enumerated([...values, ...dated]);
+  return listed([...values, ...dated]);
 }
 
 function valueWords(survey: Survey, attribute: string, nodes: readonly string[]): string {
@@ -111,7 +112,7 @@ function valueWords(survey: Survey, attribute: string, nodes: readonly string[])
     const value = survey.attribute(node, attribute);
     byValue.set(value, [...(byValue.get(value) ?? []), node]);
   }
-  const places = [...byValue].map(([value, own]) => `${value === null ? 'not set' : value} on ${enumerated(own)}`);
+  const places = [...byValue].map(([value, own]) => `${value === null ? 'not set' : value} on ${listed(own)}`);
   return `${attribute} is ${places.join(' and ')}`;
 }
 
@@ -168,7 +169,7 @@ function onlyOn(
   const away = only.flatMap((name) => nodeTrouble(survey, name) ?? []);
   const claim = promotion ? latestData(survey, resource, away) : null;
   if (claim) return claim;
-  const names = enumerated(only);
+  const names = listed(only);
   const guard = `replication sets such a constraint where the data of the others may be old: remove it only if ${names} is lost for good`;
   const what = promotion ? 'be promoted' : 'run';
   return plainCause(`constraint ${id} lets ${resource} ${what} on ${names} only`, {

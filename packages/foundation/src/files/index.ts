@@ -1,0 +1,2 @@
+/** Files that are kept, for shells. */
+export { replaceFile } from './replace-file.ts';

@@ -1,0 +1,74 @@
+/** What the links tell of a peer before anybody suspects it, and what they do with one that is said to be dead. */
+import { describe, expect, it } from 'vitest';
+import { LinksWorld } from '../../../test/links-world.ts';
+import { TIMING_PROFILES } from '../../io/timing-profiles.ts';
+
+const { heartbeatIntervalMs, suspicionTimeoutMs } = TIMING_PROFILES.default;
+/** A proof every interval, and a quarter of one for the next to come. */
+const NOTICED_MS = 1.25 * heartbeatIntervalMs + 5;
+
+function together(): LinksWorld {
+  const world = new LinksWorld([{}, {}]);
+  world.runUntil(() => world.nodes.every(({ events }) => events.some(({ type }) => type === 'peer-reachable')), 1000);
+  world.run(5 * heartbeatIntervalMs);
+  return world;
+}
+const reached = (world: LinksWorld, index: number): string[] =>
+  world.at(index).events.flatMap(({ type }) => (type === 'peer-frame' ? [] : [type]));
+
+describe('a peer', () => {
+  it('that answers is never called silent', () => {
+    const world = together();
+    world.run(100 * heartbeatIntervalMs);
+    expect(world.nodes.map(({ silences }) => silences)).toEqual([[], []]);
+  });
+
+  it('that one link reaches is not silent', () => {
+    const world = together();
+    world.passes = ({ link }) => link === 1;
+    world.run(suspicionTimeoutMs * 2);
+    expect(world.nodes.map(({ silences }) => silences)).toEqual([[], []]);
+  });
+
+  it.each([0, 1])(
+    'is called silent by node %i as soon as a heartbeat is missing, once, and heard when it answers',
+    (index) => {
+      const world = together();
+      const { silences } = world.at(index);
+      const { node, incarnation } = world.at(1 - index);
+      world.passes = () => false;
+      expect(world.runUntil(() => silences.length > 0, suspicionTimeoutMs)).toBeLessThanOrEqual(NOTICED_MS);
+      world.run(heartbeatIntervalMs / 2);
+      expect(silences).toEqual([{ node: node.id, incarnation, isSilent: true }]);
+      world.passes = () => true;
+      world.runUntil(() => silences.length > 1, 2 * heartbeatIntervalMs);
+      expect(silences.at(-1)).toEqual({ node: node.id, incarnation, isSilent: false });
+      expect(reached(world, index)).toEqual(['peer-reachable']);
+    },
+  );
+
+  it('is heard again also where it was suspected meanwhile', () => {
+    const world = together();
+    world.passes = () => false;
+    world.runUntil(() => reached(world, 0).includes('peer-suspected'), 2 * suspicionTimeoutMs);
+    world.passes = () => true;
+    world.runUntil(() => world.at(0).silences.at(-1)?.isSilent === false, 1000);
+  });
+
+  it('that is said to be dead is suspected at once, and let in again if it answers', () => {
+    const world = together();
+    world.giveUp(0, 1);
+    expect(reached(world, 0)).toEqual(['peer-reachable', 'peer-suspected']);
+    world.runUntil(() => reached(world, 0).length === 3, 1000);
+    expect(reached(world, 0).at(-1)).toBe('peer-reachable');
+  });
+
+  it('is not suspected for the death of an earlier start', () => {
+    const world = together();
+    const { incarnation } = world.at(1);
+    world.restart(1);
+    world.runUntil(() => reached(world, 0).length === 3, 1000);
+    const { id } = world.at(1).node;
+    expect(world.at(0).core.giveUp(id, incarnation, world.nowMs).events).toEqual([]);
+  });
+});
