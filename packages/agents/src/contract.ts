@@ -127,6 +127,8 @@ export interface OperationResult {
   readonly queuedMs: number;
   /** The code under which `status: 'not-installed' | 'error'` is reported to people. */
   readonly errorCode?: NyxErrorCode;
+  /** Of an agent that Nyx has built in and that has a script too, which of them runs the resource: `built-in`, or `script (REASON)`. */
+  readonly implementation?: string;
 }
 
 /** The most characters of output that a result carries of each stream. */
@@ -140,12 +142,12 @@ export interface RecurringReport {
   readonly request: OperationRequest;
   readonly result: OperationResult;
   readonly cause: RecurringReportCause;
-  /** What made it run: its interval, or the kernel's notification that the resource's last process has ended. */
+  /** What made it run: its interval, or the kernel's notification that a process, an address or a mount of the resource is gone. */
   readonly trigger: 'interval' | 'kernel event';
 }
 
 /**
- * How the death of a resource's processes is noticed: by the kernel's own notification, or by the next monitor.
+ * How the death of a resource is noticed: by the kernel's own notification, or by the next monitor.
  * `reason` says what the host lacks where it is the latter.
  */
 export type DeathDetection =
@@ -202,7 +204,7 @@ export interface AgentExecutor {
    */
   onRecurringReport(listener: (report: RecurringReport) => void): () => void;
 
-  /** How the death of the resource's processes is noticed on this node at this moment. */
+  /** How the death of the resource is noticed on this node at this moment. */
   deathDetection(resource: string): DeathDetection;
 
   /**
@@ -216,8 +218,8 @@ export interface AgentExecutor {
   close(): Promise<void>;
 }
 
-/** What a fence agent is asked to do. */
-export type FenceAction = 'off' | 'on' | 'reboot' | 'status' | 'monitor' | 'list';
+/** What a fence agent is asked to do. One that can only reboot a node does that where it is asked for `off`. */
+export type FenceAction = 'off' | 'on' | 'status' | 'monitor' | 'list';
 
 /** One run of a fence agent. */
 export interface FenceRequest {
@@ -250,7 +252,7 @@ export interface FenceResult {
    * (of `status` also 2, its answer for "off"). Never true of a timeout, whatever the agent had done by then.
    */
   readonly succeeded: boolean;
-  /** Of `status`: what the agent said of the target's power; `unknown` of every other action and answer. */
+  /** Of `status`: what the agent said of the target's power; `unknown` of other answers, other actions and agents that tell of something else. */
   readonly power: 'on' | 'off' | 'unknown';
   readonly exitCode: number;
   /** Why it failed, in one printable line; empty of a success. */
@@ -293,18 +295,45 @@ export interface AgentCatalogue {
   listFenceAgents(): Promise<readonly string[]>;
   /** The agent's metadata, or the error that tells why there is none. `agent` is a resource agent or `fence_*`. */
   metadata(agent: string): Promise<AgentMetadata | NyxError>;
+  /** What an agent that is a program cannot tell of itself. It takes a question to systemd, so nothing urgent waits for it. */
+  surroundings(agent: string): Promise<AgentSurroundings>;
   /**
    * Problems with using `agent` with `parameters`: agent unknown (with the nearest name), parameters unknown,
    * missing or of the wrong type. Empty where there are none. A `null` value stands for a secret: present, not checked.
    */
   check(agent: string, parameters: Readonly<Record<string, string | null>>): Promise<readonly AgentProblem[]>;
+  /** What systemd says of these units, without those that this host has not; `null` where it does not run or does not answer. */
+  units(...names: readonly string[]): Promise<readonly HostUnit[] | null>;
+}
+
+/** A program that an agent runs, and Debian's package that has it. */
+export interface NeededProgram {
+  readonly program: string;
+  readonly package: string;
+}
+
+/** What an agent lacks on this host, and what is in its way. */
+export interface AgentSurroundings {
+  readonly missingPrograms: readonly NeededProgram[];
+  /** Whether it has a script that Nyx can do without. */
+  readonly isBuiltIn: boolean;
+  /** Where the host starts the same service at boot by itself: the command that ends this. */
+  readonly disableCommand: string | null;
+}
+
+/** A unit of systemd on this host. */
+export interface HostUnit {
+  readonly unit: string;
+  /** The host starts it at boot. */
+  readonly isEnabled: boolean;
+  readonly isActive: boolean;
 }
 
 /** An event of the cluster, as whoever is told of it needs it. */
 export interface AlertNews {
   readonly cluster: string;
   /** The kind by which the configuration selects it. */
-  readonly kind: 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
+  readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
   /** What has happened exactly: the kind of the journal's entry, such as `node-lost`. */
   readonly event: string;
   /** The entry's place in the journal. */

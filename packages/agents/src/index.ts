@@ -9,9 +9,11 @@ export type {
 } from './core/agent-metadata.ts';
 export { describeOcfExit, OCF_EXIT } from './core/ocf-exit-code.ts';
 export {
+  type AgentInspection,
   type AgentSearchOptions,
   type Agents,
   type AgentsOptions,
-  createAgentCatalogue,
+  createAgentInspection,
   createAgents,
 } from './io/create-agents.ts';
+export type { HostProcesses, Pipe, ProcessCommand, ProcessEnd, StartProcess } from './io/start-process.ts';

@@ -1,6 +1,6 @@
-import { NyxError } from '@nyx/foundation';
+import { NyxError, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createAgentCatalogue } from '../src/index.ts';
+import { createAgentInspection } from '../src/index.ts';
 import { AgentBed, clocks } from './agent-bed.ts';
 
 let bed: AgentBed;
@@ -58,9 +58,23 @@ test('built-in agents are listed and checked like any other', async () => {
   ]);
 });
 
-test('a catalogue by itself needs no run directory and leaves nothing behind', async () => {
+test('an inspection needs no run directory and leaves nothing behind', async () => {
   bed.ocfAgent('Thing', metadataScript('Thing', 'first'));
-  const catalogue = createAgentCatalogue({ ocfRoots: [bed.ocfRoot], ...clocks });
-  expect(await catalogue.check('ocf:test:Thing', { first: '1' })).toEqual([]);
-  await catalogue.close();
+  const inspection = createAgentInspection({ ocfRoots: [bed.ocfRoot], log: silentLog, ...clocks });
+  expect(await inspection.catalogue.check('ocf:test:Thing', { first: '1' })).toEqual([]);
+  await inspection.close();
+});
+
+test('of an agent whose program is missing here the package is known that has it', async () => {
+  const { catalogue } = bed.agents();
+  expect(await catalogue.surroundings('ocf:heartbeat:Squid')).toEqual({
+    missingPrograms: [{ program: 'squid', package: 'squid' }],
+    isBuiltIn: false,
+    disableCommand: null,
+  });
+  expect(await catalogue.surroundings('ocf:heartbeat:Dummy')).toEqual({
+    missingPrograms: [],
+    isBuiltIn: false,
+    disableCommand: null,
+  });
 });

@@ -64,6 +64,16 @@ test('a webhook is given the event as JSON, and Mattermost a post', async () => 
   ]);
 });
 
+test('what is meant for people comes without the words of the cluster, as it is read on the screen of a phone', async () => {
+  const text = 'web is back on beta. Away for about 6 seconds (estimated).';
+  const back: AlertNews = { ...NEWS, kind: 'service', event: 'service-back', text };
+  await send({ to: 'mattermost', webhook: webhook() }, back);
+  expect(posts).toMatchObject([{ attachments: [{ title: 'nyx', text, fallback: `nyx: ${text}` }] }]);
+  bed.program('sendmail', `cat > ${bed.path('mail')}`);
+  await send({ to: 'mail', recipients: ['root'] }, back);
+  expect(bed.read('mail')).toContain(`Subject: Nyx nyx: ${text}\n`);
+});
+
 test('no reason of a failure reveals the webhook', async () => {
   status = 500;
   const refused = await send({ to: 'webhook', webhook: webhook() });

@@ -87,14 +87,25 @@ test.each<[string, string, Partial<FenceResult>]>([
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ power: 'unknown', ...expected });
 });
 
-test.each<[number, boolean, FenceResult['power']]>([
-  [0, true, 'on'],
-  [2, true, 'off'],
-  [1, false, 'unknown'],
-])('of status, exit code %i', async (exitCode, succeeded, power) => {
-  bed.fenceAgent('fence_test', script(`exit ${exitCode}`));
+test.each<[string, string, boolean, FenceResult['power']]>([
+  ['the agent says that it is on', 'echo "Status: ON"; exit 0', true, 'on'],
+  ['the agent says that it is off', 'echo "Status: OFF"; exit 2', true, 'off'],
+  ['the agent was called wrongly, and ends with the same code', 'echo "usage: on, off" >&2; exit 2', true, 'unknown'],
+  ['the agent fails', 'echo "Status: OFF"; exit 1', false, 'unknown'],
+])('of status, %s', async (_, body, succeeded, power) => {
+  bed.fenceAgent('fence_test', script(body));
   const { fencing } = bed.agents();
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'status'))).toMatchObject({ succeeded, power });
+});
+
+test.each([
+  ['cuts nodes off and cannot reboot them', 'fence_port', METADATA.replace('<action name="reboot"/>', '')],
+  ['has to let nodes in again', 'fence_port', METADATA.replace('name="on"', 'name="on" automatic="1"')],
+  ['leaves a message on a disk', 'fence_sbd', METADATA],
+])('an agent that %s says nothing of their power', async (_, agent, metadata) => {
+  bed.fenceAgent(agent, script('echo "Status: OFF"; exit 2', metadata));
+  const { fencing } = bed.agents();
+  expect(await fencing.execute(bed.fenceRequest(agent, 'status'))).toMatchObject({ power: 'unknown' });
 });
 
 test('a timeout is never success, also where the agent, told to end, exits with 0', async () => {
@@ -106,22 +117,19 @@ test('a timeout is never success, also where the agent, told to end, exits with 
   await until('the agent is gone', () => !isAlive(Number(bed.read('pid'))));
 });
 
-test('an agent that cannot reboot is told off and then on, and a failed on does not undo the off', async () => {
-  bed.fenceAgent(
-    'fence_test',
-    script('[ $action = on ] && exit 1; exit 0', METADATA.replace('<action name="reboot"/>', '')),
-  );
+test('an agent that cannot switch a node off isolates it by a reboot', async () => {
+  bed.fenceAgent('fence_test', script('exit 0', METADATA.replace('<action name="off"/>', '')));
   const { fencing } = bed.agents();
-  const result = await fencing.execute(bed.fenceRequest('fence_test', 'reboot'));
-  expect(result).toMatchObject({ action: 'reboot', status: 'done', succeeded: true });
-  expect(bed.read('actions')).toBe('off\non\n');
+  const result = await fencing.execute(bed.fenceRequest('fence_test', 'off'));
+  expect(result).toMatchObject({ action: 'off', status: 'done', succeeded: true });
+  expect(bed.read('actions')).toBe('reboot\n');
 });
 
 test('an agent without readable metadata is run all the same', async () => {
   bed.fenceAgent('fence_test', script('exit 0', 'no xml at all'));
   const { fencing } = bed.agents();
-  expect(await fencing.execute(bed.fenceRequest('fence_test', 'reboot'))).toMatchObject({ succeeded: true });
-  expect(bed.read('actions')).toBe('reboot\n');
+  expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
+  expect(bed.read('actions')).toBe('off\n');
 });
 
 test('an agent that hangs over its metadata costs a part of the time, not all of it', async () => {

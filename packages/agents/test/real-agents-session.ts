@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { NyxError, silentLog } from '@nyx/foundation';
 import { createAgents, type OperationResult } from '../src/index.ts';
 import { clocks, until } from './agent-bed.ts';
+import { showOwnInterfaces } from './own-namespaces.ts';
 
 const [directory = '', controlGroup = ''] = process.argv.slice(2);
 // The one user of a user namespace is root: there is no other for the workers to become.
@@ -32,6 +33,7 @@ process.env.PATH = `${process.env.PATH}:${programs}`;
 
 // The agents' own state goes where it is gone with these namespaces.
 run('mount', '-t', 'tmpfs', 'tmpfs', '/run');
+showOwnInterfaces();
 run('ip', 'link', 'set', 'lo', 'up');
 run('ip', 'link', 'add', 'service0', 'type', 'veth', 'peer', 'name', 'service1');
 for (const link of ['service0', 'service1']) run('ip', 'link', 'set', link, 'up');
@@ -79,8 +81,37 @@ async function life(
   for (const action of ['stop', 'stop', 'monitor']) await operate(type, action, parameters);
 }
 
-await life('IPaddr2', { ip: '192.0.2.10', cidr_netmask: '24', nic: 'service0' }, async () => {
+/** Ends the resource behind the back of its agent, once its recurring monitor has seen it, and prints how that is noticed. */
+async function deathOf(
+  type: string,
+  parameters: Record<string, string>,
+  end: () => void | Promise<void>,
+): Promise<void> {
+  const died = Promise.withResolvers<string>();
+  const forget = executor.onRecurringReport(({ cause, trigger, result }) => {
+    if (cause === 'first') {
+      print(`${type} detection`, executor.deathDetection(`res_${type}`).by);
+      void end();
+    } else died.resolve(`${trigger} ${result.exitCode}`);
+  });
+  executor.scheduleRecurring({
+    operationId: `recurring ${type}`,
+    resource: `res_${type}`,
+    agent: `ocf:heartbeat:${type}`,
+    action: 'monitor',
+    intervalMs: MONITOR_INTERVAL_MS,
+    timeoutMs: 60_000,
+    parameters,
+    node: { name: 'alpha', id: 1 },
+  });
+  print(`${type} death`, await died.promise);
+  forget();
+}
+
+const address = { ip: '192.0.2.10', cidr_netmask: '24', nic: 'service0' };
+await life('IPaddr2', address, async () => {
   print('address', run('ip', '-o', '-4', 'address', 'show', 'dev', 'service0').includes('192.0.2.10/24'));
+  await deathOf('IPaddr2', address, () => void run('ip', 'address', 'delete', '192.0.2.10/24', 'dev', 'service0'));
 });
 
 const filesystem = {
@@ -92,6 +123,7 @@ const filesystem = {
 await life('Filesystem', filesystem, async () => {
   print('mounted', readFileSync('/proc/self/mounts', 'utf8').includes(` ${directory}/target `));
   await operate('Filesystem', 'monitor', filesystem, 20);
+  await deathOf('Filesystem', filesystem, () => void run('umount', join(directory, 'target')));
 });
 
 /** The master and its workers, once all of them are up. */
@@ -106,26 +138,9 @@ const nginx = { configfile: join(directory, 'nginx.conf') };
 await life('nginx', nginx, async () => {
   const answer = await fetch('http://127.0.0.1:8099/');
   print('page', await answer.text());
-  const died = Promise.withResolvers<string>();
-  executor.onRecurringReport(({ cause, trigger, result }) => {
-    if (cause === 'first') {
-      print('nginx detection', executor.deathDetection('res_nginx').by);
-      void nginxProcesses().then((pids) => {
-        for (const pid of pids) process.kill(pid, 'SIGKILL');
-      });
-    } else died.resolve(`${trigger} ${result.exitCode}`);
+  await deathOf('nginx', nginx, async () => {
+    for (const pid of await nginxProcesses()) process.kill(pid, 'SIGKILL');
   });
-  executor.scheduleRecurring({
-    operationId: 'recurring',
-    resource: 'res_nginx',
-    agent: 'ocf:heartbeat:nginx',
-    action: 'monitor',
-    intervalMs: MONITOR_INTERVAL_MS,
-    timeoutMs: 60_000,
-    parameters: nginx,
-    node: { name: 'alpha', id: 1 },
-  });
-  print('nginx death', await died.promise);
 });
 
 const unreadable: string[] = [];

@@ -1,8 +1,28 @@
 /**
- * What an agent that is part of Nyx provides. Built-in agents are those of the provider `nyx`
- * (`ocf:nyx:Mattermost`); they run within the manager and keep to the OCF's actions and exit codes.
+ * What an agent that is part of Nyx provides. Built-in agents run within the manager and keep to the OCF's actions and exit codes. Those of the
+ * provider `nyx` (`ocf:nyx:Mattermost`) exist nowhere else; others do what an agent of the field does, with fewer processes.
  */
 import type { AgentMetadata } from '../core/agent-metadata.ts';
+
+/** How a program of the host ended by itself. */
+export interface ProgramEnd {
+  readonly exitCode: number;
+  readonly stdout: string;
+  /** The line of its standard error that says what is wrong; empty where there is none. */
+  readonly complaint: string;
+}
+
+/** The programs of the host, for one action. */
+export interface HostPrograms {
+  /** Runs a program to its end. Throws where it does not end by itself, and that is then how the action ended. */
+  run(file: string, ...args: readonly string[]): Promise<ProgramEnd>;
+  /** The same in the control group of the resource: what the program leaves running is the resource. */
+  runAsResource(file: string, ...args: readonly string[]): Promise<ProgramEnd>;
+  /** Starts a program that nobody waits for, and that is over by itself soon. */
+  leave(file: string, ...args: readonly string[]): void;
+  /** The processes in the control group of the resource; none where the host has no groups. */
+  left(): readonly { readonly pid: number }[];
+}
 
 /** One action asked of a built-in agent. */
 export interface BuiltinCall {
@@ -17,6 +37,7 @@ export interface BuiltinCall {
   readonly timeoutMs: number;
   /** Aborted when the time is up or the action is cancelled. */
   readonly signal: AbortSignal;
+  readonly programs: HostPrograms;
 }
 
 export interface BuiltinAnswer {
@@ -27,10 +48,28 @@ export interface BuiltinAnswer {
 }
 
 export interface BuiltinAgent {
-  readonly metadata: AgentMetadata;
-  /** Does the action. May reject, which is taken as a generic error with the error's message. */
+  /** Does the action. May reject, which is taken as a generic error with the error's message. It ends soon once `signal` is aborted. */
   run(call: BuiltinCall): Promise<BuiltinAnswer>;
 }
 
-/** The provider of built-in agents. */
+/** One that describes itself, because nothing else on the host does. */
+export interface DescribedAgent extends BuiltinAgent {
+  readonly metadata: AgentMetadata;
+}
+
+/** The provider of agents that exist nowhere else. */
 export const BUILTIN_PROVIDER = 'nyx';
+
+export const ocfAnswer = (exitCode: number, exitReason = ''): BuiltinAnswer => ({ exitCode, exitReason });
+
+/** Looks every few milliseconds until `isSo`, for `limitMs` at most; says whether it became so. Rejects once `signal` is aborted. */
+export async function becomes(isSo: () => boolean, limitMs: number, signal: AbortSignal): Promise<boolean> {
+  for (let [waitedMs, pauseMs] = [0, 1]; ; pauseMs = Math.min(2 * pauseMs, 20)) {
+    if (isSo()) return true;
+    if (waitedMs >= limitMs) return false;
+    signal.throwIfAborted();
+    const next = Math.min(pauseMs, limitMs - waitedMs);
+    await new Promise((resolve) => setTimeout(resolve, next));
+    waitedMs += next;
+  }
+}

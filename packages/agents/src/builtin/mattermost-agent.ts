@@ -10,7 +10,7 @@ import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AgentMetadata, ParameterDescription } from '../core/agent-metadata.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import type { BuiltinAgent, BuiltinAnswer, BuiltinCall } from './builtin-agent.ts';
+import type { BuiltinAnswer, BuiltinCall, DescribedAgent } from './builtin-agent.ts';
 import type { MattermostPost } from './mattermost-alert.ts';
 import { isWebhookAddress, postJson } from './post-json.ts';
 
@@ -118,7 +118,7 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   return { exitCode: OCF_EXIT.success, exitReason };
 }
 
-export const mattermostAgent: BuiltinAgent = {
+export const mattermostAgent: DescribedAgent = {
   metadata: METADATA,
   async run(call) {
     switch (call.action) {

@@ -4,6 +4,7 @@
  * Follows Mattermost's format of incoming webhooks: a JSON object sent by POST.
  */
 import type { AlertNews } from '../contract.ts';
+import { isForPeople } from '../core/for-people.ts';
 
 /** The fields of an incoming webhook that Nyx uses. */
 export interface MattermostPost {
@@ -26,14 +27,17 @@ const RED = '#c62828';
 const YELLOW = '#f9a825';
 const GREEN = '#2e7d32';
 
+const GOOD: readonly string[] = ['service-back', 'redundancy-back', 'node-joined', 'operation-finished'];
+
 function colourOf({ kind, event }: AlertNews): string {
-  if (event === 'node-joined' || event === 'operation-finished') return GREEN;
-  return kind === 'fencing' ? RED : YELLOW;
+  if (GOOD.includes(event)) return GREEN;
+  return event === 'service-down' || kind === 'fencing' ? RED : YELLOW;
 }
 
 export function mattermostAlert(news: AlertNews): MattermostPost {
-  const title = `Nyx: ${news.kind}`;
-  const text = `${news.cluster}: ${news.text} (event ${news.seq})`;
+  const isPlain = isForPeople(news);
+  const title = isPlain ? news.cluster : `Nyx: ${news.kind}`;
+  const text = isPlain ? news.text : `${news.cluster}: ${news.text} (event ${news.seq})`;
   return {
     username: 'Nyx',
     attachments: [{ fallback: `${title}: ${text}`, color: colourOf(news), title, text, fields: [] }],

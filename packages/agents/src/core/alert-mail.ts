@@ -2,6 +2,7 @@
  * An event as a mail: RFC 5322, in UTF-8, with the mark of RFC 3834 that keeps holiday notices from answering.
  */
 import type { AlertNews } from '../contract.ts';
+import { isForPeople } from './for-people.ts';
 
 const SUBJECT_MAX = 120;
 /** A word of RFC 2047 has at most 75 characters, its frame included. */
@@ -36,7 +37,7 @@ export function alertMail(news: AlertNews, recipients: readonly string[]): strin
   ];
   return [
     `To: ${recipients.join(', ')}`,
-    `Subject: ${headerText(`Nyx ${news.cluster}: ${news.kind}: ${news.text}`)}`,
+    `Subject: ${headerText(`Nyx ${news.cluster}: ${isForPeople(news) ? '' : `${news.kind}: `}${news.text}`)}`,
     'Auto-Submitted: auto-generated',
     'MIME-Version: 1.0',
     'Content-Type: text/plain; charset=utf-8',

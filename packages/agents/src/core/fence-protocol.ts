@@ -27,16 +27,21 @@ export function plugParameter(metadata: AgentMetadata | null): 'plug' | 'port' {
 const wantsKey = (metadata: AgentMetadata | null): boolean =>
   metadata?.parameters.some(({ name }) => name === 'key') ?? false;
 
+/** The action as the agent has it: one that cannot switch a node off isolates it by a reboot. */
+function spelledAction(action: FenceAction, metadata: AgentMetadata | null): string {
+  const names = metadata?.actions.map(({ name }) => name) ?? [];
+  return action === 'off' && names.includes('reboot') && !names.includes('off') ? 'reboot' : action;
+}
+
 /**
  * The text for the agent's standard input, or a sentence saying why there can be none. A target's own name is
  * always sent as `nodename`; `plug` (or `port`) is sent unless the device has a fixed one.
  */
 export function fenceInput(
   request: FenceRequest,
-  action: FenceAction,
   metadata: AgentMetadata | null,
 ): { readonly text: string } | { readonly refused: string } {
-  const lines: [name: string, value: string][] = [['action', action]];
+  const lines: [name: string, value: string][] = [['action', spelledAction(request.action, metadata)]];
   if (request.target !== undefined) {
     lines.push(['nodename', request.target]);
     const fixed = 'plug' in request.parameters || 'port' in request.parameters;
@@ -63,8 +68,31 @@ export function fenceInput(
 export const fenceSucceeded = (action: FenceAction, exitCode: number): boolean =>
   exitCode === 0 || (action === 'status' && exitCode === POWER_OFF);
 
-/** What the exit code of the action `status` says of the target. */
-export function fencePower(action: FenceAction, exitCode: number): FenceResult['power'] {
-  if (action !== 'status') return 'unknown';
-  return exitCode === POWER_ON ? 'on' : exitCode === POWER_OFF ? 'off' : 'unknown';
+/** What the library of the fence agents prints; `fence_virt` and its like do the same. */
+const SAYS_OFF = /^\s*status:\s*off\s*$/im;
+/** Their `status` tells of something else: of a message that waits on a disk, of a service of OpenStack. */
+const TELL_OF_OTHER_THINGS: readonly string[] = ['fence_sbd', 'fence_evacuate'];
+
+/**
+ * Whether the agent's `status` tells of the host's power. One that cuts its targets off from a disk or a network cannot reboot them, or has to
+ * let them in again; such a host can run without its port.
+ */
+function tellsOfPower(agent: string, metadata: AgentMetadata | null): boolean {
+  const actions = metadata?.actions ?? [];
+  const lettingIn = actions.some(({ name, automatic }) => name === 'on' && automatic);
+  return actions.some(({ name }) => name === 'reboot') && !lettingIn && !TELL_OF_OTHER_THINGS.includes(agent);
+}
+
+/**
+ * What the answer to the action `status` says of the target's power. Others take over by the word *off*, so the exit code alone is none: shells and
+ * agents end with the same one where they were called wrongly.
+ */
+export function fencePower(
+  { action, agent }: Pick<FenceRequest, 'action' | 'agent'>,
+  metadata: AgentMetadata | null,
+  answer: { readonly exitCode: number; readonly stdout: string },
+): FenceResult['power'] {
+  if (action !== 'status' || !tellsOfPower(agent, metadata)) return 'unknown';
+  if (answer.exitCode === POWER_ON) return 'on';
+  return answer.exitCode === POWER_OFF && SAYS_OFF.test(answer.stdout) ? 'off' : 'unknown';
 }

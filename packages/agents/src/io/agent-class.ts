@@ -17,6 +17,7 @@ export interface RunOutcome {
   readonly startedAtMs: number;
   readonly durationMs: number;
   readonly errorCode?: NyxErrorCode;
+  readonly implementation?: string;
 }
 
 /** One operation under way. `outcome` never rejects. */

@@ -2,6 +2,7 @@
 import { constants } from 'node:fs';
 import { access, readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { agentBaseEnvironment } from './agent-environment.ts';
 
 /** Where init scripts are. */
 export const INIT_SCRIPTS = '/etc/init.d';
@@ -63,6 +64,13 @@ export const findFenceAgent = (searchPath: readonly string[], agent: string): Pr
         `there is no fence agent ${agent} in ${searchPath.join(', ')}`,
       )
     : Promise.resolve({ missing: `${JSON.stringify(agent)} does not name a fence agent` });
+
+/** Whether an agent would find the program on its search path. */
+export async function hasProgram(program: string): Promise<boolean> {
+  const directories = (agentBaseEnvironment({}).PATH ?? '').split(':');
+  const found = await Promise.all(directories.map((directory) => isExecutableFile(join(directory, program))));
+  return found.includes(true);
+}
 
 /** The init script `name`, or why there is none. */
 export const findInitScript = (directory: string, name: string): Promise<AgentFileOrMissing> =>

@@ -6,13 +6,13 @@
  * SIGKILL when it is. The process's own end counts, not that of its output: a daemon that it leaves behind may
  * hold the pipes for good.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { MonotonicClock, WallClock } from '@nyx/foundation';
 import { OutputTail } from './output-tail.ts';
-import type { Pipe, PipePool } from './pipe-pool.ts';
+import type { PipePool } from './pipe-pool.ts';
 import { hasOrdinaryScheduling } from './process-identity.ts';
+import type { Pipe, ProcessEnd, StartProcess } from './start-process.ts';
 
 const GRACE_MAX_MS = 2000;
 /** How long a killed process may take to be gone before its run is given up. */
@@ -58,6 +58,7 @@ export interface AgentProcessOutcome {
 /** What every run needs of its surroundings. */
 export interface AgentProcessSurroundings {
   readonly pipes: PipePool;
+  readonly startProcess: StartProcess;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
 }
@@ -128,10 +129,10 @@ class CapturedStream {
   }
 }
 
-/** Waits for the end of `child` and enforces its time. */
+/** Waits for the end of a process and enforces its time. */
 class RunningProcess implements AgentProcess {
   readonly outcome: Promise<AgentProcessOutcome>;
-  readonly #child: ChildProcess;
+  readonly #pid: number | undefined;
   readonly #streams: readonly [CapturedStream, CapturedStream];
   readonly #clock: MonotonicClock;
   readonly #startedAtMs: number;
@@ -141,21 +142,22 @@ class RunningProcess implements AgentProcess {
   #settle: (outcome: AgentProcessOutcome) => void = () => {};
 
   constructor(
-    child: ChildProcess,
+    pid: number | undefined,
+    ended: Promise<ProcessEnd>,
+    startedMs: number,
     streams: readonly [CapturedStream, CapturedStream],
     timeoutMs: number,
     surroundings: AgentProcessSurroundings,
   ) {
-    this.#child = child;
     this.#streams = streams;
     this.#clock = surroundings.clock;
-    this.#startedMs = surroundings.clock.nowMs();
-    this.#startedAtMs = surroundings.wallClock.epochMs();
+    this.#startedMs = startedMs;
+    this.#startedAtMs = surroundings.wallClock.epochMs() - (surroundings.clock.nowMs() - startedMs);
     this.outcome = new Promise((resolve) => {
       this.#settle = resolve;
     });
-    child.on('error', (error) => this.#finish(notStarted(error)));
-    child.on('exit', (exitCode, signal) => this.#exited(exitCode, signal));
+    this.#pid = pid;
+    void ended.then((end) => this.#ended(end));
     const graceMs = Math.min(GRACE_MAX_MS, timeoutMs / 10);
     this.#after(timeoutMs - graceMs, () => this.#terminate('timed-out', graceMs));
   }
@@ -173,7 +175,7 @@ class RunningProcess implements AgentProcess {
   }
 
   #terminate(ending: 'timed-out' | 'cancelled', graceMs: number): void {
-    const { pid } = this.#child;
+    const pid = this.#pid;
     if (pid === undefined || this.#ending !== null) return;
     this.#ending = ending;
     for (const timer of this.#timers) clearTimeout(timer);
@@ -185,13 +187,14 @@ class RunningProcess implements AgentProcess {
     });
   }
 
-  #exited(exitCode: number | null, signal: string | null): void {
-    if (this.#ending !== null) {
+  #ended(end: ProcessEnd): void {
+    if (end.error !== null) this.#finish(notStarted(end.error));
+    else if (this.#ending !== null) {
       // The rest of the group goes with it: what it would still do has been given up.
-      if (this.#child.pid !== undefined) signalGroup(this.#child.pid, 'SIGKILL');
+      if (this.#pid !== undefined) signalGroup(this.#pid, 'SIGKILL');
       this.#finish({ kind: this.#ending, stuck: false });
-    } else if (exitCode !== null) this.#finish({ kind: 'exited', exitCode });
-    else this.#finish({ kind: 'signalled', signal: signal ?? 'unknown' });
+    } else if (end.exitCode !== null) this.#finish({ kind: 'exited', exitCode: end.exitCode });
+    else this.#finish({ kind: 'signalled', signal: end.signal ?? 'unknown' });
   }
 
   #finish(end: AgentProcessEnd): void {
@@ -227,7 +230,7 @@ function neverRan(end: AgentProcessEnd, surroundings: AgentProcessSurroundings):
 
 /**
  * Starts the process. Never rejects: what could not be started has an outcome that says so. `onStarted` is
- * called with the process id in the same turn in which the process comes to be.
+ * called with the process id as soon as that is known.
  */
 export async function startAgentProcess(
   request: AgentProcessRequest,
@@ -247,17 +250,15 @@ export async function startAgentProcess(
     };
     const [stdout, stdoutFd] = await capture(request.stdoutBytesMax ?? DEFAULT_OUTPUT_BYTES_MAX);
     const [stderr, stderrFd] = await capture(DEFAULT_OUTPUT_BYTES_MAX);
-    const stdin = request.input === undefined ? 'ignore' : pipes.openInput(request.input);
-    if (stdin !== 'ignore') childFds.push(stdin);
+    const stdinFd = request.input === undefined ? null : pipes.openInput(request.input);
+    if (stdinFd !== null) childFds.push(stdinFd);
     const [file, args] = commandLine(request);
-    const child = spawn(file, args, {
-      cwd: '/',
-      detached: true,
-      env: { ...request.environment },
-      stdio: [stdin, stdoutFd, stderrFd],
-    });
-    const running = new RunningProcess(child, [stdout, stderr], request.timeoutMs, surroundings);
-    if (child.pid !== undefined) onStarted(child.pid);
+    const command = { file, args, environment: request.environment, stdinFd, stdoutFd, stderrFd };
+    const { promise: ended, resolve: onEnd } = Promise.withResolvers<ProcessEnd>();
+    const startedMs = surroundings.clock.nowMs();
+    const pid = await surroundings.startProcess(command, onEnd);
+    const running = new RunningProcess(pid, ended, startedMs, [stdout, stderr], request.timeoutMs, surroundings);
+    if (pid !== undefined) onStarted(pid);
     return running;
   } catch (error) {
     for (const stream of streams) stream.drainAndClose();

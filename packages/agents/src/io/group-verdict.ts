@@ -26,6 +26,11 @@ export interface GroupProcesses {
  * and are not its own.
  */
 const SHARED: ReadonlySet<string> = new Set(['dmeventd', 'iscsid', 'lvmpolld', 'rpc.statd', 'rpcbind', 'sapstartsrv']);
+/**
+ * They tell the network of an address for a second after its start, with the agent's script that waits for them, and say nothing about whether it
+ * is there.
+ */
+const ANNOUNCERS: ReadonlySet<string> = new Set(['arping', 'send_arp', 'send_ua', 'IPaddr2']);
 /** How long what is about to end by itself may take: workers of a daemon that has just ended, a notice on its way. */
 const OWN_END_MS = 500;
 const TERMINATE_MAX_MS = 5000;
@@ -51,7 +56,7 @@ export async function verdictOf(
   const remaining = (): readonly GroupProcess[] =>
     groups.processesOf(request.resource).filter(({ name }) => !SHARED.has(name));
   if (request.action === 'monitor' && outcome.exitCode === OCF_EXIT.notRunning) {
-    const left = remaining();
+    const left = remaining().filter(({ name }) => !ANNOUNCERS.has(name));
     if (left.length === 0) return outcome;
     const exitReason = `the agent says that it does not run, but these processes of it do: ${inWords(left)}`;
     return { ...outcome, exitCode: OCF_EXIT.genericError, exitReason };

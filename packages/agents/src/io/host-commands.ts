@@ -32,6 +32,8 @@ export interface HostCommandsOptions {
   /** How long all of them may take together. */
   readonly timeoutMs: number;
   readonly environment?: Readonly<Record<string, string>>;
+  /** The `cgroup.procs` file of the control group that they and all they leave running shall be in. */
+  readonly joinGroup?: string;
   readonly onStarted?: (pid: number) => void;
 }
 
@@ -50,12 +52,20 @@ export class HostCommands {
 
   /** Throws {@link Interrupted} where the program does not end by itself, and before it starts where there is no time left. */
   async call(file: string, ...args: readonly string[]): Promise<CommandOutput> {
+    const { joinGroup, onStarted } = this.#options;
     const timeoutMs = this.#options.timeoutMs - (this.#surroundings.clock.nowMs() - this.#startedMs);
     if (this.#isCancelled) throw new Interrupted({ kind: 'cancelled', stuck: false });
     if (timeoutMs <= 0) throw new Interrupted({ kind: 'timed-out', stuck: false });
     const environment = agentBaseEnvironment({ LC_ALL: 'C.UTF-8', ...this.#options.environment });
-    const request = { file, args, environment, timeoutMs, stdoutBytesMax: OUTPUT_BYTES_MAX };
-    this.#running = await startAgentProcess(request, this.#surroundings, this.#options.onStarted);
+    const request = {
+      file,
+      args,
+      environment,
+      timeoutMs,
+      stdoutBytesMax: OUTPUT_BYTES_MAX,
+      ...(joinGroup === undefined ? {} : { joinGroup }),
+    };
+    this.#running = await startAgentProcess(request, this.#surroundings, onStarted);
     if (this.#isCancelled) this.#running.cancel();
     const { end, stdout, stderr } = await this.#running.outcome;
     this.#running = null;

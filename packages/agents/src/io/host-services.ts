@@ -2,9 +2,10 @@
  * The services of this host that can be resources: units of systemd and init scripts.
  */
 import { NyxError, parseAgentName, systemdUnit } from '@nyx/foundation';
+import type { HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { scriptMetadata, unitMetadata } from '../core/service-metadata.ts';
-import { type UnitState, unusable } from '../core/unit-state.ts';
+import { runs, type UnitState, unusable } from '../core/unit-state.ts';
 import { findInitScript, isInitScriptEnabled, listInitScripts } from './agent-files.ts';
 import type { AgentProcessSurroundings } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
@@ -63,14 +64,26 @@ export class HostServices {
     return isInitScriptEnabled(this.#initScripts, script.replace(/\.service$/, ''));
   }
 
+  /** Those of `names` that this host has; `null` where systemd does not run or does not answer. */
+  async units(names: readonly string[]): Promise<readonly HostUnit[] | null> {
+    const states = await this.#states(names);
+    return (
+      states?.flatMap((state, index) => {
+        const unit = names[index];
+        if (unit === undefined || state.loadState === 'not-found') return [];
+        return [{ unit, isEnabled: state.fileState.startsWith('enabled'), isActive: runs(state) === true }];
+      }) ?? null
+    );
+  }
+
   /** What systemd knows of the unit; `null` where it does not run or does not answer. */
   async #unit(unit: string): Promise<UnitState | null> {
-    if (!isSystemdHost()) return null;
-    const units = new SystemdUnits(this.#commands());
-    return units.show(unit).then(
-      ([state]) => state ?? null,
-      () => null,
-    );
+    return (await this.#states([unit]))?.[0] ?? null;
+  }
+
+  async #states(units: readonly string[]): Promise<readonly UnitState[] | null> {
+    if (!isSystemdHost() || units.length === 0) return null;
+    return new SystemdUnits(this.#commands()).show(...units).catch(() => null);
   }
 
   async #units(): Promise<readonly string[]> {

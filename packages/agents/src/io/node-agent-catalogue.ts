@@ -1,12 +1,13 @@
 /** What agents this host has, what they describe, and whether a configuration fits them. */
 import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
-import { BUILTIN_AGENTS } from '../builtin/builtin-agents.ts';
-import type { AgentCatalogue, AgentProblem } from '../contract.ts';
+import { BUILTIN_AGENTS, BUILTIN_TWINS } from '../builtin/builtin-agents.ts';
+import type { AgentCatalogue, AgentProblem, AgentSurroundings, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { FENCE_PARAMETERS_BY_EXECUTOR } from '../core/fence-protocol.ts';
+import { hostNeeds } from '../core/host-needs.ts';
 import { checkParameters } from '../core/parameter-check.ts';
-import { findFenceAgent, findOcfAgent, listFenceAgents, listOcfAgents } from './agent-files.ts';
+import { findFenceAgent, findOcfAgent, hasProgram, listFenceAgents, listOcfAgents } from './agent-files.ts';
 import type { HostServices } from './host-services.ts';
 import type { MetadataReader } from './metadata-reader.ts';
 
@@ -52,6 +53,21 @@ export class NodeAgentCatalogue implements AgentCatalogue {
       ? findOcfAgent(this.#ocfRoots, name.provider, name.type)
       : findFenceAgent(this.#fencePath, name.type));
     return 'missing' in file ? this.#unknown(agent, file.missing) : this.#reader.read(agent, file);
+  }
+
+  units(...names: readonly string[]): Promise<readonly HostUnit[] | null> {
+    return this.#services.units(names);
+  }
+
+  async surroundings(agent: string): Promise<AgentSurroundings> {
+    const { units, programs } = hostNeeds(agent);
+    const isThere = await Promise.all(programs.map(({ program }) => hasProgram(program)));
+    const enabled = (await this.#services.units(units))?.filter(({ isEnabled }) => isEnabled) ?? [];
+    return {
+      missingPrograms: programs.filter((_, index) => !isThere[index]),
+      isBuiltIn: BUILTIN_TWINS.has(agent),
+      disableCommand: enabled.length === 0 ? null : `systemctl disable ${enabled.map(({ unit }) => unit).join(' ')}`,
+    };
   }
 
   async check(agent: string, parameters: Readonly<Record<string, string | null>>): Promise<readonly AgentProblem[]> {

@@ -35,11 +35,16 @@ const CHANGING_ACTIONS: ReadonlySet<string> = new Set([
   'migrate_from',
 ]);
 
-/** What tells the executor of the deaths of resources' processes. */
+/** What the kernel has told of a resource: its last process has ended, or something else that it consists of has changed. */
+export type OnKernelNotice = (notice: 'processes ended' | 'state changed') => void;
+
+/** What tells the executor that a resource may have died. */
 export interface DeathWatch {
   detection(resource: string): DeathDetection;
-  /** Begins to watch: `onDeath` is called whenever the resource's last process has ended. */
-  watch(resource: string, onDeath: () => void): void;
+  /** The resource of `request` is looked at here, and may run here one day. */
+  prepare(request: OperationRequest): void;
+  /** Begins to watch what `request` is about. */
+  watch(request: OperationRequest, onNotice: OnKernelNotice): void;
   unwatch(resource: string): void;
   close(): void;
 }
@@ -65,6 +70,8 @@ interface Recurring {
   readonly request: OperationRequest;
   timer: NodeJS.Timeout | null;
   reported: OperationResult | null;
+  /** How its death was noticed when that was reported. */
+  detectedBy: DeathDetection['by'] | null;
   trigger: RecurringReport['trigger'];
   /** The waits after which it is still asked again, because of a death that it has not seen. */
   rechecksMs: readonly number[];
@@ -102,6 +109,7 @@ export class NodeAgentExecutor implements AgentExecutor {
       return Promise.resolve(operationResult(request, outcome, 0));
     }
     if (CHANGING_ACTIONS.has(request.action)) this.#endRecurringOf(request.resource);
+    else this.#parts.deathWatch.prepare(request);
     return new Promise((settle) => {
       this.#singles.set(request.operationId, { request, queuedMs: this.#parts.clock.nowMs(), settle });
       this.#lane(request.resource).queue.add(request.operationId);
@@ -126,8 +134,18 @@ export class NodeAgentExecutor implements AgentExecutor {
     if (this.#isClosed) return;
     const key = recurringKey(request.resource, request.action, request.intervalMs);
     this.#endRecurring(key);
-    this.#recurring.set(key, { key, request, timer: null, reported: null, trigger: 'interval', rechecksMs: [] });
-    this.#parts.deathWatch.watch(request.resource, () => this.#onDeath(request.resource));
+    this.#recurring.set(key, {
+      key,
+      request,
+      timer: null,
+      reported: null,
+      trigger: 'interval',
+      rechecksMs: [],
+      detectedBy: null,
+    });
+    this.#parts.deathWatch.watch(request, (notice) =>
+      this.#onNotice(request.resource, notice === 'processes ended' ? RECHECKS_MS : []),
+    );
     this.#comeDue(key, 'interval');
   }
 
@@ -246,22 +264,26 @@ export class NodeAgentExecutor implements AgentExecutor {
     this.#pump(resource);
   }
 
-  #onDeath(resource: string): void {
+  #onNotice(resource: string, rechecksMs: readonly number[]): void {
     const monitors = [...this.#recurring.values()].filter(
       ({ request }) => request.resource === resource && request.action === 'monitor',
     );
     monitors.sort((left, right) => left.request.intervalMs - right.request.intervalMs);
     const [first] = monitors;
     if (!first) return;
-    first.rechecksMs = RECHECKS_MS;
+    first.rechecksMs = rechecksMs;
     this.#comeDue(first.key, 'kernel event');
   }
 
   #report(recurring: Recurring, result: OperationResult, trigger: RecurringReport['trigger']): void {
     const { request } = recurring;
-    const cause = recurringReportCause(request, recurring.reported, result);
+    const { by } = this.deathDetection(request.resource);
+    // After a death there is nothing to watch, also where the monitor has yet to see that.
+    const isWatchedOtherwise = trigger === 'interval' && by !== recurring.detectedBy;
+    const cause = recurringReportCause(request, recurring.reported, result) ?? (isWatchedOtherwise ? 'changed' : null);
     if (cause === null) return;
     recurring.reported = result;
+    recurring.detectedBy = by;
     if (isRecurringFailure(request, result)) this.#logResult(request, result);
     for (const listener of this.#listeners) listener({ request, result, cause, trigger });
   }

@@ -5,7 +5,7 @@
  * a timeout, a signal or an agent that cannot be run leaves the target's state unknown.
  */
 import { type Log, NyxError } from '@nyx/foundation';
-import type { FenceAction, FenceExecutor, FenceRequest, FenceResult, OperationStatus } from '../contract.ts';
+import type { FenceExecutor, FenceRequest, FenceResult, OperationStatus } from '../contract.ts';
 import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.ts';
@@ -41,16 +41,19 @@ interface Running {
   isCancelled: boolean;
 }
 
-type Ending = Pick<FenceResult, 'status' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail' | 'errorCode'>;
+type Ending = Pick<
+  FenceResult,
+  'status' | 'power' | 'exitCode' | 'exitReason' | 'stdoutTail' | 'stderrTail' | 'errorCode'
+>;
 
 function ending(status: OperationStatus, exitReason: string, errorCode?: FenceResult['errorCode']): Ending {
   const exitCode = status === 'not-installed' ? OCF_EXIT.notInstalled : OCF_EXIT.genericError;
-  const result = { status, exitCode, exitReason, stdoutTail: '', stderrTail: '' };
+  const result = { status, power: 'unknown', exitCode, exitReason, stdoutTail: '', stderrTail: '' } as const;
   return errorCode === undefined ? result : { ...result, errorCode };
 }
 
 /** Says how the agent's process ended; a failure's reason is what the agent printed about it. */
-function endingOf(request: FenceRequest, action: FenceAction, outcome: AgentProcessOutcome): Ending {
+function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome: AgentProcessOutcome): Ending {
   const secrets = secretValues(request);
   const stdoutTail = printableTail(outcome.stdout, OUTPUT_TAIL_MAX, secrets);
   const stderrTail = printableTail(outcome.stderr, OUTPUT_TAIL_MAX, secrets);
@@ -58,10 +61,11 @@ function endingOf(request: FenceRequest, action: FenceAction, outcome: AgentProc
   const { end } = outcome;
   switch (end.kind) {
     case 'exited': {
-      const hasSucceeded = fenceSucceeded(action, end.exitCode);
+      const hasSucceeded = fenceSucceeded(request.action, end.exitCode);
       const said =
         tellingLine(stderrTail) || tellingLine(stdoutTail) || `${request.agent} ended with exit code ${end.exitCode}`;
-      return { status: 'done', exitCode: end.exitCode, exitReason: hasSucceeded ? '' : said, ...output };
+      const power = fencePower(request, metadata, { exitCode: end.exitCode, stdout: stdoutTail });
+      return { status: 'done', power, exitCode: end.exitCode, exitReason: hasSucceeded ? '' : said, ...output };
     }
     case 'signalled':
       return { ...ending('error', `${request.agent} was ended by the signal ${end.signal}`), ...output };
@@ -82,9 +86,6 @@ async function within(reading: Promise<AgentMetadata | NyxError>, limitMs: numbe
   clearTimeout(timer);
   return answer instanceof NyxError ? null : answer;
 }
-
-const lacksReboot = (metadata: AgentMetadata | null): boolean =>
-  metadata !== null && metadata.actions.length > 0 && !metadata.actions.some(({ name }) => name === 'reboot');
 
 export class NodeFenceExecutor implements FenceExecutor {
   readonly #parts: FenceExecutorParts;
@@ -110,10 +111,9 @@ export class NodeFenceExecutor implements FenceExecutor {
     const { operationId, device, action, target = null } = request;
     const isDone = result.status === 'done';
     const succeeded = isDone && fenceSucceeded(action, result.exitCode);
-    const power = isDone ? fencePower(action, result.exitCode) : 'unknown';
     const durationMs = clock.nowMs() - startedMs;
     this.#log(request, result, succeeded, durationMs);
-    return { operationId, device, action, target, succeeded, power, startedAtMs, durationMs, ...result };
+    return { operationId, device, action, target, succeeded, startedAtMs, durationMs, ...result };
   }
 
   cancel(operationId: string): boolean {
@@ -141,33 +141,24 @@ export class NodeFenceExecutor implements FenceExecutor {
     const file = await findFenceAgent(searchPath, request.agent);
     if ('missing' in file) return ending('not-installed', file.missing, 'NYX_AGENT_NOT_INSTALLED');
     const metadata = await within(reader.read(request.agent, file), request.timeoutMs * METADATA_SHARE);
-    const run = async (action: FenceAction): Promise<Ending> => {
-      const remainingMs = deadlineMs - surroundings.clock.nowMs();
-      return remainingMs <= 0
-        ? ending('timed-out', `${request.agent} did not end within ${request.timeoutMs} ms`)
-        : this.#runOnce(request, action, file, metadata, remainingMs, running);
-    };
-    if (request.action !== 'reboot' || !lacksReboot(metadata)) return run(request.action);
-    const off = await run('off');
-    if (off.status !== 'done' || !fenceSucceeded('off', off.exitCode)) return off;
-    // Once it is off the target can do no harm, so a failure to switch it on again is no failure to fence it.
-    await run('on');
-    return off;
+    const remainingMs = deadlineMs - surroundings.clock.nowMs();
+    return remainingMs <= 0
+      ? ending('timed-out', `${request.agent} did not end within ${request.timeoutMs} ms`)
+      : this.#runOnce(request, file, metadata, remainingMs, running);
   }
 
   async #runOnce(
     request: FenceRequest,
-    action: FenceAction,
     file: AgentFile,
     metadata: AgentMetadata | null,
     timeoutMs: number,
     running: Running,
   ): Promise<Ending> {
     const { environment, records, surroundings } = this.#parts;
-    const input = fenceInput(request, action, metadata);
+    const input = fenceInput(request, metadata);
     if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
     if (running.isCancelled) return ending('cancelled', 'it was cancelled');
-    const { operationId, device, agent } = request;
+    const { operationId, device, agent, action } = request;
     const record = records.begin({ operationId, resource: device, agent, action, timeoutMs });
     try {
       const process = await startAgentProcess(
@@ -183,7 +174,7 @@ export class NodeFenceExecutor implements FenceExecutor {
       );
       running.process = process;
       if (running.isCancelled) process.cancel();
-      return endingOf(request, action, await process.outcome);
+      return endingOf(request, metadata, await process.outcome);
     } finally {
       running.process = null;
       records.end(record);

@@ -1,40 +1,38 @@
 /**
  * Standard streams for agents that behave as they expect.
  *
- * Node gives a child socket pairs, and a shell script that writes to `/dev/stderr` fails on a socket. Named
- * pipes behave as agents expect. They are made ahead of need, several by one call of `mkfifo`, and each is
+ * Node gives a child socket pairs, and a shell script that writes to `/dev/stderr` fails on a socket. Pipes
+ * behave as agents expect. Node opens none but named ones. They are made ahead of need, several by one call of `mkfifo`, and each is
  * unlinked as soon as both its ends are open, so nothing that an agent leaves running shares one with a later run.
  */
 import { execFile } from 'node:child_process';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import type { HostProcesses, Pipe } from './start-process.ts';
 
 const BATCH_COUNT = 16;
 const REFILL_BELOW_COUNT = 6;
 
-/** Both ends of an open pipe, as file descriptors that the holder closes. */
-export interface Pipe {
-  readonly readFd: number;
-  readonly writeFd: number;
-}
-
-/** Named pipes that wait to be opened. */
+/** Named pipes that wait to be opened, where the host offers no others. */
 export class PipePool {
   readonly #directory: string;
+  readonly #openPipe: HostProcesses['openPipe'] | null;
   readonly #ready: string[] = [];
   #nextNumber = 0;
   #making: Promise<void> | null = null;
 
   /** `directory` belongs to the pool alone; what a predecessor left in it is removed. */
-  constructor(directory: string) {
+  constructor(directory: string, openPipe: HostProcesses['openPipe'] | null) {
     this.#directory = directory;
+    this.#openPipe = openPipe;
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     for (const name of readdirSync(directory)) rmSync(join(directory, name), { force: true });
   }
 
-  /** A pipe whose read end does not block, for the manager to read what the child writes to the other. */
+  /** A pipe for the manager to read what the child writes to the other end. */
   async openOutput(): Promise<Pipe> {
+    if (this.#openPipe !== null) return this.#openPipe();
     const path = await this.#take();
     try {
       const readFd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
@@ -65,7 +63,7 @@ export class PipePool {
 
   /** Makes the first pipes, so that the first agent does not wait for them. */
   async prepare(): Promise<void> {
-    if (this.#ready.length === 0) await this.#make();
+    if (this.#openPipe === null && this.#ready.length === 0) await this.#make();
   }
 
   /** Removes the pipes that nobody took. */

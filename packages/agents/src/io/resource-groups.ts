@@ -12,7 +12,6 @@ import { printable } from '@nyx/foundation';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
 import type { ControlGroupRoot } from './control-group-root.ts';
 import type { GroupProcess } from './group-verdict.ts';
-import type { DeathWatch } from './node-agent-executor.ts';
 import type { AgentGroups } from './program-class.ts';
 
 const PLACED_ACTIONS: ReadonlySet<string> = new Set([
@@ -52,7 +51,7 @@ function processNamed(pid: number): readonly GroupProcess[] {
   }
 }
 
-export class ResourceGroups implements DeathWatch, AgentGroups {
+export class ResourceGroups implements AgentGroups {
   readonly #root: ControlGroupRoot;
   readonly #watched = new Map<string, Watched>();
   /** The groups of resources that somebody else starts, each in a group of its own. */
@@ -102,6 +101,7 @@ export class ResourceGroups implements DeathWatch, AgentGroups {
       : { by: 'monitor interval', reason: 'the control group of the resource is not watched' };
   }
 
+  /** `onDeath` is called whenever the resource's last process has ended. */
   watch(resource: string, onDeath: () => void): void {
     this.#listeners.set(resource, onDeath);
     if (!this.#watched.has(resource)) this.#begin(resource);

@@ -1,0 +1,70 @@
+/**
+ * What agents need of a host beside their own file, and what there would be in their way: one table for both, by Debian's names.
+ *
+ * Agents do not describe it: `ocf:heartbeat:nginx` runs a program that comes with a unit of its own, and a package that
+ * is installed enables its units.
+ */
+import { NyxError, parseAgentName } from '@nyx/foundation';
+import type { NeededProgram } from '../contract.ts';
+
+export interface HostNeeds {
+  /** The units by which the host would start the same by itself. */
+  readonly units: readonly string[];
+  readonly programs: readonly NeededProgram[];
+}
+
+const needs = (units: readonly string[], ...programs: readonly (readonly [string, string])[]): HostNeeds => ({
+  units: units.map((unit) => `${unit}.service`),
+  programs: programs.map(([program, name]) => ({ program, package: name })),
+});
+
+const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
+  'heartbeat:apache': needs(['apache2'], ['apache2', 'apache2']),
+  'heartbeat:asterisk': needs(['asterisk'], ['asterisk', 'asterisk']),
+  'heartbeat:conntrackd': needs(['conntrackd'], ['conntrackd', 'conntrackd']),
+  'heartbeat:dhcpd': needs(['isc-dhcp-server'], ['dhcpd', 'isc-dhcp-server']),
+  'heartbeat:docker': needs([], ['docker', 'docker.io']),
+  'heartbeat:dovecot': needs(['dovecot'], ['dovecot', 'dovecot-core']),
+  'heartbeat:exportfs': needs([], ['exportfs', 'nfs-kernel-server']),
+  'heartbeat:galera': needs(['mariadb'], ['mariadbd', 'mariadb-server']),
+  'heartbeat:kamailio': needs(['kamailio'], ['kamailio', 'kamailio']),
+  'heartbeat:ldirectord': needs(['ldirectord'], ['ldirectord', 'ldirectord']),
+  'heartbeat:mariadb': needs(['mariadb'], ['mariadbd', 'mariadb-server']),
+  'heartbeat:mysql': needs(['mariadb', 'mysql'], ['mariadbd', 'mariadb-server']),
+  'heartbeat:named': needs(['named'], ['named', 'bind9']),
+  'heartbeat:nfsserver': needs(['nfs-server'], ['exportfs', 'nfs-kernel-server']),
+  'heartbeat:nginx': needs(['nginx'], ['nginx', 'nginx']),
+  // Its programs are those of a version, in a directory of their own.
+  'heartbeat:pgsql': needs(['postgresql']),
+  'heartbeat:podman': needs([], ['podman', 'podman']),
+  'heartbeat:postfix': needs(['postfix'], ['postfix', 'postfix']),
+  'heartbeat:proftpd': needs(['proftpd'], ['proftpd', 'proftpd-core']),
+  'heartbeat:rabbitmq-cluster': needs(['rabbitmq-server'], ['rabbitmqctl', 'rabbitmq-server']),
+  'heartbeat:redis': needs(['redis-server'], ['redis-server', 'redis-server']),
+  'heartbeat:rsyncd': needs(['rsync'], ['rsync', 'rsync']),
+  'heartbeat:slapd': needs(['slapd'], ['slapd', 'slapd']),
+  'heartbeat:Squid': needs(['squid'], ['squid', 'squid']),
+  'heartbeat:varnish': needs(['varnish'], ['varnishd', 'varnish']),
+  'heartbeat:VirtualDomain': needs(['libvirt-guests'], ['virsh', 'libvirt-clients']),
+  'heartbeat:vsftpd': needs(['vsftpd'], ['vsftpd', 'vsftpd']),
+  'linbit:drbd': needs(['drbd'], ['drbdadm', 'drbd-utils']),
+};
+
+const FENCE_AGENTS: readonly (readonly [agents: RegExp, needs: HostNeeds])[] = [
+  [/^fence_(ipmilan(plus)?|idrac|ilo[345]|imm)$/, needs([], ['ipmitool', 'ipmitool'])],
+  [/_snmp$|^fence_(cisco_mds|emerson|ibmblade|ifmib|intelmodular|ipdu|lindypdu)$/, needs([], ['snmpget', 'snmp'])],
+  [/_ssh$|^fence_(virsh|vbox)$/, needs([], ['ssh', 'openssh-client'])],
+  [/^fence_scsi$/, needs([], ['sg_persist', 'sg3-utils'])],
+  [/^fence_mpath$/, needs([], ['mpathpersist', 'multipath-tools'])],
+];
+
+const NOTHING: HostNeeds = { units: [], programs: [] };
+
+/** Of the agent with this name; nothing where the table does not have it. */
+export function hostNeeds(agent: string): HostNeeds {
+  const name = parseAgentName(agent);
+  if (name instanceof NyxError) return NOTHING;
+  if (name.class === 'ocf') return RESOURCE_AGENTS[`${name.provider}:${name.type}`] ?? NOTHING;
+  if (name.class !== 'fence') return NOTHING;
+  return FENCE_AGENTS.find(([agents]) => agents.test(name.type))?.[1] ?? NOTHING;
+}

@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { implementationInWords, implementationOf, isLeftToScript } from './implementation.ts';
+
+const inWords = (type: string, parameters: Record<string, string>, rest: object = {}): string | null => {
+  const implementation = implementationOf(
+    { agent: `ocf:heartbeat:${type}`, resource: 'res', parameters, ...rest },
+    'packaged',
+  );
+  return implementation && implementationInWords(implementation);
+};
+const DISK = { device: '/dev/drbd0', directory: '/srv/nyx', fstype: 'ext4' };
+const clone = {
+  instance: 0,
+  max: 2,
+  nodeMax: 1,
+  globallyUnique: false,
+  notify: false,
+  promotable: false,
+  promotedMax: 0,
+  promotedNodeMax: 0,
+};
+
+test.each<[string, Record<string, string>]>([
+  ['Filesystem', DISK],
+  [
+    'Filesystem',
+    { ...DISK, options: 'noatime,errors=remount-ro', run_fsck: 'no', force_unmount: 'safe', fast_stop: 'yes' },
+  ],
+  ['Filesystem', { device: '/srv/a', directory: '/srv/b', fstype: 'none', options: 'bind' }],
+  ['IPaddr2', { ip: '192.168.2.235' }],
+  [
+    'IPaddr2',
+    { ip: '192.168.2.235', cidr_netmask: '24', nic: 'enp2s0', iflabel: 'web', lvs_support: 'false', mac: '' },
+  ],
+  ['IPaddr2', { ip: '2001:db8::10', cidr_netmask: '64', nic: 'enp2s0' }],
+  ['nginx', {}],
+  ['nginx', { configfile: '/etc/nginx/site.conf', status10url: 'http://127.0.0.1/' }],
+])('%s with %o is built in', (type, parameters) => {
+  expect(inWords(type, parameters)).toBe('built-in');
+});
+
+test.each<[string, Record<string, string>, string]>([
+  ['Filesystem', { ...DISK, fstype: 'nfs' }, 'fstype'],
+  ['Filesystem', { ...DISK, run_fsck: 'force' }, 'run_fsck'],
+  ['Filesystem', { ...DISK, device: 'UUID=1234' }, 'device'],
+  ['Filesystem', { ...DISK, options: 'noatime,loop' }, 'options'],
+  ['Filesystem', { ...DISK, directory: '/' }, 'directory'],
+  ['Filesystem', { directory: '/srv/nyx', fstype: 'ext4' }, 'device'],
+  ['Filesystem', { device: '/srv/a', directory: '/srv/b', fstype: 'none', options: 'bind,ro' }, 'fstype'],
+  ['IPaddr2', {}, 'ip'],
+  ['IPaddr2', { ip: '192.168.2' }, 'ip'],
+  ['IPaddr2', { ip: '192.168.2.256' }, 'ip'],
+  ['IPaddr2', { ip: 'fe80::1', nic: 'enp2s0' }, 'ip'],
+  ['IPaddr2', { ip: '192.168.2.235', cidr_netmask: '33' }, 'cidr_netmask'],
+  ['IPaddr2', { ip: '192.168.2.235', nic: 'enp2s0:1' }, 'nic'],
+  ['IPaddr2', { ip: '192.168.2.235', lvs_support: 'true' }, 'lvs_support'],
+  ['IPaddr2', { ip: '192.168.2.235', constructor: 'x' }, 'constructor'],
+  ['nginx', { options: '-g "daemon off;"' }, 'options'],
+  ['nginx', { trace_ra: '1' }, 'trace_ra'],
+])('%s with %o is left to the script', (type, parameters, because) => {
+  expect(inWords(type, parameters)).toBe(`script (${because})`);
+});
+
+test('the script runs where it was changed, where somebody wants it, and for instances of an address', () => {
+  const request = { agent: 'ocf:heartbeat:nginx', resource: 'res', parameters: {} };
+  expect(implementationOf(request, 'changed')).toEqual({ runs: 'script', because: 'changed' });
+  expect(implementationOf(request, 'missing')).toEqual({ runs: 'script', because: 'missing' });
+  expect(inWords('nginx', {}, { meta: { 'built-in': 'false' } })).toBe('script (built-in: false)');
+  expect(inWords('nginx', {}, { clone })).toBe('built-in');
+  expect(inWords('IPaddr2', { ip: '192.168.2.235' }, { clone })).toBe('script (clone)');
+  expect(inWords('IPaddr2', { ip: '192.168.2.235' }, { resource: 'res:1' })).toBe('script (clone)');
+});
+
+test('a secret is no argument of a program', () => {
+  expect(inWords('Filesystem', DISK, { secretParameters: ['device'] })).toBe('script (device)');
+});
+
+test('an agent that exists in one form has no choice', () => {
+  expect(implementationOf({ agent: 'ocf:heartbeat:Dummy', resource: 'res', parameters: {} }, 'packaged')).toBeNull();
+});
+
+test('what starts, stops and plainly looks is built in, and what looks deeper is not', () => {
+  expect(['start', 'stop', 'monitor'].map((action) => isLeftToScript({ action }))).toEqual([false, false, false]);
+  expect(isLeftToScript({ action: 'monitor', checkLevel: 10 })).toBe(true);
+  expect(isLeftToScript({ action: 'validate-all' })).toBe(true);
+});

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { addressDigits, gatewayOn, networkWith } from './route-tables.ts';
+
+const ROUTES = `Iface	Destination	Gateway 	Flags	RefCnt	Use	Metric	Mask		MTU	Window	IRTT
+eth0	00000000	0102A8C0	0003	0	0	0	00000000	0	0	0
+eth1	0000A8C0	00000000	0001	0	0	0	0000FFFF	0	0	0
+eth0	0002A8C0	00000000	0001	0	0	0	00FFFFFF	0	0	0
+eth2	0003A8C0	00000000	0001	0	0	0	00FFFFFF	0	0	0
+eth3	0003A8C0	00000000	0001	0	0	100	00FFFFFF	0	0	0
+`;
+const NONE = '0'.repeat(32);
+const IPV6_ROUTES = `20010db8000000000000000000000000 40 ${NONE} 00 ${NONE} 00000100 00000003 00000000 00000001     eth0
+20010db8000000000000000000000001 80 ${NONE} 00 ${NONE} 00000000 00000002 00000000 80200001     eth0
+${NONE} 00 ${NONE} 00 fe800000000000000000000000000001 00000400 00000001 00000000 00000003     eth0
+${NONE} 00 ${NONE} 00 ${NONE} ffffffff 00000001 00000000 00200200       lo
+`;
+
+test('an address belongs to the smallest network that has it, and of equal ones to the last', () => {
+  expect(networkWith(ROUTES, '192.168.2.235', null)).toMatchObject({ interfaceName: 'eth0', prefixLength: 24 });
+  expect(networkWith(ROUTES, '192.168.9.1', null)).toMatchObject({ interfaceName: 'eth1', prefixLength: 16 });
+  expect(networkWith(ROUTES, '192.168.3.1', null)).toMatchObject({ interfaceName: 'eth3', prefixLength: 24 });
+  expect(networkWith(ROUTES, '192.168.2.235', 'eth1')).toMatchObject({ interfaceName: 'eth1', prefixLength: 16 });
+});
+
+test('a way through a gateway is no network of this host', () => {
+  expect(networkWith(ROUTES, '10.0.0.1', null)).toBeNull();
+  expect(networkWith(IPV6_ROUTES, '2001:db9::1', null)).toBeNull();
+  expect(gatewayOn(ROUTES, 'eth0')).toBe('192.168.2.1');
+  expect(gatewayOn(ROUTES, 'eth1')).toBeNull();
+});
+
+test('an IPv6 address is found however it is written', () => {
+  expect(networkWith(IPV6_ROUTES, '2001:DB8:0::10', null)).toMatchObject({ interfaceName: 'eth0', prefixLength: 64 });
+  expect(addressDigits('2001:db8::ffff:1.2.3.4')).toBe('20010db8000000000000ffff01020304');
+  expect(addressDigits('::1')).toBe(`${'0'.repeat(31)}1`);
+  expect(addressDigits('1.2.3.4')).toBe('01020304');
+});

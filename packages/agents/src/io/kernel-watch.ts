@@ -1,0 +1,123 @@
+/**
+ * Tells by the kernel's own notices that something has happened to a resource: its last process has ended, its address was removed or has
+ * lost its carrier, its file system was unmounted. The monitor then runs at once and says what that means.
+ *
+ * One program watches the addresses of this host for all resources, and one its mounts. Where they are missing, monitors are all there is.
+ */
+import { networkInterfaces } from 'node:os';
+import type { DeathDetection, OperationRequest } from '../contract.ts';
+import { readNetworkNotice, type WatchedPart, watchedPart } from '../core/kernel-notices.ts';
+import { EventProgram } from './event-program.ts';
+import { mountPointOf, mountPoints } from './mount-table.ts';
+import type { DeathWatch, OnKernelNotice } from './node-agent-executor.ts';
+import type { ResourceGroups } from './resource-groups.ts';
+
+interface Watched {
+  part: WatchedPart;
+  readonly notify: () => void;
+  /** Whether it was there when it was last looked. */
+  isThere: boolean;
+}
+
+/** The interface that has the address, while it can be used. One with a label stands there under the label. */
+function interfaceWith(address: string): string | null {
+  const all = Object.entries(networkInterfaces());
+  const [label] = all.find(([, entries]) => entries?.some((entry) => entry.address === address)) ?? [];
+  return label?.split(':', 1)[0] ?? null;
+}
+
+/** What is watched, as the kernel names it. */
+const asNamedByKernel = async (part: WatchedPart): Promise<WatchedPart> =>
+  part.kind === 'mount'
+    ? { ...part, directory: await mountPointOf(part.directory) }
+    : { ...part, interfaceName: interfaceWith(part.address) ?? part.interfaceName };
+
+export class KernelWatch implements DeathWatch {
+  readonly #groups: ResourceGroups;
+  readonly #parts = new Map<string, Watched>();
+  readonly #programs: Readonly<Record<WatchedPart['kind'], EventProgram>>;
+
+  constructor(groups: ResourceGroups) {
+    this.#groups = groups;
+    this.#programs = {
+      address: new EventProgram(['ip', '-oneline', 'monitor', 'link', 'address'], {
+        onLine: (line) => this.#onNetworkLine(line),
+        onResumed: () => this.#notify('address', () => true),
+      }),
+      mount: new EventProgram(['findmnt', '--poll=umount,move', '--noheadings', '--output=ACTION'], {
+        onLine: () => this.#onUnmount(),
+        onResumed: () => this.#onUnmount(),
+      }),
+    };
+  }
+
+  detection(resource: string): DeathDetection {
+    const detection = this.#groups.detection(resource);
+    const watched = this.#parts.get(resource);
+    if (detection.by === 'kernel event' || !watched) return detection;
+    const { kind } = watched.part;
+    return this.#programs[kind].isRunning
+      ? { by: 'kernel event' }
+      : { by: 'monitor interval', reason: `the program that tells of each ${kind} of this host does not run` };
+  }
+
+  /** The program that would tell of the resource is started while nobody waits, and runs from then on. */
+  prepare(request: OperationRequest): void {
+    const part = watchedPart(request);
+    if (part !== null) this.#programs[part.kind].start();
+  }
+
+  watch(request: OperationRequest, onNotice: OnKernelNotice): void {
+    const { resource } = request;
+    const part = watchedPart(request);
+    // What an address or a mount leaves running is not what it consists of.
+    this.#groups.watch(resource, () => onNotice(part === null ? 'processes ended' : 'state changed'));
+    if (part === null) return;
+    const watched: Watched = { part, notify: () => onNotice('state changed'), isThere: true };
+    this.#parts.set(resource, watched);
+    this.prepare(request);
+    void asNamedByKernel(part).then((named) => {
+      watched.part = named;
+    });
+  }
+
+  unwatch(resource: string): void {
+    this.#groups.unwatch(resource);
+    this.#parts.delete(resource);
+  }
+
+  close(): void {
+    this.#groups.close();
+    this.#parts.clear();
+    for (const program of Object.values(this.#programs)) program.stop();
+  }
+
+  #notify(kind: WatchedPart['kind'], isAbout: (watched: Watched) => boolean): void {
+    for (const watched of [...this.#parts.values()])
+      if (watched.part.kind === kind && isAbout(watched)) watched.notify();
+  }
+
+  #onNetworkLine(line: string): void {
+    const notice = readNetworkNotice(line);
+    if (notice === null) return;
+    this.#notify('address', (watched) => {
+      const { part } = watched;
+      if (part.kind !== 'address') return false;
+      if (notice.kind === 'address-removed') return notice.address === part.address;
+      if (notice.interfaceName !== part.interfaceName) return false;
+      // The kernel tells of an interface also where nothing has changed that matters here.
+      const wasThere = watched.isThere;
+      watched.isThere = notice.isUsable;
+      return wasThere && !notice.isUsable;
+    });
+  }
+
+  #onUnmount(): void {
+    const mounted = new Set(mountPoints());
+    this.#notify('mount', (watched) => {
+      const wasThere = watched.isThere;
+      watched.isThere = watched.part.kind === 'mount' && mounted.has(watched.part.directory);
+      return wasThere && !watched.isThere;
+    });
+  }
+}

@@ -1,0 +1,94 @@
+/** The programs of the host that a built-in agent runs for one operation, on record while they do, as an agent's own process is. */
+import type { HostPrograms, ProgramEnd } from '../builtin/builtin-agent.ts';
+import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
+import { printableTail } from '../core/printable-text.ts';
+import { tellingLine } from '../core/telling-line.ts';
+import { secretValues } from './agent-class.ts';
+import { agentBaseEnvironment } from './agent-environment.ts';
+import { type AgentProcessSurroundings, startAgentProcess } from './agent-process.ts';
+import { HostCommands } from './host-commands.ts';
+import { OPERATION_MARKER, type OperationRecords, type RunRecord } from './operation-records.ts';
+import type { AgentGroups } from './program-class.ts';
+
+/** What nobody waits for is over by then, or killed. */
+const LEFT_MAX_MS = 60_000;
+
+export class RecordedPrograms implements HostPrograms {
+  readonly #request: OperationRequest;
+  readonly #records: OperationRecords;
+  readonly #surroundings: AgentProcessSurroundings;
+  readonly #groups: AgentGroups;
+  readonly #startedMs: number;
+  #record: RunRecord | null = null;
+  #running: HostCommands | null = null;
+  #isCancelled = false;
+
+  constructor(
+    request: OperationRequest,
+    records: OperationRecords,
+    surroundings: AgentProcessSurroundings,
+    groups: AgentGroups,
+  ) {
+    this.#request = request;
+    this.#records = records;
+    this.#surroundings = surroundings;
+    this.#groups = groups;
+    this.#startedMs = surroundings.clock.nowMs();
+  }
+
+  run(file: string, ...args: readonly string[]): Promise<ProgramEnd> {
+    return this.#run(null, file, args);
+  }
+
+  runAsResource(file: string, ...args: readonly string[]): Promise<ProgramEnd> {
+    return this.#run(this.#groups.groupFor(this.#request), file, args);
+  }
+
+  leave(file: string, ...args: readonly string[]): void {
+    const group = this.#groups.groupFor(this.#request);
+    const environment = agentBaseEnvironment({});
+    const request = {
+      file,
+      args,
+      environment,
+      timeoutMs: LEFT_MAX_MS,
+      ...(group === null ? {} : { joinGroup: group }),
+    };
+    void startAgentProcess(request, this.#surroundings);
+  }
+
+  left(): readonly { readonly pid: number }[] {
+    return this.#groups.processesOf(this.#request.resource);
+  }
+
+  /** Ends the program under way, and starts no other. */
+  cancel(): void {
+    this.#isCancelled = true;
+    this.#running?.cancel();
+  }
+
+  /** The operation is over. */
+  end(): void {
+    if (this.#record) this.#records.end(this.#record);
+  }
+
+  async #run(group: string | null, file: string, args: readonly string[]): Promise<ProgramEnd> {
+    // Most monitors come to their answer without a program, and need no record.
+    this.#record ??= this.#records.begin(this.#request);
+    const record = this.#record;
+    const commands = new HostCommands(
+      {
+        timeoutMs: this.#request.timeoutMs - (this.#surroundings.clock.nowMs() - this.#startedMs),
+        environment: { [OPERATION_MARKER]: record.marker },
+        onStarted: (pid) => record.started(pid),
+        ...(group === null ? {} : { joinGroup: group }),
+      },
+      this.#surroundings,
+    );
+    this.#running = commands;
+    if (this.#isCancelled) commands.cancel();
+    const { exitCode, stdout, stderr } = await commands.call(file, ...args);
+    const complaint = tellingLine(printableTail(stderr, OUTPUT_TAIL_MAX, secretValues(this.#request)));
+    return { exitCode, stdout, complaint };
+  }
+}

@@ -1,0 +1,62 @@
+/** Namespaces in which the agents of Debian's packages can be tried without a trace on this host. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { makeControlGroupRoot } from '../src/io/control-group-root.ts';
+
+const NEEDED = [
+  '/usr/lib/ocf/resource.d/heartbeat/IPaddr2',
+  '/usr/lib/ocf/resource.d/heartbeat/Filesystem',
+  '/usr/sbin/nginx',
+];
+
+/** The flags of `unshare` that work here, or why there are none. */
+export function ownNamespaces(): readonly string[] | string {
+  const missing = NEEDED.filter((path) => !existsSync(path));
+  if (missing.length > 0) return `${missing.join(', ')} are not installed`;
+  for (const flags of [
+    ['-n', '-m'],
+    ['-U', '-r', '-n', '-m'],
+  ]) {
+    if (spawnSync('unshare', [...flags, 'mount', '-t', 'tmpfs', 'tmpfs', '/run']).status === 0) return flags;
+  }
+  return 'this user may make no namespaces';
+}
+
+/** `/sys` shows the interfaces of whoever has mounted it. To be called inside, with a `/run` that is private. */
+export function showOwnInterfaces(): void {
+  const script = `mkdir /run/sys && mount -t sysfs sysfs /run/sys
+    for each in devices/virtual/net class/net; do mount --bind "/run/sys/$each" "/sys/$each"; done`;
+  execFileSync('sh', ['-ec', script]);
+}
+
+export interface Session {
+  /** What it has printed: lines of JSON. */
+  readonly lines: readonly unknown[];
+  readonly stderr: string;
+  readonly status: number | null;
+  readonly hasGroups: boolean;
+}
+
+/** Runs the program in namespaces of its own, with a directory and the name of a control group, both of which are gone afterwards. */
+export function runSession(namespaces: readonly string[], program: string, timeoutMs: number): Session {
+  const directory = mkdtempSync(join(tmpdir(), 'nyx-real-agents-'));
+  const controlGroup = `nyx-test-real-${process.pid}`;
+  const argv = [...namespaces, process.execPath, program, directory, controlGroup];
+  const { stdout, stderr, status } = spawnSync('unshare', argv, {
+    encoding: 'utf8',
+    timeout: timeoutMs,
+    killSignal: 'SIGKILL',
+  });
+  const groups = makeControlGroupRoot(controlGroup);
+  if ('directory' in groups) {
+    for (const entry of readdirSync(groups.directory, { withFileTypes: true })) {
+      if (entry.isDirectory()) rmdirSync(join(groups.directory, entry.name));
+    }
+    rmdirSync(groups.directory);
+  }
+  rmSync(directory, { recursive: true, force: true });
+  const lines = stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line) as unknown]));
+  return { lines, stderr, status, hasGroups: 'directory' in groups };
+}
