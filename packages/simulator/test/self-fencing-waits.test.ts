@@ -57,9 +57,10 @@ function arrives(message: LinkMessage, sentMs: number, isTurnedAway = false): vo
   checker.onPacketHandled(MEMBER, packet);
 }
 
-/** At that moment the member counts the lost node as reset. */
+/** At that moment the waiting of the member is over, and it counts the lost node as reset. */
 function fences(atMs: number): void {
   nowMs = atMs;
+  checker.onTrace(MEMBER, { type: 'reset-awaited', ...LOST });
   checker.onTrace(MEMBER, { type: 'self-fenced', ...LOST });
 }
 
@@ -82,4 +83,10 @@ test('a heartbeat that was turned away asks for no waiting, nor does what is no 
   arrives(HEARTBEAT, 500, true);
   arrives(FRAGMENT, 600);
   fences(100 + WAIT_MS);
+});
+
+test('a member that has not waited itself counts nobody as reset', () => {
+  arrives(HEARTBEAT, 100);
+  nowMs = 100 + WAIT_MS;
+  expect(() => checker.onTrace(MEMBER, { type: 'self-fenced', ...LOST })).toThrow(checker.property);
 });

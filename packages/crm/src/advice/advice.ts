@@ -6,13 +6,21 @@
 
 import { NyxError } from '@nyx/foundation';
 import { type ClusterModel, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
-import { agentsNamed, checkDocument, type KnownAgents, type Surroundings } from '../configuration/index.ts';
+import {
+  agentsNamed,
+  checkDocument,
+  type KnownAgents,
+  mayFollow,
+  type Surroundings,
+  secretsNamed,
+} from '../configuration/index.ts';
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
 import { type RehearsalBasis, rehearse } from '../controller/rehearsal.ts';
 import { readDocument, rememberingEnvironment } from '../io/environment.ts';
+import { withNewcomer } from '../joining/index.ts';
 
 /** What would follow from the change, where `check` is what is said of its document. */
 function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -40,6 +48,11 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
       const reading = readDocument(document, '');
       return reading.ok ? reading.digest : '';
     },
+    /** Whether a node may go from the one document to the other at once. */
+    mayFollow: (before: string, after: string): boolean => {
+      const [one, other] = [readDocument(before, ''), readDocument(after, '')];
+      return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
+    },
     plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null) =>
       planOf(basis, change, check(change.document, change.origin, agents)),
     simulate: (model: ClusterModel, { at, ...request }: SimulationRequest) =>
@@ -47,6 +60,8 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
     why,
     whyNot,
     whatIf,
+    withNewcomer,
+    secretsNamed,
   };
 };
 

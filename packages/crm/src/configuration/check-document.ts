@@ -9,8 +9,8 @@ export function checkDocument(document: string, origin: string, surroundings: Su
   const problems = result.ok ? result.warnings : result.errors;
   return {
     valid: result.ok,
-    problems: problems.map(({ severity, code, line, column, message, remedy, rendered }) => {
-      return { severity, code, line, column, message, remedy, rendered };
+    problems: problems.map(({ severity, code, line, column, message, remedy, command, rendered }) => {
+      return { severity, code, line, column, message, remedy, command, rendered };
     }),
   };
 }

@@ -158,10 +158,14 @@ export interface ResourceMeta {
   readonly multipleActive: 'stop-start' | 'stop-unexpected' | 'stop-only' | 'block';
   /** Whether it moves without a stop, by its agent's `migrate_to` and `migrate_from`. */
   readonly liveMigration: boolean;
+  /** False: the agent's script runs, also where Nyx has the agent built in. */
+  readonly builtIn: boolean;
 }
 
 /** What can be otherwise at some times: settings that nothing but plans is made with. */
-export type TimedSettings = Readonly<Partial<Omit<ResourceMeta, 'targetRole' | 'isManaged' | 'maintenance'>>>;
+export type TimedSettings = Readonly<
+  Partial<Omit<ResourceMeta, 'targetRole' | 'isManaged' | 'maintenance' | 'builtIn'>>
+>;
 
 /** Settings that hold while a condition about the time does. Of several the last has the say. */
 export interface SettingsWhile {
@@ -329,12 +333,14 @@ export interface ConfigurationDefaults extends ResourceMeta {
   readonly operationTimeoutMs: number;
   /** Whether a resource moves with its first failed start, whatever its migration threshold is. */
   readonly startFailureIsFatal: boolean;
+  /** For how long a node must have been silent before it is isolated, unless its device says that it has no power; `null`: by the timing profile. */
+  readonly isolationPatienceMs: number | null;
   /** What nodes without quorum do with what they run. */
   readonly withoutQuorum: Exclude<NoQuorumPolicy, 'fence'>;
 }
 
-/** What an alert can select; which entries of the journal that is, `controller/alerting.ts` says. */
-export type AlertEvent = 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
+/** What an alert can select; which entries of the journal that is, `controller/news/selection.ts` says. */
+export type AlertEvent = 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
 
 /** Who is told, and how: a channel of Mattermost, whoever takes JSON, people by mail, a program that Pacemaker knows as an alert agent. */
 export type AlertReceiver =
@@ -356,6 +362,12 @@ export interface AlertConfiguration {
   readonly events: readonly AlertEvent[];
   /** How long one delivery may take. */
   readonly timeoutMs: number;
+}
+
+/** Where clients reach a service, a top-level resource: `http://…`, `https://…` or `tcp://ADDRESS:PORT`. */
+export interface ServiceAddress {
+  readonly service: string;
+  readonly address: string;
 }
 
 /** The device that resets a host when its ring process does not feed it. */
@@ -386,4 +398,6 @@ export interface ClusterConfiguration {
   readonly maintenance: boolean;
   readonly defaults: ConfigurationDefaults;
   readonly alerts: readonly AlertConfiguration[];
+  /** Each node asks there, so that people are told for how long clients were without an answer. Nothing is decided by it. */
+  readonly clients: readonly ServiceAddress[];
 }

@@ -23,6 +23,8 @@ export interface ConfigurationError {
   readonly allowed: string | null;
   /** What to do. */
   readonly remedy: string;
+  /** What to type on the host that was looked at, where that alone settles it, else `null`. */
+  readonly command: string | null;
   /** The whole message for people: the place, the sentence, the line of the document with a mark, what is allowed, the remedy. */
   readonly rendered: string;
 }

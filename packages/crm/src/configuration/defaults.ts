@@ -1,4 +1,5 @@
 /** What holds where the document says nothing, and why. */
+import type { TimingProfile } from '@nyx/membership';
 import {
   type AlertEvent,
   type AlertReceiver,
@@ -22,9 +23,11 @@ export const DEFAULTS: ConfigurationDefaults = {
   requires: null,
   multipleActive: 'stop-start',
   liveMigration: false,
+  builtIn: true,
   operationTimeoutMs: 20_000,
   // What does not start at once hardly starts at the third time; another node may do better.
   startFailureIsFatal: true,
+  isolationPatienceMs: null,
   withoutQuorum: 'stop',
 };
 
@@ -36,6 +39,16 @@ export const PLACEMENT: PlacementConfiguration = {
 
 /** The score of a preference without one: it decides where a resource starts, and moves nothing that runs. */
 export const PREFERENCE_SCORE = 50;
+
+/**
+ * A switch that loses a link finds another way within a second or so, and a host that swaps is back by then. With `fast` hosts and networks are
+ * promised to be better.
+ */
+export const ISOLATION_PATIENCE_MS: Readonly<Record<TimingProfile, number>> = {
+  fast: 500,
+  default: 1500,
+  'wide-area': 8000,
+};
 
 /** Management controllers take their time: most answer within seconds, some need most of a minute. */
 export const FENCE_TIMEOUT_MS = 60_000;
@@ -49,7 +62,7 @@ export const WATCHDOG_TIMEOUT_MS = 10_000;
 
 export const ALERT_TIMEOUT_MS = 10_000;
 /** What people are told of where nothing is selected. */
-const EVENTS_FOR_PEOPLE: readonly AlertEvent[] = ['failover', 'fencing', 'failure', 'node'];
+const EVENTS_FOR_PEOPLE: readonly AlertEvent[] = ['service', 'redundancy'];
 /** What alert agents expect, which choose by themselves. */
 const EVENTS_FOR_PROGRAMS: readonly AlertEvent[] = ['fencing', 'node', 'operation'];
 

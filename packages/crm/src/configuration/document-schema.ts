@@ -6,9 +6,9 @@
  */
 import { NODE_ID_MAX } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
-import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Constraint } from './constraint-schema.ts';
 import { LIMITS } from './limits.ts';
+import { meta } from './meta-schema.ts';
 import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
 
@@ -166,85 +166,6 @@ const Operations = Mapping({
   ),
 });
 
-const lasting = {
-  priority: Type.Optional(
-    Type.Integer({
-      minimum: -SCORE_INFINITY,
-      maximum: SCORE_INFINITY,
-      description: 'Who goes first where not all can run. 0 by default.',
-    }),
-  ),
-  stickiness: Type.Optional(
-    Type.Union([Type.Integer({ minimum: 0, maximum: SCORE_INFINITY }), Type.Literal('must')], {
-      description: 'How strongly it stays where it is. 100 by default.',
-    }),
-  ),
-  'migration-threshold': Type.Optional(
-    Type.Union([Type.Integer({ minimum: 1, maximum: SCORE_INFINITY - 1 }), Type.Literal('never')], {
-      description: 'The number of failures on a node after which it moves. 3 by default.',
-    }),
-  ),
-  'failure-timeout': Type.Optional(
-    Type.Union([Duration('', SECOND, 49 * DAY), Type.Literal('never')], {
-      description: 'How long after the last failure the failures are forgotten. 1h by default.',
-    }),
-  ),
-  'target-role': Type.Optional(
-    OneOf(
-      ['Started', 'Unpromoted', 'Stopped'],
-      'Whether it shall run, and whether it may be promoted. `Started` by default.',
-    ),
-  ),
-  'is-managed': Type.Optional(
-    Type.Boolean({ description: 'False: it is watched, and never started or stopped. True by default.' }),
-  ),
-  maintenance: Type.Optional(
-    Type.Boolean({ description: 'True: it is left alone, neither started, stopped nor watched. False by default.' }),
-  ),
-  critical: Type.Optional(
-    Type.Boolean({
-      description: 'False: it stops rather than have what it runs with move for its failures. True by default.',
-    }),
-  ),
-  requires: Type.Optional(
-    OneOf(
-      ['nothing', 'quorum', 'fencing', 'unfencing'],
-      'What has to be so before it starts: the partition has quorum, lost nodes are isolated, its own node is not cut off. `fencing` by default, and `unfencing` where a device has `unfence`.',
-    ),
-  ),
-  'multiple-active': Type.Optional(
-    OneOf(
-      ['stop-start', 'stop-unexpected', 'stop-only', 'block'],
-      'What is done where it is found running more often than it may. `stop-start` by default: everywhere stopped, then started once.',
-    ),
-  ),
-  'live-migration': Type.Optional(
-    Type.Boolean({ description: 'True: it moves without a stop, where its agent can do that. False by default.' }),
-  ),
-};
-const { 'target-role': _role, 'is-managed': _managed, maintenance: _maintenance, ...timed } = lasting;
-const MAINTENANCE_INSTEAD = 'Say it when it is to be so: `nyxctl maintenance on`.';
-
-const meta = {
-  ...lasting,
-  when: Type.Optional(
-    Entries(
-      'time-condition',
-      Mapping(timed, {
-        nyx: {
-          keysInstead: {
-            'target-role': 'Write a constraint: `{ locate: NAME, avoid: hours 8-17, score: must }`.',
-            'is-managed': MAINTENANCE_INSTEAD,
-            maintenance: MAINTENANCE_INSTEAD,
-            parameters: 'Write them under `parameters-on`, by the same condition.',
-          },
-        },
-      }),
-      'What is otherwise at some times, by condition: `{ weekdays 6: { stickiness: 0 } }`. The last that holds has the say.',
-    ),
-  ),
-};
-
 const settings = {
   parameters: Type.Optional(Entries('attribute-name', ParameterText, PARAMETERS)),
   'parameters-on': Type.Optional(
@@ -392,6 +313,9 @@ const Defaults = Mapping({
         'Whether a resource moves with its first failed start, whatever its `migration-threshold` is. True by default.',
     }),
   ),
+  'isolation-patience': Type.Optional(
+    Duration('How long a node is silent before it is isolated, unless it has no power.', 0, 600 * SECOND),
+  ),
 });
 
 const Alert = Mapping({
@@ -412,9 +336,13 @@ const Alert = Mapping({
   ),
   user: Type.Optional(VerbatimText),
   events: Type.Optional(
-    Type.Array(OneOf(['failover', 'fencing', 'failure', 'node', 'operation'], 'A kind of event.'), {
-      description: 'What is told. By default all but `operation`; to an alert agent `fencing`, `node` and `operation`.',
-    }),
+    Type.Array(
+      OneOf(['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'], 'A kind of event.'),
+      {
+        description:
+          'What is told. By default `service` and `redundancy`; to an alert agent `fencing`, `node` and `operation`.',
+      },
+    ),
   ),
   timeout: Type.Optional(Duration('How long one delivery may take. 10s by default.', 100, 5 * 60 * SECOND)),
 });
@@ -472,6 +400,14 @@ export const DocumentSchema = Mapping({
   ),
   defaults: Type.Optional(Defaults),
   alerts: Type.Optional(Entries('identifier', Alert, 'Who is told of events, by id.', LIMITS.alerts)),
+  clients: Type.Optional(
+    Entries(
+      'identifier',
+      Text('service-address', 'What its clients ask.'),
+      'Where clients reach a service, by its resource: `{ site: http://192.168.2.235/ }`. People are told for how long they got no answer.',
+      LIMITS.clients,
+    ),
+  ),
 });
 
 /** The document as a value, complete and of the right shape. */

@@ -170,6 +170,7 @@ class DocumentText {
     const colon = this.#colonOf(pair);
     const [, end] = this.#spanOf(pair);
     const start = pair.value?.range[0] ?? colon;
+    if (text === '') return this.#replace([colon, end], '');
     const isBeside = !this.#text.slice(colon, start).includes('\n');
     return isBeside ? this.#replace([start, end], text) : this.#replace([colon, end], ` ${text}`);
   }

@@ -23,8 +23,32 @@ export function managesSomething(configuration: ClusterConfiguration): boolean {
   return all.length === 0 || all.some(({ meta }) => meta.isManaged && !meta.maintenance);
 }
 
+interface Placed {
+  readonly all: readonly PlacedPrimitive[];
+  readonly byId: ReadonlyMap<string, PlacedPrimitive>;
+}
+
+/** A plan asks for each resource many times. Nobody changes a configuration, so it is worked out once for each. */
+const known = new WeakMap<ClusterConfiguration, Placed>();
+
+function placedIn(configuration: ClusterConfiguration): Placed {
+  const before = known.get(configuration);
+  if (before) return before;
+  const all = placeAll(configuration);
+  const placed = { all, byId: new Map(all.map((each) => [each.primitive.id, each])) };
+  known.set(configuration, placed);
+  return placed;
+}
+
 /** Every primitive with what holds for it, in the order as written, members in the order of their group. */
-export function placedPrimitives(configuration: ClusterConfiguration): readonly PlacedPrimitive[] {
+export const placedPrimitives = (configuration: ClusterConfiguration): readonly PlacedPrimitive[] =>
+  placedIn(configuration).all;
+
+/** The primitive of that id. */
+export const placedPrimitive = (configuration: ClusterConfiguration, id: string): PlacedPrimitive | undefined =>
+  placedIn(configuration).byId.get(id);
+
+function placeAll(configuration: ClusterConfiguration): readonly PlacedPrimitive[] {
   const { operationTimeoutMs: _, ...defaults } = configuration.defaults;
   return configuration.resources.flatMap((resource): readonly PlacedPrimitive[] => {
     const clone = resource.kind === 'clone' ? resource : null;

@@ -29,6 +29,7 @@ export type {
   ResourceMeta,
   ResourceOperations,
   SecretReference,
+  ServiceAddress,
   SettingsWhile,
   TimingConfiguration,
   TimingName,
@@ -36,10 +37,13 @@ export type {
 } from './cluster-configuration.ts';
 export { SCORE_INFINITY } from './cluster-configuration.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './configuration-error.ts';
+export { ISOLATION_PATIENCE_MS } from './defaults.ts';
 export { SETTINGS } from './document-schema.ts';
 export { type DocumentEdit, type DocumentPath, editDocument, readValue } from './edit-document.ts';
 export { editorSchema } from './editor-schema.ts';
 export { managesSomething, type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
+export { type DeviceUse, devicesFor, splitSecrets, unfencingDevices, useOf, withCompanions } from './fence-devices.ts';
+export { floatingAddresses } from './floating-addresses.ts';
 export {
   instanceCount,
   isPromotable,
@@ -50,10 +54,10 @@ export {
   primitiveOf,
 } from './instances.ts';
 export { parseAddress } from './ip-address.ts';
-export { type LocalPart, localDifferences } from './local-differences.ts';
+export { keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
 export { localPartOf } from './local-part.ts';
 export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';
-export { agentsNamed, type ReadConfigurationResult, readConfiguration } from './read-configuration.ts';
+export { agentsNamed, type ReadConfigurationResult, readConfiguration, secretsNamed } from './read-configuration.ts';
 export type {
   AgentDescription,
   CheckTiming,
@@ -62,4 +66,5 @@ export type {
   KnownAgents,
   Surroundings,
 } from './surroundings.ts';
-export { SECRETS_DIRECTORY } from './surroundings.ts';
+export { SECRETS_DIRECTORY, writeSecret } from './surroundings.ts';
+export { takenFrom, withVersion } from './taken-from.ts';

@@ -5,7 +5,7 @@
  * behind that, `web:1`, and is a resource of its own: it runs on one node at most.
  */
 import type { CloneConfiguration, ClusterConfiguration } from './cluster-configuration.ts';
-import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
+import { type PlacedPrimitive, placedPrimitive } from './effective-meta.ts';
 
 /** How many instances a clone has, at most. */
 export const instanceCount = ({ nodes }: ClusterConfiguration, { instances }: CloneConfiguration): number =>
@@ -18,10 +18,8 @@ export const isPromotable = ({ resources }: ClusterConfiguration, id: string): b
 const withoutNumber = (name: string): string => name.split(':', 1)[0] ?? name;
 
 /** The primitive that a resource on record is, or is an instance of. */
-export function primitiveOf(configuration: ClusterConfiguration, resource: string): PlacedPrimitive | undefined {
-  const id = withoutNumber(resource);
-  return placedPrimitives(configuration).find(({ primitive }) => primitive.id === id);
-}
+export const primitiveOf = (configuration: ClusterConfiguration, resource: string): PlacedPrimitive | undefined =>
+  placedPrimitive(configuration, withoutNumber(resource));
 
 /** The name on record of what plans call `resource`: they give every instance of a clone a number. */
 export const nameOnRecord = (configuration: ClusterConfiguration, resource: string): string =>

@@ -23,6 +23,20 @@ export function parseAddress(text: string): IpAddress | null {
   return { family: 'IPv6', canonical, usable: !unspecified && !multicast };
 }
 
+const bitsOf = (numbers: readonly number[], width: number): string =>
+  numbers.map((number) => number.toString(2).padStart(width, '0')).join('');
+
+/** Whether `address` is in the network that `network.address` is in, with a prefix of so many bits. */
+export function isInNetwork(address: string, network: { readonly address: string; readonly prefix: number }): boolean {
+  const bits = (text: string): string | null => {
+    const [ipv4, ipv6] = [parseIpv4(text), parseIpv6(text)];
+    return ipv4 ? bitsOf(ipv4, 8) : ipv6 && bitsOf(ipv6, 16);
+  };
+  const [one, other] = [bits(address), bits(network.address)];
+  if (one === null || other === null || one.length !== other.length) return false;
+  return one.slice(0, network.prefix) === other.slice(0, network.prefix);
+}
+
 function parseIpv4(text: string): readonly number[] | null {
   const parts = text.split('.');
   if (parts.length !== 4 || !parts.every((part) => /^(0|[1-9]\d{0,2})$/.test(part))) return null;

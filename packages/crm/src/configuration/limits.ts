@@ -20,6 +20,8 @@ export const LIMITS = {
   /** Entries of templates, counted for each resource that uses them. */
   templateEntries: 50_000,
   alerts: 100,
+  /** Each is asked twice a second. */
+  clients: 10,
 } as const;
 
 /** Reading ends with this many mistakes: nobody reads more at once. As many warnings are kept. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
-import { localDifferences } from './local-differences.ts';
+import { keepsLinks, localDifferences } from './local-differences.ts';
 import { readConfiguration } from './read-configuration.ts';
 
 const NODES = 'nodes: { one: { id: 1, links: [10.0.0.1] }, two: { id: 2, links: [10.0.0.2] } }';
@@ -29,13 +29,28 @@ describe('the differences of local parts', () => {
       true,
       [],
     ],
-    ['a name', document('', NODES.replace('two', 'three')), true, ['nodes']],
-    ['timing and quorum', document('timing: fast\nquorum: { wait-for-all: false }\n'), false, ['timing', 'quorum']],
-    ['votes', document('', NODES.replace('0.1]', '0.1], votes: 2')), false, ['nodes', 'quorum']],
+    ['a name', document('', NODES.replace('two', 'three')), true, []],
+    ['timing and quorum', document('timing: fast\nquorum: { wait-for-all: false }\n'), true, ['timing']],
+    ['votes', document('', NODES.replace('0.1]', '0.1], votes: 2')), true, []],
     ['the policy of links', document('link-policy: active\n'), false, ['link-policy']],
     ['the ports', document('ports: { api: 2225 }\n'), false, ['ports']],
     ['the key', document('key: /etc/other.key\n'), false, ['key']],
-  ])('%s', (_, text, links, restart) => {
-    expect(localDifferences(read(document()), read(text))).toEqual({ links, restart });
+  ])('%s', (_, text, ring, restart) => {
+    expect(localDifferences(read(document()), read(text))).toEqual({ ring, restart });
+  });
+});
+
+describe('members may take other nodes all at once', () => {
+  const two = (...links: readonly string[]): string =>
+    `nodes: { one: { id: 1, links: [${links.map((net) => `${net}.1`)}] }, two: { id: 2, links: [${links.map((net) => `${net}.2`)}] } }`;
+  const before = read(document('', two('10.0.0', '10.1.0')));
+  test.each([
+    ['where a link stays', two('10.0.0', '10.2.0'), true],
+    ['where a link is added', two('10.0.0', '10.1.0', '10.2.0'), true],
+    ['not where every link is another', two('10.2.0', '10.3.0'), false],
+    ['not where the links change places', two('10.1.0', '10.0.0'), false],
+    ['where one node stays', 'nodes: { one: { id: 1, links: [10.9.0.1] }, new: { id: 3, links: [10.9.0.3] } }', true],
+  ])('%s', (_, nodes, may) => {
+    expect(keepsLinks(before, read(document('', nodes)))).toBe(may);
   });
 });

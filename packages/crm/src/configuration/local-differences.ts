@@ -1,5 +1,6 @@
 /**
- * What of a changed configuration only a node's own file can bring about, and how: links by a reload, the rest by a restart.
+ * What of a changed configuration only a node's own file can bring about, and how: nodes, links and quorum while the ring runs, the rest
+ * by a restart.
  *
  * It compares; it does not look at what runs.
  */
@@ -12,8 +13,8 @@ export type LocalPart = Pick<
 >;
 
 export interface LocalDifferences {
-  /** The same nodes have other addresses; a running ring takes those over. */
-  readonly links: boolean;
+  /** Nodes, their links or the quorum are other ones; a running ring takes those over. */
+  readonly ring: boolean;
   /** Keys of the document that a running ring does not take over, in the document's order. */
   readonly restart: readonly string[];
 }
@@ -21,26 +22,41 @@ export interface LocalDifferences {
 export function localDifferences(before: LocalPart, after: LocalPart): LocalDifferences {
   const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
   return {
-    links: differs(byId(before.nodes).map(whereItIs), byId(after.nodes).map(whereItIs)),
+    ring:
+      differs(byId(before.nodes).map(ofRing), byId(after.nodes).map(ofRing)) || differs(before.quorum, after.quorum),
     restart: [
       ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
-      ...(differs(byId(before.nodes).map(whoItIs), byId(after.nodes).map(whoItIs)) ? ['nodes'] : []),
       ...(differs(before.keyFile, after.keyFile) ? ['key'] : []),
       ...(differs(before.linkPolicy, after.linkPolicy) ? ['link-policy'] : []),
       ...(differs(before.ports, after.ports) ? ['ports'] : []),
       ...(differs(timingOf(before), timingOf(after)) ? ['timing'] : []),
-      ...(differs(before.quorum, after.quorum) ? ['quorum'] : []),
       ...(differs(before.watchdog, after.watchdog) ? ['watchdog'] : []),
     ],
   };
 }
 
+/** Whether a node that goes by `before` may go by `after` at once, whatever the others do meanwhile, and also if it is restarted now. */
+export const mayFollow = (before: LocalPart, after: LocalPart): boolean =>
+  localDifferences(before, after).restart.length === 0 && keepsLinks(before, after);
+
 const byId = (nodes: readonly NodeConfiguration[]): readonly NodeConfiguration[] =>
   [...nodes].sort((left, right) => left.id - right.id);
 
-const whoItIs = ({ id, name, votes }: NodeConfiguration): unknown => [id, name, votes];
+const ofRing = ({ id, name, votes, links }: NodeConfiguration): unknown => [id, name, votes, links];
 
-const whereItIs = ({ id, name, links }: NodeConfiguration): unknown => [id, name, links];
+/**
+ * Whether every two nodes that stay keep a link at its place, so that all members may take the other nodes and links at the same time. Else
+ * they would lose each other, and a person has one node after the other read its file.
+ */
+export function keepsLinks(before: Pick<LocalPart, 'nodes'>, after: Pick<LocalPart, 'nodes'>): boolean {
+  const staying = before.nodes.flatMap(({ name, links }) => {
+    const node = after.nodes.find((each) => each.name === name);
+    return node ? [{ before: links, after: node.links }] : [];
+  });
+  const isKept = (_: unknown, link: number): boolean =>
+    staying.every((node) => node.before[link] !== undefined && node.before[link] === node.after[link]);
+  return staying.length < 2 || (staying[0]?.before.some(isKept) ?? false);
+}
 
 /** The order in which single values are written makes no difference. */
 const timingOf = ({ timing }: LocalPart): unknown => [

@@ -25,8 +25,8 @@ export interface LocalSettings {
   readonly quorum: QuorumConfiguration;
   readonly watchdog: WatchdogConfiguration | null;
   /**
-   * What must be the same on all nodes, by name, in the words of the document. Two nodes may work together
-   * exactly where these are equal; a refusal names those that differ.
+   * What must be the same on all nodes, by name, in the words of the document, and changes with a restart alone. Managers may work
+   * together exactly where these are equal; a refusal names those that differ. What a running ring takes over, it compares by itself.
    */
   readonly shared: Readonly<Record<string, string>>;
 }
@@ -53,17 +53,11 @@ export function settingsOfHost(configuration: ClusterConfiguration, hostName: st
 }
 
 function sharedSettings(configuration: ClusterConfiguration): Readonly<Record<string, string>> {
-  const { cluster, nodes, timing, quorum, watchdog } = configuration;
+  const { cluster, timing, watchdog } = configuration;
   const values = Object.entries(timing.values).sort(([left], [right]) => (left < right ? -1 : 1));
   return {
     cluster,
-    nodes: [...nodes]
-      .sort((left, right) => left.id - right.id)
-      // Not their addresses: the ring compares those itself, and takes changed ones over while this stays as it was.
-      .map(({ name, id, votes }) => `${name} (id ${id}${votes === 1 ? '' : `, votes ${votes}`})`)
-      .join(', '),
     timing: [timing.profile, ...values.map(([name, value]) => `${name} ${value}`)].join(', '),
-    quorum: `two-node ${quorum.twoNode}, wait-for-all ${quorum.waitForAll}`,
     'self-fencing': String(watchdog?.selfFencing ?? false),
   };
 }

@@ -8,6 +8,8 @@ export interface DocumentProblem {
   readonly message: string;
   readonly allowed?: string | undefined;
   readonly remedy: string;
+  /** What to type on the host that was looked at, where that alone settles it. */
+  readonly command?: string | undefined;
   /** `error` unless given. */
   readonly severity?: 'error' | 'warning';
 }

@@ -6,11 +6,11 @@
  * is bounded by `limits.ts`.
  */
 import { agentUses, checkAgents } from './checks/agents.ts';
-import { checkAlerts } from './checks/alerts.ts';
+import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
 import { checkFencing } from './checks/fencing.ts';
-import { checkHostFiles } from './checks/host-files.ts';
+import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkRingTiming } from './checks/timing.ts';
@@ -83,6 +83,7 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
   checkResources,
   checkConstraints,
   checkAlerts,
+  checkClients,
   checkAgents,
   checkHostFiles,
 ];
@@ -103,8 +104,18 @@ function readDocument(
 }
 
 /** The agents that a document names, as far as it can be read: whose metadata is worth having before its check. */
-export function agentsNamed(document: string | Uint8Array): readonly string[] {
+export const agentsNamed = (document: string | Uint8Array): readonly string[] =>
+  namedIn(document, (read) => agentUses(read).map(({ agent }) => agent));
+
+/** The secrets that a document names, as far as it can be read: what each node must have. */
+export const secretsNamed = (document: string | Uint8Array): readonly string[] =>
+  namedIn(document, (read) => secretUses(read).map(([, name]) => name));
+
+function namedIn(
+  document: string | Uint8Array,
+  usesIn: (read: PartialDocument) => readonly string[],
+): readonly string[] {
   const { text, problem } = decodeDocument(document);
   const context = problem ? null : untilEnough(() => readDocument(text, problemList('', text), {}));
-  return context ? [...new Set(agentUses(context.document).map(({ agent }) => agent))] : [];
+  return context ? [...new Set(usesIn(context.document))] : [];
 }

@@ -146,10 +146,9 @@ describe('the part of a host', () => {
   });
 
   test.each([
-    ['another number of a node', document().replace('id: 2', 'id: 3'), ['nodes']],
-    ['another address, which the ring looks after', document().replace('10.0.0.2', '10.0.0.3'), []],
+    ['another node, which the ring looks after', document().replace('id: 2', 'id: 3'), []],
+    ['another cluster', document().replace('cluster: ', 'cluster: other-'), ['cluster']],
     ['another timing', document('timing: fast\n'), ['timing']],
-    ['another rule of quorum', document('quorum: { wait-for-all: false }\n'), ['quorum']],
     ['another resource', document('resources: { r: { agent: ocf:heartbeat:nginx } }\n'), []],
   ])('%s shows where nodes differ', (_, text, differing) => {
     const ours = settingsOfHost(configuration, 'two')?.shared ?? {};

@@ -36,6 +36,7 @@ export function configurationError(
     message,
     allowed: problem.allowed ?? null,
     remedy,
+    command: problem.command ?? null,
     rendered,
   };
 }

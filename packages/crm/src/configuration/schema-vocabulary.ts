@@ -25,6 +25,7 @@ export type TextForm =
   | 'duration'
   | 'address'
   | 'path'
+  | 'service-address'
   | 'agent'
   | 'fence-agent'
   /** Taken as written, whatever YAML would make of it. */

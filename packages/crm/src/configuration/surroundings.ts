@@ -17,6 +17,10 @@ export interface AgentDescription {
   }[];
   /** Of a service that this host starts at boot by itself: the command that ends this. */
   readonly disableCommand?: string | null;
+  /** Programs without which it can do nothing, and which this host lacks. */
+  readonly missingPrograms?: readonly { readonly program: string; readonly package: string }[];
+  /** Whether it has a script that Nyx can do without; not there where that is not known. */
+  readonly isBuiltIn?: boolean;
   readonly parameters: readonly {
     readonly name: string;
     readonly required: boolean;
@@ -56,6 +60,9 @@ export interface HostFiles {
 
 /** Where a secret of that name is kept on every node. */
 export const SECRETS_DIRECTORY = '/etc/nyx/secrets';
+
+/** The command that takes a secret from the terminal, or from what is piped into it. */
+export const writeSecret = (name: string): string => `install -D -m 0600 /dev/stdin ${SECRETS_DIRECTORY}/${name}`;
 
 /**
  * Whether the ring can work with these timings, and with a watchdog of that timeout (`null`: without one), as the ring itself decides: what is wrong, in words that follow

@@ -8,6 +8,7 @@ import {
   parseAgentName,
   parseDurationMs,
 } from '@nyx/foundation';
+import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler';
 import type { InstanceRole } from './cluster-configuration.ts';
 import { parseAddress } from './ip-address.ts';
@@ -36,6 +37,7 @@ export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   duration: 'a duration: a number and one of the units ms, s, min, h, d, such as `10s`',
   address: 'an IPv4 or IPv6 address, such as `12.0.1.1`',
   path: 'an absolute path of a file',
+  'service-address': SERVICE_ADDRESS_WORDS,
   agent: '`ocf:PROVIDER:TYPE`, such as `ocf:heartbeat:IPaddr2`; `systemd:UNIT`, `lsb:SCRIPT` or `service:NAME`',
   'fence-agent': 'the name of a fence agent, such as `fence_ipmilan`',
   verbatim: 'a text',
@@ -62,6 +64,8 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
       return FENCE_AGENT.test(text) ? null : fenceAgentProblem(text, name);
     case 'path':
       return PATH.test(text) ? null : pathProblem(text, name);
+    case 'service-address':
+      return serviceAddress(text) === null ? wordsProblem(text, rule.form, name, 'http://192.168.2.235/') : null;
     case 'attribute-name':
       return isUsableAttribute(text) ? null : nameProblem(text, rule.form, name);
     case 'nodes':

@@ -58,6 +58,7 @@ type MetaValue = Pick<
   | 'requires'
   | 'multiple-active'
   | 'live-migration'
+  | 'built-in'
   | 'when'
 >;
 type OperationsValue = NonNullable<PrimitiveValue['operations']>;
@@ -88,6 +89,7 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     maintenance: document.maintenance ?? false,
     defaults: defaults(document.defaults ?? {}),
     alerts: Object.entries(document.alerts ?? {}).map(([id, alert]) => toAlert(id, alert)),
+    clients: Object.entries(document.clients ?? {}).map(([service, address]) => ({ service, address })),
   };
 }
 
@@ -230,6 +232,7 @@ function meta(value: MetaValue): WrittenMeta {
   const managed = value['is-managed'];
   const active = value['multiple-active'];
   const live = value['live-migration'];
+  const builtIn = value['built-in'];
   return {
     ...(value.priority === undefined ? {} : { priority: value.priority }),
     ...(value.stickiness === undefined ? {} : { stickiness: scoreOf(value.stickiness) }),
@@ -242,6 +245,7 @@ function meta(value: MetaValue): WrittenMeta {
     ...(value.requires === undefined ? {} : { requires: value.requires }),
     ...(active === undefined ? {} : { multipleActive: active }),
     ...(live === undefined ? {} : { liveMigration: live }),
+    ...(builtIn === undefined ? {} : { builtIn }),
     ...settingsWhile(value.when ?? {}),
   };
 }
@@ -260,6 +264,7 @@ const defaults = (value: NonNullable<DocumentValue['defaults']>): ConfigurationD
   ...meta(value),
   operationTimeoutMs: orNull(value['operation-timeout']) ?? DEFAULTS.operationTimeoutMs,
   startFailureIsFatal: value['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
+  isolationPatienceMs: orNull(value['isolation-patience']),
   withoutQuorum: value['without-quorum'] ?? DEFAULTS.withoutQuorum,
 });
 

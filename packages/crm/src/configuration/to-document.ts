@@ -66,6 +66,7 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     maintenance: maintenance || null,
     defaults: defaultsEntry(configuration.defaults),
     alerts: filled(Object.fromEntries(configuration.alerts.map((alert) => [alert.id, alertEntry(alert)]))),
+    clients: filled(Object.fromEntries(configuration.clients.map(({ service, address }) => [service, address]))),
   });
 }
 
@@ -205,6 +206,7 @@ const metaEntries = (meta: WrittenMeta): DocumentMapping =>
     requires: meta.requires ?? null,
     'multiple-active': meta.multipleActive ?? null,
     'live-migration': meta.liveMigration ?? null,
+    'built-in': meta.builtIn ?? null,
     when: meta.when
       ? Object.fromEntries(
           meta.when.map(({ condition, settings }) => [conditionText(condition), metaEntries(settings)] as const),
@@ -282,7 +284,7 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
 }
 
 function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
-  const { operationTimeoutMs, startFailureIsFatal, withoutQuorum, ...meta } = defaults;
+  const { operationTimeoutMs, startFailureIsFatal, isolationPatienceMs, withoutQuorum, ...meta } = defaults;
   const standard = metaEntries(DEFAULTS);
   const written = Object.entries(metaEntries(meta)).filter(([key, value]) => standard[key] !== value);
   return filled({
@@ -290,6 +292,7 @@ function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart
     ...entries({
       'operation-timeout': durationUnless(DEFAULTS.operationTimeoutMs, operationTimeoutMs),
       'start-failure-is-fatal': startFailureIsFatal ? null : false,
+      'isolation-patience': durationUnless(DEFAULTS.isolationPatienceMs, isolationPatienceMs),
       'without-quorum': unless(DEFAULTS.withoutQuorum, withoutQuorum),
     }),
   });

@@ -7,14 +7,18 @@ import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
 import type { ConfigurationPlan } from './configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
+import type { Newcomer, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
+import type { MonitoringView } from './monitoring-view.ts';
 import type { Recovery } from './recovery.ts';
 import type { RingOperations } from './ring-operations.ts';
 import type { Simulation, SimulationRequest } from './simulation.ts';
 import type { StatusView } from './status-view.ts';
+import type { UserDirectory } from './users.ts';
 
 export interface ClusterQueries {
   status(): StatusView;
+  monitoring(): MonitoringView;
   /** Calls `listener` after each change of the status, at most once a turn of the event loop; returns how to stop. */
   onStatus(listener: (status: StatusView) => void): () => void;
   /** Journal entries after `seq` that are still kept, oldest first. */
@@ -74,7 +78,17 @@ export interface ClusterCommands {
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
 }
 
-export interface ClusterService extends ClusterQueries, ClusterCommands {
+export interface ClusterMembers {
+  /**
+   * Takes a new node in: puts a configuration in force that has it, and resolves with its files once this node's ring knows it. May be asked
+   * for again until the node was there. Rejects with `NYX_CLUSTER_NODE_EXISTS`, `NYX_CLUSTER_NO_COMMON_NETWORK` and whatever
+   * keeps the configuration from being changed.
+   */
+  admit(newcomer: Newcomer, asker: Asker): Promise<NodeFiles>;
+}
+
+export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {
   /** The ring of this node. */
   readonly ring: RingOperations;
+  readonly users: UserDirectory;
 }

@@ -7,6 +7,7 @@
  * waits for it.
  */
 import { type Static, Type } from 'typebox';
+import { EndSessions, PutUser, RemoveUser } from './users.ts';
 
 /** Within what a node may promise to be back, in milliseconds: for so long nobody takes over from it if it dies meanwhile. */
 export const RESTART_WITHIN_MIN_MS = 1000;
@@ -31,12 +32,15 @@ export const TicketState = Type.Union([
 ]);
 export type TicketState = Static<typeof TicketState>;
 
+/** For commands that empty nodes: they are refused where that would end a service, unless this is true. */
+const StopServices = Type.Boolean({ description: 'Go on although a service would then run nowhere.' });
+
 export const ClusterCommand = Type.Union(
   [
     Type.Object({
       type: Type.Literal('standby'),
       nodes: Type.Union([Type.Array(Type.String(), { minItems: 1 }), Type.Literal('all')]),
-      stopServices: Type.Boolean({ description: 'Go on although a service would then run nowhere.' }),
+      stopServices: StopServices,
     }),
     Type.Object({
       type: Type.Literal('unstandby'),
@@ -94,6 +98,25 @@ export const ClusterCommand = Type.Union(
       node: Type.String(),
       confirm: Type.String({ description: 'The name of the node once more.' }),
     }),
+    Type.Object(
+      { type: Type.Literal('rehearse'), node: Type.String() },
+      {
+        description:
+          'Switch a node off through its fence device and on again, to see that others take over. Refused where none could.',
+      },
+    ),
+    Type.Object(
+      {
+        type: Type.Literal('report-rehearsal'),
+        node: Type.String(),
+        awayMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
+          description: 'For how long clients were without the services; null where nobody could measure it.',
+        }),
+        slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
+        isBack: Type.Boolean({ description: 'Whether the node takes part again.' }),
+      },
+      { description: 'Remember what came of a rehearsal.' },
+    ),
     Type.Object({
       type: Type.Literal('configure'),
       document: Type.String({ description: 'The whole configuration file.' }),
@@ -116,7 +139,7 @@ export const ClusterCommand = Type.Union(
       },
     ),
     Type.Object(
-      { type: Type.Literal('leave') },
+      { type: Type.Literal('leave'), stopServices: StopServices },
       { description: 'Move everything off this node and leave the cluster.' },
     ),
     Type.Object(
@@ -126,6 +149,9 @@ export const ClusterCommand = Type.Union(
       },
       { description: 'Ask the peers not to isolate this node for so long after its next silence: it will be back.' },
     ),
+    PutUser,
+    RemoveUser,
+    EndSessions,
   ],
   { $id: 'ClusterCommand' },
 );

@@ -9,6 +9,9 @@ export const ConfigurationProblem = Type.Object(
     column: Type.Integer({ description: 'From 1, in characters.' }),
     message: Type.String({ description: 'What is wrong, in one sentence.' }),
     remedy: Type.String(),
+    command: Type.Union([Type.String(), Type.Null()], {
+      description: 'What to type on the host that was looked at, where that alone settles it.',
+    }),
     rendered: Type.String({
       description: 'The whole message for people: place, sentence, the line with a mark, what is allowed, the remedy.',
     }),

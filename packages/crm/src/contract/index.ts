@@ -12,6 +12,7 @@ export {
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
 export { ConfigurationPlan } from './configuration-plan.ts';
+export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
   BecauseSchema,
   CandidateReasonsSchema,
@@ -23,20 +24,27 @@ export {
   WhyNotAnswerSchema,
 } from './explanation.ts';
 export { Hold } from './holds.ts';
+export { Newcomer, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKind } from './journal.ts';
+export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
 export { AwaitedNode, Recovery } from './recovery.ts';
+export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
 export { RingView } from './ring-view.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
 export {
+  CopyStatus,
   FailureStatus,
   FencingStatus,
   InstanceStatus,
   LinkStatus,
   NodeState,
   NodeStatus,
+  RehearsalResult,
   ResourceState,
   ResourceStatus,
   StatusView,
+  TakeoverGap,
   Warning,
 } from './status-view.ts';
+export { TokenScope, User, type UserCredentials, type UserDirectory, UserName } from './users.ts';

@@ -4,7 +4,7 @@
  */
 import { type Static, Type } from 'typebox';
 
-/** What an entry is about. `failover`, `fencing` and `failure` are also the kinds that alerts select. */
+/** What an entry is about. Which of them people are told of, `controller/news/selection.ts` says. */
 export const JournalKind = Type.Union(
   [
     Type.Literal('node-joined', { description: 'A node became a caught-up member.' }),
@@ -12,6 +12,7 @@ export const JournalKind = Type.Union(
     Type.Literal('node-left', { description: 'A node took leave in order.' }),
     Type.Literal('link-down', { description: 'A link to a peer stopped answering.' }),
     Type.Literal('link-up', { description: 'A link to a peer answers again.' }),
+    Type.Literal('network', { description: "A node's own networks broke, or are in order again." }),
     Type.Literal('quorum', { description: 'The vote changed.' }),
     Type.Literal('dc', { description: 'Another node became the DC.' }),
     Type.Literal('fencing-delayed', { description: 'Fencing is held back so that the holder of the service can win.' }),
@@ -28,10 +29,17 @@ export const JournalKind = Type.Union(
     Type.Literal('operation-failed', { description: 'An agent ended otherwise than expected.' }),
     Type.Literal('failure', { description: 'A resource failed.' }),
     Type.Literal('failover', { description: 'A resource runs on another node than before.' }),
+    Type.Literal('service-down', { description: 'A service has been away for longer than a moment.' }),
+    Type.Literal('service-back', { description: 'A service that was away has run again for a moment.' }),
+    Type.Literal('redundancy-lost', { description: 'No other node could take over what a node runs.' }),
+    Type.Literal('redundancy-back', { description: 'Another node could take over again.' }),
     Type.Literal('settled', { description: 'Nothing is left to do or what is left is blocked.' }),
     Type.Literal('configuration', { description: 'A new version of the configuration came into force.' }),
     Type.Literal('command', { description: 'An operator or program asked for a change.' }),
     Type.Literal('attribute', { description: 'Attributes that agents wrote led to a plan with work in it.' }),
+    Type.Literal('data', {
+      description: 'A copy of a replicated disk has fallen behind, has failed, or is whole again.',
+    }),
     Type.Literal('divergence', { description: 'Two histories of the configuration were found.' }),
   ],
   { $id: 'JournalKind' },
@@ -62,6 +70,7 @@ export const JournalEntry = Type.Object(
  * `node-lost` has `silentMs` (from the last answer to the new membership); `fencing-started`,
  * `fencing-succeeded` and `fencing-failed` have `agent`, `device`, `action`, `attempt` and, when over,
  * `durationMs` (delay included) and `delayMs`; operations have `operation`, `intervalMs`, `exitCode`,
- * `expectedExitCode` and `durationMs`; `failover` has `from` and `to`; `settled` has `version`.
+ * `expectedExitCode` and `durationMs`; `failover` has `from` and `to`; `settled` has `version`; `service-back` has `from`, `to` and
+ * `awayMs` (from the last proof of the service to the next, null where nobody knows).
  */
 export type JournalEntry = Static<typeof JournalEntry>;

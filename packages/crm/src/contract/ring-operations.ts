@@ -31,7 +31,7 @@ export interface RingOperations {
   status(): Promise<RingStatus>;
   /** Replaces the shared key on all nodes; settles once all have forgotten the former one. Rejects with `NYX_RING_KEY_NOT_REPLACED`. */
   rotateKey(): Promise<RingReport>;
-  /** Takes changed links and keys of this node's files over. Rejects with `NYX_HOST_RESTART_NEEDED` where more has changed. */
+  /** Takes changed keys, nodes, links and quorum of this node's files over. Rejects with `NYX_HOST_RESTART_NEEDED` where more has changed. */
   reload(): Promise<RingReport>;
   /** Sets the expected votes and waits a while for them to be in force. Rejects with `NYX_RING_QUORUM_IMPOSSIBLE`. */
   expectVotes(votes: number): Promise<ExpectedVotesReport>;

@@ -20,6 +20,7 @@ export const LinkStatus = Type.Object(
     sinceMs: Type.Number(),
     roundTripUs: Nullable(Type.Number()),
     flaps: Type.Integer(),
+    heardMsAgo: Type.Number(),
   },
   { $id: 'LinkStatus', additionalProperties: false },
 );
@@ -99,6 +100,13 @@ export const ResourceStatus = Type.Object(
         description: 'Where it runs or is promoted, or was last seen where its state is `unknown` or `maintenance`.',
       }),
     ),
+    since: Nullable(
+      Type.String({
+        format: 'date-time',
+        description:
+          'When it was started or promoted there. Null where it is not active, or was so before this cluster looked.',
+      }),
+    ),
     activeOn: Type.Array(Type.String(), {
       description: 'Every node where it is active, failed or not: more than one is an error, unless it is a clone.',
     }),
@@ -111,6 +119,12 @@ export const ResourceStatus = Type.Object(
     failCounts: Type.Record(Type.String(), Type.Integer()),
     detection: Nullable(
       Type.String({ description: 'How a death of it is noticed: `kernel event` or `monitor every 10s`.' }),
+    ),
+    implementation: Nullable(
+      Type.String({
+        description:
+          'Of an agent that Nyx has built in and that has a script too, what runs: `built-in`, or `script` with the reason. Null of any other.',
+      }),
     ),
     why: Type.String({ description: 'One sentence: why it is where it is, or why it runs nowhere.' }),
   },
@@ -181,6 +195,41 @@ export const FencingStatus = Type.Object(
 );
 export type FencingStatus = Static<typeof FencingStatus>;
 
+export const CopyStatus = Type.Object(
+  {
+    resource: Type.String(),
+    node: Type.String(),
+    disk: Type.String({ description: "DRBD's word for the data there: `UpToDate`, `Inconsistent`, `Diskless`, ..." }),
+    connection: Type.String({ description: "DRBD's word: `Connected` where the copies are kept the same." }),
+    donePercent: Nullable(Type.Number({ description: 'While copies are brought together: how far that is.' })),
+    differingKib: Type.Number({ description: 'How much the copies differ, as far as that node knows.' }),
+  },
+  { $id: 'CopyStatus', additionalProperties: false },
+);
+export type CopyStatus = Static<typeof CopyStatus>;
+/** What would run nowhere if a node died now. */
+export const TakeoverGap = Type.Object(
+  {
+    node: Type.String(),
+    resources: Type.Array(Type.String(), { description: 'Ids of top-level resources.' }),
+    why: Type.String({ description: 'Why no other node could take them over.' }),
+  },
+  { $id: 'TakeoverGap', additionalProperties: false },
+);
+export type TakeoverGap = Static<typeof TakeoverGap>;
+
+/** What came of the latest rehearsal of a failover. */
+export const RehearsalResult = Type.Object(
+  {
+    node: Type.String({ description: 'The node that was switched off.' }),
+    at: Type.String({ format: 'date-time' }),
+    awayMs: Nullable(Type.Integer({ description: 'For how long clients were without the services.' })),
+    isBack: Type.Boolean({ description: 'Whether the node came back by itself.' }),
+  },
+  { $id: 'RehearsalResult', additionalProperties: false },
+);
+export type RehearsalResult = Static<typeof RehearsalResult>;
+
 export const StatusView = Type.Object(
   {
     cluster: Type.String(),
@@ -215,6 +264,14 @@ export const StatusView = Type.Object(
     fencing: Type.Ref('FencingStatus'),
     nodes: Type.Array(Type.Ref('NodeStatus')),
     resources: Type.Array(Type.Ref('ResourceStatus')),
+    copies: Type.Array(Type.Ref('CopyStatus'), { description: 'What present nodes have of replicated disks.' }),
+    takeoverGaps: Nullable(
+      Type.Array(Type.Ref('TakeoverGap'), {
+        description:
+          'The nodes whose death would end a service now. Empty: another node could take over. Null: nothing runs, or it is not known yet.',
+      }),
+    ),
+    lastRehearsal: Nullable(Type.Ref('RehearsalResult')),
     failures: Type.Array(Type.Ref('FailureStatus')),
     warnings: Type.Array(Type.Ref('Warning')),
     lastEvent: Type.Integer({ description: 'The seq of the newest journal entry, to follow the events from.' }),
@@ -222,11 +279,17 @@ export const StatusView = Type.Object(
   { $id: 'StatusView', additionalProperties: false },
 );
 export interface StatusView
-  extends Omit<Static<typeof StatusView>, 'holds' | 'fencing' | 'nodes' | 'resources' | 'failures' | 'warnings'> {
+  extends Omit<
+    Static<typeof StatusView>,
+    'holds' | 'fencing' | 'nodes' | 'resources' | 'copies' | 'takeoverGaps' | 'lastRehearsal' | 'failures' | 'warnings'
+  > {
   holds: Hold[];
   fencing: FencingStatus;
   nodes: NodeStatus[];
   resources: ResourceStatus[];
+  copies: CopyStatus[];
+  takeoverGaps: TakeoverGap[] | null;
+  lastRehearsal: RehearsalResult | null;
   failures: FailureStatus[];
   warnings: Warning[];
 }

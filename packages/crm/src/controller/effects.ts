@@ -2,30 +2,24 @@
  * What goes into the manager's core and the work that it owes to the outside after each step.
  */
 import type { AlertNews, OperationStatus } from '@nyx/agents/contract';
-import type { GroupConfiguration, GroupMember, LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
+import type {
+  GroupConfiguration,
+  GroupMember,
+  LinkView,
+  MembershipView,
+  PeerSilence,
+  RingStatus,
+} from '@nyx/membership/client';
+import type { DeviceUse } from '../configuration/index.ts';
 import type { Asker, ClusterCommand } from '../contract/commands.ts';
 import type { JournalEntry } from '../contract/journal.ts';
-import type { AgentAdvice, NetworkTrouble } from '../ports.ts';
+import type { AgentAdvice, KernelAnswer, NetworkTrouble, ReplicatedCopy } from '../ports.ts';
 import type { AttributeChange, MessageBody } from './messages.ts';
 import type { Acceptance, Refusal } from './replica/context.ts';
 import type { OperationInFlight } from './state/cluster-state.ts';
 
 /** One thing that has happened. `nowMs` is monotonic; `epochMs` is civil time, for what people read. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
-
-/** A fence device with what its agent needs to act on one node. */
-export interface DeviceUse {
-  readonly device: string;
-  readonly agent: string;
-  readonly plug: string | null;
-  /** The target's number, of which agents that want one make its key. */
-  readonly targetId: number | null;
-  /** It leaves its targets running, and only they let themselves in again. */
-  readonly unfence: boolean;
-  readonly parameters: Readonly<Record<string, string>>;
-  readonly secrets: Readonly<Record<string, string>>;
-  readonly timeoutMs: number;
-}
 
 export type InputBody =
   /** The ring's view changed. */
@@ -75,8 +69,21 @@ export type InputBody =
       readonly reason: string;
       readonly durationMs: number;
     }
-  /** `isOff`: every device that was asked says that the target has no power. */
-  | { readonly type: 'power-known'; readonly target: string; readonly isOff: boolean }
+  /** A member has missed a heartbeat, or answers again. */
+  | ({ readonly type: 'silence' } & PeerSilence)
+  /** Whether the kernel of a member that is silent answers; `unknown` where its silence would show nothing. */
+  | { readonly type: 'kernel-known'; readonly target: string; readonly kernel: KernelAnswer }
+  /**
+   * `offBy`: the first device of a level all of whose devices say that the target has no power, or `null`. `aliveMsAgo`: how long ago the target last
+   * showed that it lives, as looked for after the answer; `null` where that is not known.
+   */
+  | {
+      readonly type: 'power-known';
+      readonly question: number;
+      readonly target: string;
+      readonly offBy: string | null;
+      readonly aliveMsAgo: number | null;
+    }
   | {
       readonly type: 'device-checked';
       readonly device: string;
@@ -94,8 +101,13 @@ export type InputBody =
     }
   /** Why this node takes its own network for the broken one, or null where it does not any more. */
   | { readonly type: 'impairment'; readonly trouble: NetworkTrouble | null }
+  /** An alert has reached its receiver. */
+  | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Which alerts could not be delivered from here, in words; `null` once all have been. */
   | { readonly type: 'alert-trouble'; readonly reason: string | null }
+  /** The clients of a service get answers again, after so long without one. */
+  | { readonly type: 'clients-answered'; readonly service: string; readonly silentMs: number }
+  | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /** This node's own configuration file was written; the digest is empty where it is no configuration. */
   | { readonly type: 'file-written'; readonly digest: string }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentAdvice | null>> }
@@ -109,6 +121,8 @@ export interface Ending {
   readonly exitCode: number;
   readonly exitReason: string;
   readonly durationMs: number;
+  /** Of an agent that exists in two forms, which of them runs the resource. */
+  readonly implementation?: string;
 }
 
 /** Something to be written, in the order given. A token is answered with `persisted` or `persist-failed`. */
@@ -146,6 +160,8 @@ export type AgentWork =
       /** All must do it. None, of an unfencing, where the devices are gone from the configuration meanwhile. */
       readonly devices: readonly DeviceUse[];
     }
+  /** End this run before its time, if it still is under way. It is answered as one that failed. */
+  | { readonly type: 'cancel-fence'; readonly run: number }
   | {
       readonly type: 'check-device';
       readonly device: string;
@@ -154,8 +170,17 @@ export type AgentWork =
       readonly secrets: Readonly<Record<string, string>>;
       readonly timeoutMs: number;
     }
-  /** Whether the target has power. Answered by `power-known`, where the devices say so within their time. */
-  | { readonly type: 'ask-power'; readonly target: string; readonly devices: readonly DeviceUse[] }
+  /** Whether the target has power. Answered by `power-known` as soon as all devices of a level say *off*, or when nobody has more to say. */
+  | {
+      readonly type: 'ask-power';
+      readonly question: number;
+      readonly target: string;
+      /** Where the target's kernel would answer if it lived. */
+      readonly addresses: readonly string[];
+      readonly levels: readonly { readonly device: string; readonly uses: readonly DeviceUse[] }[];
+    }
+  /** Whether the kernel of the target answers. Answered by `kernel-known`. */
+  | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] }
   | { readonly type: 'describe'; readonly agents: readonly string[] };
 
 export type Reply =
@@ -166,6 +191,8 @@ export type Reply =
 export interface AlertEffect {
   /** The alert's id in the configuration, which says who that is when it is sent. */
   readonly alert: string;
+  /** When it happened, by civil time. */
+  readonly atMs: number;
   readonly news: AlertNews;
 }
 
@@ -181,10 +208,13 @@ export interface Effects {
   readonly agents: AgentWork[];
   /** Incarnations that the ring must be told of as isolated. */
   readonly fenced: { readonly id: number; readonly incarnation: number }[];
+  /** Incarnations that the ring is to go on without now: they are dead. */
+  readonly givenUp: { readonly id: number; readonly incarnation: number }[];
   readonly replies: Reply[];
   /** Writes of agents that can be read here from now on, or were refused. */
   readonly attributesWritten: { readonly writeId: string; readonly refusal: Refusal | null }[];
-  readonly alerts: AlertEffect[];
+  /** All that is to be delivered from here now, in order; null where that is as it was. What is not among them any more is no concern of this node. */
+  alerts: readonly AlertEffect[] | null;
   /** New entries of the journal, in order. */
   readonly journal: JournalEntry[];
   /** What the status shows may have changed. */
@@ -205,9 +235,10 @@ export const noEffects = (): Effects => ({
   timers: [],
   agents: [],
   fenced: [],
+  givenUp: [],
   replies: [],
   attributesWritten: [],
-  alerts: [],
+  alerts: null,
   journal: [],
   statusChanged: false,
   planWanted: false,

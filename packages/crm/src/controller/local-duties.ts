@@ -4,16 +4,15 @@
  */
 import type { LinkView } from '@nyx/membership/client';
 import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
-import { placedPrimitives } from '../configuration/index.ts';
+import { placedPrimitives, splitSecrets, unfencingDevices, useOf, withCompanions } from '../configuration/index.ts';
 import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
-import { splitSecrets, unfencingDevices, useOf, withCompanions } from './fencing/devices.ts';
 import type { Observed, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
 import type { Consequence } from './replica/context.ts';
 import { makesRun, recordsOf } from './replica/records.ts';
 import type { Replica } from './replica/replica.ts';
-import { findNode } from './state/cluster-state.ts';
+import { type ClusterState, findNode } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
   InputBody,
@@ -29,12 +28,19 @@ const LEAVE_TIMER = 'duties/leave';
 const LEAVE_GRACE_MS = 10_000;
 
 interface BegunFencing {
+  readonly target: string;
   readonly attempt: number;
   readonly device: string;
   readonly agent: string;
   readonly action: string;
   readonly incarnation: number | null;
   readonly delayMs: number;
+}
+
+type UnfencingOrder = Extract<Consequence, { type: 'unfence' }>;
+
+interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'definition'> {
+  readonly run: number;
 }
 
 export class LocalDuties {
@@ -44,8 +50,9 @@ export class LocalDuties {
   /** Fence agents that this node is running. Several may be at work on one target, each on the start of it that it was begun for. */
   readonly #fencing = new Map<number, BegunFencing>();
   #fencingCount = 0;
-  /** By run of agents: the unfencing of this node that it is. */
-  readonly #unfencing = new Map<number, Pick<Unfencing, 'incarnation' | 'attempt' | 'definition'>>();
+  /** The unfencing of this node that is under way, and the one that was ordered since. */
+  #unfencing: BegunUnfencing | null = null;
+  #nextUnfencing: UnfencingOrder | null = null;
 
   readonly #attributes: AttributeDuty;
 
@@ -101,11 +108,13 @@ export class LocalDuties {
     const operation = replica.state.fencing.find((candidate) => candidate.target === order.target);
     this.#fencingCount += 1;
     const run = this.#fencingCount;
+    const action = order.action === 'reboot' ? 'reboot' : 'off';
     this.#fencing.set(run, {
+      target: order.target,
       attempt: order.attempt,
       device: device.id,
       agent: device.agent,
-      action: device.action,
+      action,
       incarnation: operation?.incarnation ?? null,
       delayMs: operation?.delayMs ?? 0,
     });
@@ -113,19 +122,26 @@ export class LocalDuties {
       type: 'fence',
       run,
       target: order.target,
-      action: device.action,
+      action,
       devices: withCompanions(configuration, device).map((each) => useOf(configuration, each, order.target)),
     });
   }
 
-  /** This node is let in again from here: persistent reservations of a disk hold for the host that asks for them. */
-  #unfence(order: Extract<Consequence, { type: 'unfence' }>, replica: Replica, effects: Effects): void {
+  /**
+   * This node is let in again from here: persistent reservations of a disk hold for the host that asks for them. One run ends before the next
+   * begins: a late one would let the node in after it was cut off.
+   */
+  #unfence(order: UnfencingOrder, replica: Replica, effects: Effects): void {
     const { configuration, state } = replica;
+    if (this.#unfencing) {
+      this.#nextUnfencing = order;
+      return;
+    }
     if (!configuration) return;
     const { attempt, definition } = order;
     this.#fencingCount += 1;
     const run = this.#fencingCount;
-    this.#unfencing.set(run, { attempt, definition, incarnation: findNode(state, this.#self)?.incarnation ?? null });
+    this.#unfencing = { run, attempt, definition, incarnation: findNode(state, this.#self)?.incarnation ?? null };
     const devices = unfencingDevices(configuration, this.#self).map((each) => useOf(configuration, each, this.#self));
     effects.agents.push({ type: 'fence', run, target: this.#self, action: 'on', devices });
   }
@@ -134,8 +150,8 @@ export class LocalDuties {
   report(input: LocalReport, replica: Replica, controller: Controller, nowMs: number, effects: Effects): void {
     switch (input.type) {
       case 'operation-ended': {
-        const { operationId, status, exitCode, exitReason, durationMs, detection } = input;
-        effects.send.push({ type: 'result', operationId, status, exitCode, exitReason, durationMs, detection });
+        const { type: _, ...result } = input;
+        effects.send.push({ type: 'result', ...result });
         return;
       }
       case 'recurring-report': {
@@ -185,17 +201,7 @@ export class LocalDuties {
     nowMs: number,
     effects: Effects,
   ): void {
-    const unfencing = this.#unfencing.get(input.run);
-    if (unfencing) {
-      this.#unfencing.delete(input.run);
-      const { succeeded, reason, durationMs } = input;
-      const step = succeeded ? 'succeeded' : 'failed';
-      const { epoch } = replica;
-      effects.send.push({ type: 'unfencing', epoch, step, node: this.#self, ...unfencing, reason, durationMs });
-      // Agents for disks can be checked only where the node has its key.
-      if (succeeded && replica.configuration) this.#checkDevices(replica.configuration, effects);
-      return;
-    }
+    if (input.run === this.#unfencing?.run) return this.#reportUnfencing(input, this.#unfencing, replica, effects);
     // The state may have been replaced since the agent began, so what it was started with is kept here.
     const begun = this.#fencing.get(input.run);
     if (!begun) return;
@@ -221,11 +227,29 @@ export class LocalDuties {
     });
   }
 
+  #reportUnfencing(
+    { succeeded, reason, durationMs }: Extract<InputBody, { type: 'fence-ended' }>,
+    { run: _, ...unfencing }: BegunUnfencing,
+    replica: Replica,
+    effects: Effects,
+  ): void {
+    const next = this.#nextUnfencing;
+    this.#unfencing = null;
+    this.#nextUnfencing = null;
+    if (next) return this.#unfence(next, replica, effects);
+    const step = succeeded ? 'succeeded' : 'failed';
+    const { epoch } = replica;
+    effects.send.push({ type: 'unfencing', epoch, step, node: this.#self, ...unfencing, reason, durationMs });
+    // Agents for disks can be checked only where the node has its key.
+    if (succeeded && replica.configuration) this.#checkDevices(replica.configuration, effects);
+  }
+
   /** Looks after what this member owes to the group: descriptions of agents, checks of fence devices. */
   tend(replica: Replica, effects: Effects): void {
     const { configuration, state } = replica;
     this.#attributes.tend(replica, effects);
     if (!configuration || !replica.inStep) return;
+    this.#endNeedless(state, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
     const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
     for (const agent of missing) this.#described.add(agent);
@@ -235,6 +259,20 @@ export class LocalDuties {
     this.#checkedDevices = devices;
     this.#checkDevices(configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: SECOND_CHECK_MS });
+  }
+
+  /**
+   * Ends fence agents whose target counts as isolated by other means, as a person's word. One that still tries a dead device would switch the host off once
+   * that answers again, and the host may be back by then. One that is to switch it on again goes on.
+   */
+  #endNeedless({ fencing, nodes }: ClusterState, effects: Effects): void {
+    for (const [run, { target, incarnation, action }] of this.#fencing) {
+      const isIsolated = nodes.some(
+        (node) => node.name === target && node.condition === 'fenced' && node.incarnation === incarnation,
+      );
+      if (isIsolated && action !== 'reboot' && !fencing.some((operation) => operation.target === target))
+        effects.agents.push({ type: 'cancel-fence', run });
+    }
   }
 
   /** Each node checks the devices that it may have to use, because only there it shows whether they can be reached. */

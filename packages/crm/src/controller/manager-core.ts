@@ -11,17 +11,19 @@ import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import type { Recovery } from '../contract/recovery.ts';
 import type { StatusView, Warning } from '../contract/status-view.ts';
-import { Alerting } from './alerting.ts';
 import { DiskDuty } from './disk-duty.ts';
 import { type Effects, type Input, type InputBody, noEffects } from './effects.ts';
+import type { SilenceView } from './fencing/silence-duty.ts';
 import { Founding } from './founding.ts';
 import { Life } from './life/life.ts';
 import { LocalDuties } from './local-duties.ts';
 import type { Envelope, Observed } from './messages.ts';
+import { Alerting } from './news/alerting.ts';
 import { OwnTroubles, type TroubleNews } from './own-troubles.ts';
 import { clusterModel } from './planning/cluster-model.ts';
-import { Controller, type ControllerView, isDecision } from './planning/controller.ts';
+import { Controller, type ControllerView } from './planning/controller.ts';
 import { mayBeGivenMore } from './planning/safety.ts';
+import { planForNothing } from './planning/warm-up.ts';
 import { basisOf, type RehearsalBasis } from './rehearsal.ts';
 import type { Consequence, Environment } from './replica/context.ts';
 import { mayRunSomething } from './replica/records.ts';
@@ -87,6 +89,7 @@ export class ManagerCore {
     if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
     this.#publishJournal();
+    this.#alerting.follow(this.#replica, this.#isInCharge(), this.#epochMs, this.#effects);
     return this.#effects;
   }
 
@@ -110,19 +113,26 @@ export class ManagerCore {
         return this.#submit(input);
       case 'links':
         return this.#takeLinks(input);
-      case 'impairment':
-        return this.#noteTrouble(this.#troubles.takeNetwork(input.trouble));
-      case 'alert-trouble':
-        return this.#noteTrouble(this.#troubles.takeAlerts(input.reason));
+      case 'alert-delivered':
+        return this.#alerting.noteDelivered(input);
       case 'file-written':
         this.#replica.fileDigest = input.digest;
-        return this.#noteTrouble(this.#troubles.takeFile(input.digest));
+        return this.#noteTrouble(this.#troubles.take(input));
+      case 'impairment':
+      case 'alert-trouble':
+      case 'copies':
+        return this.#noteTrouble(this.#troubles.take(input));
+      case 'clients-answered':
+        return this.#controller.noteClients(input, this.#epochMs);
       case 'swept':
         this.#swept = true;
         return this.#catchUp();
+      case 'silence':
+        return this.#takeSilence(input);
+      case 'kernel-known':
+        return this.#controller.noteKernel(this.#silenceView(), input, this.#effects);
       case 'power-known':
-        if (input.isOff) this.#controller.noteOff(this.#controllerView(), input.target, this.#effects);
-        return;
+        return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
       case 'operation-ended':
       case 'recurring-report':
       case 'fence-ended':
@@ -137,10 +147,23 @@ export class ManagerCore {
 
   #takeMembership(input: Extract<InputBody, { type: 'membership' }>): void {
     const quorum = this.#ring.takeView(input.view);
-    this.#ring.noteSilence(input.silentMs);
+    this.#ring.noteSilence(input.silentMs, this.#nowMs);
     this.#effects.statusChanged = true;
     if (quorum && this.#isInCharge()) this.#observe({ quorum });
     this.#tellOfAbsent();
+  }
+
+  #takeSilence(silence: Extract<InputBody, { type: 'silence' }>): void {
+    const name = this.#replica.nameOf(silence.node);
+    if (!silence.isSilent) this.#ring.noteHeard(name, this.#nowMs);
+    this.#controller.noteSilence(this.#silenceView(), this.#controllerView(), name, silence, this.#effects);
+  }
+
+  /** What a member goes by that has the votes and the state, whoever is in charge. */
+  #silenceView(): SilenceView | null {
+    const { configuration, state, standing, inStep } = this.#replica;
+    if (!inStep || !configuration || standing === 'apart' || !this.#quorate) return null;
+    return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
   }
 
   #observe(news: Partial<Observed>): void {
@@ -168,7 +191,7 @@ export class ManagerCore {
   }
 
   #takeGroup({ configuration, silentMs }: Extract<InputBody, { type: 'group' }>): void {
-    this.#ring.noteSilence(silentMs);
+    this.#ring.noteSilence(silentMs, this.#nowMs);
     this.#replica.noteDepartures(configuration);
     this.#effects.statusChanged = true;
     // A transitional configuration says who moves on together; what the members are is said by the regular one that follows.
@@ -184,10 +207,10 @@ export class ManagerCore {
 
   #takeMessage(envelope: Envelope): void {
     this.#replica.takeMessage(envelope);
+    // Whether another node could take over is shown, and no reason to plan.
+    this.#effects.statusChanged ||= envelope.body.type === 'news';
     this.#followReplica();
-    if (envelope.sender.node === this.#options.self.id && isDecision(envelope.body)) {
-      this.#controller.noteDelivery(this.#effects);
-    }
+    if (envelope.sender.node === this.#options.self.id) this.#controller.noteDelivery(envelope.body, this.#effects);
   }
 
   /** Carries out what the agreed order has led to, in its order. */
@@ -234,25 +257,11 @@ export class ManagerCore {
 
   #takeAgreement(agreement: Extract<Consequence, { type: 'agreement' }>['agreement']): void {
     const { name } = this.#options.self;
-    const effects = this.#effects;
-    const refused = agreement.refused.find((entry) => entry.name === name);
-    if (refused) return this.#life.take({ type: 'REFUSED' }, refused.reason, effects);
-    if (agreement.kind === 'waiting') {
-      const type = agreement.soleLast === name ? 'SOLE_LAST' : 'WAITING';
-      return this.#life.take({ type }, agreement.reason, effects);
-    }
-    if (agreement.standing === 'apart' || !agreement.inStep.includes(name)) this.#submissions.abandon(effects);
-    if (agreement.behind.includes(name)) {
-      this.#life.take({ type: 'BEHIND' }, `it takes the state of the cluster over from ${agreement.source}`, effects);
-    } else if (!agreement.inStep.includes(name)) {
-      this.#life.take(
-        { type: 'WAITING' },
-        'it knows more than the members that are here, and waits for a majority',
-        effects,
-      );
-    } else if (findNode(this.#replica.state, name)?.caughtUp !== true) {
-      this.#life.take({ type: 'BEHIND' }, 'it begins with the state of its disk', effects);
-    }
+    const isApart =
+      agreement.kind !== 'waiting' && (agreement.standing === 'apart' || !agreement.inStep.includes(name));
+    const isRefused = agreement.refused.some((entry) => entry.name === name);
+    if (isApart && !isRefused) this.#submissions.abandon(this.#effects);
+    this.#life.takeAgreement(agreement, this.#replica.state, name, this.#effects);
   }
 
   /** Tells the others that this member has the state, once it is on disk and this node's old agents have ended. */
@@ -296,31 +305,13 @@ export class ManagerCore {
   #noteChange(): void {
     this.#effects.statusChanged = true;
     this.#disk.noteChange(this.#replica.state, this.#effects);
-    this.#followCharge();
+    if (this.#replica.inStep) this.#life.follow(this.#replica.state, this.#options.self.name, this.#effects);
     this.#duties.tend(this.#replica, this.#effects);
     this.#controller.noteState(this.#replica.state, this.#nowMs, this.#effects);
     this.#tellOfAbsent();
     this.#found();
     if (!this.#isInCharge()) return;
     this.#controller.noteChange(this.#controllerView(), this.#effects);
-  }
-
-  #followCharge(): void {
-    const { state } = this.#replica;
-    const self = findNode(state, this.#options.self.name);
-    if (!this.#replica.inStep || !self) return;
-    if (self.condition !== 'member') {
-      this.#effects.restart = 'the others took this node for gone, and yet it runs';
-      return;
-    }
-    if (!self.caughtUp) return;
-    const life = this.#life;
-    if (life.state === 'catchingUp') life.take({ type: 'CAUGHT_UP' }, 'it has the state of the cluster', this.#effects);
-    const reason = 'it is the DC: of the caught-up members it has been there longest';
-    if (state.dc === self.name && life.state === 'member') life.take({ type: 'CHARGED' }, reason, this.#effects);
-    else if (state.dc !== self.name && life.state === 'inCharge') {
-      life.take({ type: 'RELIEVED' }, `${state.dc ?? 'nobody'} is in charge`, this.#effects);
-    }
   }
 
   #found(): void {
@@ -341,8 +332,12 @@ export class ManagerCore {
   }
 
   #controllerView(): ControllerView | null {
-    const { configuration, state, epoch, standing } = this.#replica;
-    if (!this.#isInCharge() || !configuration) return null;
+    return this.#isInCharge() ? this.#planningView() : null;
+  }
+
+  #planningView(): ControllerView | null {
+    const { configuration, state, epoch, standing, inStep } = this.#replica;
+    if (!inStep || !configuration) return null;
     return {
       self: this.#options.self,
       epoch,
@@ -353,10 +348,17 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       detectionSkewMs: this.#ring.detectionSkewMs,
+      silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
       selfImpaired: this.#troubles.impairment,
       schedule: this.#options.environment.schedule,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };
+  }
+
+  /** Changes nothing; see `planning/warm-up.ts`. */
+  planForNothing(): void {
+    const view = this.#planningView();
+    if (view) planForNothing(view);
   }
 
   #submissionView(): SubmissionView {
@@ -370,6 +372,7 @@ export class ManagerCore {
       ready: inStep && findNode(state, this.#options.self.name)?.caughtUp === true,
       reason: this.#life.reason,
       schedule: this.#options.environment.schedule,
+      summaries: [...(this.#replica.round?.summaries.values() ?? [])],
     };
   }
 
@@ -380,7 +383,7 @@ export class ManagerCore {
     const goesOn = command.type === 'recover' && isWaiting;
     const refusal = goesOn
       ? recoveryRefusal(this.#replica.context({ name: this.#options.self.name, epochMs: 0 }), command.confirm)
-      : refusalBeforeSending(this.#submissionView(), command);
+      : refusalBeforeSending(this.#submissionView(), command, this.#options.self.name);
     if (refusal) {
       this.#effects.replies.push({ commandId, refusal });
       return;
@@ -403,23 +406,20 @@ export class ManagerCore {
     if (fresh.length === 0) return;
     this.#reportedSeq = this.#replica.state.lastSeq;
     this.#effects.journal.push(...fresh);
-    const { state, configuration } = this.#replica;
-    const charge = { isInCharge: this.#isInCharge(), dc: state.dc, nowMs: this.#nowMs };
-    const idOf = (node: string): number | null => findNode(state, node)?.id ?? null;
-    this.#effects.alerts.push(...this.#alerting.take(fresh, configuration, charge, idOf));
   }
 
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
-    return statusView(this.#statusInput());
+    return statusView(this.statusInput());
   }
 
   /** What to know before saying that absent nodes are off; whether they answer on a network is for the shell to find out. */
   recovery(): Recovery {
-    return recoveryView(this.#statusInput(), [...(this.#replica.round?.summaries.values() ?? [])]);
+    return recoveryView(this.statusInput(), [...(this.#replica.round?.summaries.values() ?? [])]);
   }
 
-  #statusInput(): StatusInput {
+  /** What every view of the cluster is made of. */
+  statusInput(): StatusInput {
     const { state, configuration, inStep, standing, round, members } = this.#replica;
     const model = this.schedulerModel();
     return {

@@ -5,15 +5,10 @@
  * Decides nothing. The schemas are the validation at the edge (`io/codec.ts`): a message that does not match is dropped
  * and reported, and a core never sees it.
  */
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { Asker, ClusterCommand } from '../contract/commands.ts';
-
-const Nullable = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
-const OneOf = <const Values extends readonly string[]>(...values: Values) =>
-  Type.Unsafe<Values[number]>(Type.Union(values.map((value) => Type.Literal(value))));
-const Name = Type.String({ minLength: 1, maxLength: 256 });
-const Count = Type.Integer({ minimum: 0 });
-const Texts = Type.Record(Type.String(), Type.String());
+import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
+import { AlertsDelivered, News } from './news/news-messages.ts';
 
 /**
  * A node that is not in the group, by the word of the sender's ring. `without-manager`: the ring has the node, the group has not.
@@ -24,9 +19,6 @@ const AbsentNode = Type.Object({
   incarnation: Nullable(Count),
 });
 export type AbsentNode = Static<typeof AbsentNode>;
-
-/** Names the change of the group's members that a message belongs to; see `sync/epoch.ts`. */
-const Epoch = Type.String();
 
 const Component = Type.Object({
   recoveries: Count,
@@ -73,6 +65,10 @@ export const Summary = Type.Object({
   /** Milliseconds since the last answer of each peer that has just been lost, by its name. */
   silentMs: Type.Record(Type.String(), Type.Number()),
   absent: Type.Array(AbsentNode),
+  /** What its copy has told people to be amiss while its members could not decide, so that others may not know. */
+  toldApart: Type.Optional(Type.Array(Nullable(Name))),
+  /** It takes commands about users. A member of an earlier version says nothing of them. */
+  knowsUsers: Type.Optional(Type.Boolean()),
 });
 export type Summary = Static<typeof Summary>;
 
@@ -226,6 +222,10 @@ const Operation = Type.Object({
   ),
 });
 
+/** An operation that begins once all of those that it comes after have succeeded, without another plan. */
+const FollowUp = Type.Object({ after: Type.Array(Name, { minItems: 1 }), operation: Operation });
+export type FollowUp = Static<typeof FollowUp>;
+
 const ResourceOnNode = Type.Object({ resource: Name, node: Name });
 
 /** What the DC decided to do next. Void unless `epoch` is the present one and the sender is the DC. */
@@ -237,6 +237,10 @@ export const Dispatch = Type.Object({
   /** The changes of attributes that led to the plan, where they did. */
   because: Nullable(Type.String()),
   operations: Type.Array(Operation),
+  /** What follows, in an order in which it can be done; null where that is as it was. */
+  followUps: Nullable(Type.Array(FollowUp)),
+  /** Of the state that this was decided on, as `plannedRevision` counts. */
+  revision: Count,
   cancels: Type.Array(Type.Object({ resource: Name, node: Name, operation: Name, intervalMs: Count })),
   clearFailCounts: Type.Array(ResourceOnNode),
   deleteHistories: Type.Array(ResourceOnNode),
@@ -259,6 +263,7 @@ export const Result = Type.Object({
   exitReason: Type.String(),
   durationMs: Type.Number({ minimum: 0 }),
   detection: Nullable(Type.String()),
+  implementation: Type.Optional(Type.String()),
 });
 export type Result = Static<typeof Result>;
 
@@ -276,6 +281,7 @@ export const Report = Type.Object({
   durationMs: Type.Number({ minimum: 0 }),
   trigger: OneOf('interval', 'kernel event'),
   detection: Nullable(Type.String()),
+  implementation: Type.Optional(Type.String()),
   digest: Nullable(Type.String()),
 });
 export type Report = Static<typeof Report>;
@@ -350,6 +356,18 @@ export const Observed = Type.Object({
   impairment: Type.Optional(Nullable(Type.String())),
   /** Which alerts the sender could not deliver, null where it has delivered all; not there where nothing has changed. */
   alertTrouble: Type.Optional(Nullable(Type.String())),
+  /** The sender's copies of replicated disks; not there where nothing has changed. */
+  copies: Type.Optional(
+    Type.Array(
+      Type.Object({
+        name: Type.String(),
+        disk: Type.String(),
+        connection: Type.String(),
+        donePercent: Nullable(Type.Number()),
+        differingKib: Type.Number({ minimum: 0 }),
+      }),
+    ),
+  ),
   /** The digest of what the sender's own configuration file says now; not there where nothing has changed. */
   fileDigest: Type.Optional(Type.String()),
 });
@@ -433,6 +451,8 @@ export const MESSAGE_SCHEMAS = {
   diverged: Diverged,
   attributes: Attributes,
   dampened: Dampened,
+  news: News,
+  'alerts-delivered': AlertsDelivered,
 } as const;
 
 export type MessageType = keyof typeof MESSAGE_SCHEMAS;

@@ -1,5 +1,6 @@
-/** What this node knows to be amiss with itself, and has to tell the others: its networks, its alerts, its file. */
-import type { NetworkTrouble } from '../ports.ts';
+/** What this node knows of itself, and has to tell the others: its networks, its alerts, its file, its copies of replicated disks. */
+import type { NetworkTrouble, ReplicatedCopy } from '../ports.ts';
+import type { InputBody } from './effects.ts';
 import type { Observed } from './messages.ts';
 
 /** What has changed and is to be told. */
@@ -17,8 +18,25 @@ export class OwnTroubles {
   #alerts: string | null = null;
   /** The digest of its configuration file, where that was written since the start. */
   #fileDigest: string | null = null;
+  #copies: readonly ReplicatedCopy[] = [];
 
-  takeNetwork(trouble: NetworkTrouble | null): TroubleNews {
+  take(news: Extract<InputBody, { type: 'impairment' | 'alert-trouble' | 'copies' | 'file-written' }>): TroubleNews {
+    switch (news.type) {
+      case 'impairment':
+        return this.#takeNetwork(news.trouble);
+      case 'alert-trouble':
+        this.#alerts = news.reason;
+        return { observed: { alertTrouble: news.reason }, isReached: null };
+      case 'copies':
+        this.#copies = news.copies;
+        return { observed: { copies: [...news.copies] }, isReached: null };
+      case 'file-written':
+        this.#fileDigest = news.digest;
+        return { observed: { fileDigest: news.digest }, isReached: null };
+    }
+  }
+
+  #takeNetwork(trouble: NetworkTrouble | null): TroubleNews {
     const { impairment } = this;
     const wasReached = this.#isReached;
     this.impairment = trouble?.reason ?? null;
@@ -29,21 +47,14 @@ export class OwnTroubles {
     };
   }
 
-  takeAlerts(trouble: string | null): TroubleNews {
-    this.#alerts = trouble;
-    return { observed: { alertTrouble: trouble }, isReached: null };
-  }
-
-  takeFile(digest: string): TroubleNews {
-    this.#fileDigest = digest;
-    return { observed: { fileDigest: digest }, isReached: null };
-  }
-
   /** All that is amiss, for others that know nothing of this node yet. */
   all(disk: string | null): TroubleNews {
     const file = this.#fileDigest === null ? {} : { fileDigest: this.#fileDigest };
     const amiss = { disk, impairment: this.impairment, alertTrouble: this.#alerts, ...file };
-    const isSomething = Object.values(amiss).some((reason) => reason !== null);
-    return { observed: isSomething ? amiss : null, isReached: this.#isReached ? null : false };
+    const isSomething = this.#copies.length > 0 || Object.values(amiss).some((reason) => reason !== null);
+    return {
+      observed: isSomething ? { ...amiss, copies: [...this.#copies] } : null,
+      isReached: this.#isReached ? null : false,
+    };
   }
 }

@@ -34,6 +34,8 @@ export class RingWatch {
   /** By how much two nodes may differ in noticing that they lost each other. */
   detectionSkewMs = DETECTION_SKEW_MS;
   #silentMs: Readonly<Record<string, number>> = {};
+  /** By name: when a node that was silent was last heard. */
+  readonly #heardMs = new Map<string, number>();
   #groupRingSeq = 0;
   #toldAbsent = '';
 
@@ -82,7 +84,8 @@ export class RingWatch {
   }
 
   /** Keeps how long peers had been silent when they were lost, until they are back. */
-  noteSilence(silentMs: Readonly<Record<string, number>>): void {
+  noteSilence(silentMs: Readonly<Record<string, number>>, nowMs: number): void {
+    for (const [name, ms] of Object.entries(silentMs)) this.#heardMs.set(name, nowMs - ms);
     const absent: readonly string[] = (this.membership?.absent ?? []).map((peer) => peer.name);
     const kept = Object.entries(this.#silentMs).filter(([name]) => absent.includes(name));
     this.#silentMs = { ...Object.fromEntries(kept), ...silentMs };
@@ -90,6 +93,15 @@ export class RingWatch {
 
   silence(): Record<string, number> {
     return { ...this.#silentMs };
+  }
+
+  noteHeard(name: string, nowMs: number): void {
+    this.#heardMs.set(name, nowMs);
+  }
+
+  /** For how long a node that was lost has been silent; 0 where nobody could tell. */
+  silentForMs(name: string, nowMs: number): number {
+    return Math.max(0, nowMs - (this.#heardMs.get(name) ?? nowMs));
   }
 
   /** Takes a view of the ring. Returns the vote where it has changed. */

@@ -2,14 +2,16 @@
  * Commands given to this member: refused at once where that is certain, else followed until the agreed order has
  * decided.
  */
-import type { Schedule } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
+import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
 import type { Effects } from './effects.ts';
+import type { Summary } from './messages.ts';
 import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
+import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
 import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
+import { olderMemberRefusal } from './replica/users.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
 import { isMajority } from './sync/primary-component.ts';
@@ -25,14 +27,16 @@ export interface SubmissionView {
   readonly ready: boolean;
   readonly reason: string;
   readonly schedule: Environment['schedule'];
+  /** What the present members have told of themselves. */
+  readonly summaries: readonly Summary[];
 }
 
 type Answer = { readonly acceptance: Acceptance } | { readonly refusal: Refusal };
 /** For how many commands it is kept what they found. */
 const FOUND_MAX = 200;
 
-/** Why a command is refused before it is sent, or `null`. What depends on the agreed order is checked there. */
-export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand): Refusal | null {
+/** Why a command that the node `self` was given is refused before it is sent, or `null`. What depends on the agreed order is checked there. */
+export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
   const { configuration } = view;
   if (!view.ready || !configuration)
     return { code: 'NYX_CLUSTER_NOT_READY', message: `this node takes no commands: ${view.reason}` };
@@ -42,57 +46,39 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
       message: 'this partition is not quorate, so it may not decide for the cluster',
     };
   }
-  if (command.type === 'standby' && !command.stopServices) return serviceStop(view, configuration, command.nodes);
-  return null;
+  if (command.type === 'standby' && !command.stopServices) {
+    const names = namedNodes(configuration, command.nodes);
+    if ('code' in names) return names;
+    return serviceStop(view, configuration, names, `with ${names.join(' and ')} in standby`);
+  }
+  if (command.type === 'leave' && !command.stopServices)
+    return serviceStop(view, configuration, [self], `without ${self}`);
+  return olderMemberRefusal(view.summaries, command);
 }
 
-/** Names the services that a `standby` would leave without a node. */
+/** Refuses to empty the nodes where services would then be without any, and names these; `how` says by what. */
 function serviceStop(
   view: SubmissionView,
   configuration: ClusterConfiguration,
-  nodes: readonly string[] | 'all',
+  names: readonly string[],
+  how: string,
 ): Refusal | null {
-  const names = namedNodes(configuration, nodes);
-  if ('code' in names) return names;
   const { state, epochMs, quorate } = view;
   const attributes = { ...state.attributes };
   for (const name of names) attributes[name] = { standby: true };
   const plan = view.schedule(clusterModel({ state: { ...state, attributes }, configuration, epochMs, quorate }));
-  const ended = endedServices(plan, countedNodes(state), configuration);
+  const ended = stopWords(endedResources(plan, plan, countedNodes(state), configuration));
   if (ended.length === 0) return null;
   return {
     code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: `${ended.join(', ')} with ${names.join(' and ')} in standby`,
+    message: `${ended.join(', ')} ${how}`,
   };
 }
 
-/** What the plan ends without beginning it elsewhere, in words. An instance of a clone ends with its node, and others go on. */
-function endedServices(
-  { assignment }: Schedule,
-  present: ReadonlySet<string>,
-  configuration: ClusterConfiguration,
-): readonly string[] {
-  const instances = Map.groupBy(
-    assignment.resources,
-    ({ resource }) => primitiveOf(configuration, resource)?.primitive.id ?? resource,
-  );
-  const stopped: string[] = [];
-  const demoted: string[] = [];
-  for (const [id, all] of instances) {
-    const running = all.filter(({ currentNodes }) => currentNodes.some((node) => present.has(node)));
-    if (running.length > 0 && all.every(({ nextNode }) => nextNode === null)) stopped.push(id);
-    else if (
-      running.some(({ currentRole }) => currentRole === 'Promoted') &&
-      all.every(({ nextRole }) => nextRole !== 'Promoted')
-    ) {
-      demoted.push(id);
-    }
-  }
-  return [
-    ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would run nowhere`]),
-    ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would be promoted nowhere`]),
-  ];
-}
+const stopWords = ({ stopped, demoted }: EndedResources): readonly string[] => [
+  ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would run nowhere`]),
+  ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would be promoted nowhere`]),
+];
 
 const countedNodes = (state: ClusterState): ReadonlySet<string> =>
   new Set(state.nodes.filter(counts).map(({ name }) => name));

@@ -142,6 +142,7 @@ function withoutConstraints(
       withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
     },
     alerts: [],
+    clients: [],
   };
 }
 

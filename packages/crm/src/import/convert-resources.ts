@@ -309,5 +309,6 @@ export function convertMeta(meta: MetaAttributes): WrittenMeta {
   if (active !== undefined) written.multipleActive = active;
   const live = flag('allow-migrate');
   if (live !== null) written.liveMigration = live;
+  if (meta['built-in'] !== undefined) written.builtIn = flagOf(meta['built-in'], true);
   return written;
 }

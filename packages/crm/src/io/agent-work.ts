@@ -4,15 +4,30 @@
  */
 import type { FenceRequest, OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
 import type { Log } from '@nyx/foundation';
-import type { AgentWork, DeviceUse, Ending, InputBody } from '../controller/effects.ts';
+import type { DeviceUse } from '../configuration/index.ts';
+import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
 import type { OperationInFlight } from '../controller/state/cluster-state.ts';
-import type { AgentAdvice, DescribeAgent, FenceExecutorPort, OperationExecutorPort, ResolveSecret } from '../ports.ts';
+import type {
+  AgentAdvice,
+  DescribeAgent,
+  FenceExecutorPort,
+  NetworkEvidencePort,
+  OperationExecutorPort,
+  ResolveSecret,
+} from '../ports.ts';
 
 export interface AgentRunnerPorts {
   readonly executor: OperationExecutorPort;
   readonly fencing: FenceExecutorPort;
   readonly describeAgent: DescribeAgent;
   readonly resolveSecret: ResolveSecret;
+  readonly network: Pick<NetworkEvidencePort, 'kernelAnswer'>;
+}
+
+/** What the ring can say of nodes. */
+export interface RingEars {
+  /** Milliseconds since the ring last heard the node, or `null` where it does not say so in time. */
+  readonly heardMsAgo: (name: string) => Promise<number | null>;
 }
 
 const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'error'];
@@ -30,16 +45,18 @@ function notifyOf({ notify }: OperationInFlight): Pick<OperationRequest, 'notify
 }
 
 export class AgentRunner {
-  readonly #ports: AgentRunnerPorts;
+  readonly #ports: AgentRunnerPorts & RingEars;
   readonly #node: { readonly name: string; readonly id: number };
   readonly #feed: (input: InputBody) => void;
   readonly #log: Log;
+  /** By run: the operation by which a device is isolating a target at present. */
+  readonly #fencing = new Map<number, string>();
   /** What each device is being asked at present. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
 
   constructor(
-    ports: AgentRunnerPorts,
+    ports: AgentRunnerPorts & RingEars,
     node: { readonly name: string; readonly id: number },
     feed: (input: InputBody) => void,
     log: Log,
@@ -73,11 +90,19 @@ export class AgentRunner {
       case 'fence':
         void this.#fence(work);
         return;
+      case 'cancel-fence': {
+        const operationId = this.#fencing.get(work.run);
+        if (operationId !== undefined) this.#ports.fencing.cancel(operationId);
+        return;
+      }
       case 'check-device':
         void this.#checkDevice(work);
         return;
       case 'ask-power':
         void this.#askPower(work);
+        return;
+      case 'ask-kernel':
+        void this.#askKernel(work);
         return;
       case 'describe':
         void this.#describe(work.agents);
@@ -157,26 +182,28 @@ export class AgentRunner {
     }
   }
 
-  /** The target is isolated once every device has switched it off, and unfenced once every one has let it in. Then they switch it on again where that is wanted. */
+  /**
+   * The target is isolated once every device has switched it off, and unfenced once every one has let it in. Nobody waits for them to
+   * switch it on again where that is wanted.
+   */
   async #fence({ run, target, action, devices }: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
-    const isAlone = devices.length === 1;
     let durationMs = 0;
     let reason = '';
     for (const use of devices) {
-      const answer = await this.#useDevice(use, target, isAlone || action === 'on' ? action : 'off', run);
+      const answer = await this.#useDevice(use, target, action === 'on' ? 'on' : 'off', run);
       durationMs += answer.durationMs;
       reason = answer.reason;
       if (reason !== '') break;
     }
     this.#feed({ type: 'fence-ended', run, target, succeeded: reason === '', reason, durationMs });
     // Once it is off the target can do no harm, so a failure to switch it on again is no failure to isolate it.
-    if (isAlone || reason !== '' || action !== 'reboot') return;
+    if (reason !== '' || action !== 'reboot') return;
     for (const use of devices) if (!use.unfence) await this.#useDevice(use, target, 'on', run);
   }
 
-  /** What a device does not say is no word that the target is off. */
-  async #askPower({ target, devices }: Extract<AgentWork, { type: 'ask-power' }>): Promise<void> {
-    const ask = async (use: DeviceUse): Promise<boolean> => {
+  /** Settles with the first level all of whose devices say that the target has no power. What a device does not say is no word that it has none. */
+  async #askPower({ question, target, addresses, levels }: Extract<AgentWork, { type: 'ask-power' }>): Promise<void> {
+    const isOff = async (use: DeviceUse): Promise<boolean> => {
       this.#checkCount += 1;
       const result = await this.#ports.fencing.execute({
         ...(await this.#requestTo(use, target)),
@@ -185,8 +212,21 @@ export class AgentRunner {
       });
       return result.succeeded && result.power === 'off';
     };
-    const answers = await Promise.all(devices.map((use) => ask(use).catch(() => false)));
-    this.#feed({ type: 'power-known', target, isOff: answers.length > 0 && answers.every((isOff) => isOff) });
+    // Asked beside the devices, so that it costs no time. Where it answers, they speak of another host, or of an earlier moment.
+    const kernel = this.#ports.network.kernelAnswer(addresses);
+    const answers = levels.map(async ({ device, uses }) => {
+      const areOff = await Promise.all(uses.map(isOff));
+      return areOff.length > 0 && areOff.every((each) => each) ? device : Promise.reject(new Error('it is not off'));
+    });
+    const offBy = await Promise.any(answers).catch(() => null);
+    const aliveMsAgo = offBy !== null && (await kernel) === 'answers' ? 0 : await this.#ports.heardMsAgo(target);
+    this.#feed({ type: 'power-known', question, target, offBy, aliveMsAgo });
+  }
+
+  async #askKernel({ target, addresses }: Extract<AgentWork, { type: 'ask-kernel' }>): Promise<void> {
+    const kernel = await this.#ports.network.kernelAnswer(addresses);
+    this.#log.log('info', `${target} has missed a heartbeat`, { kernel });
+    this.#feed({ type: 'kernel-known', target, kernel });
   }
 
   async #requestTo(
@@ -209,12 +249,13 @@ export class AgentRunner {
   async #useDevice(
     use: DeviceUse,
     target: string,
-    action: 'off' | 'on' | 'reboot',
+    action: 'off' | 'on',
     run: number,
   ): Promise<{ readonly reason: string; readonly durationMs: number }> {
     const { device, agent } = use;
     try {
       const operationId = `fence-${target}-${run}-${device}-${action}`;
+      this.#fencing.set(run, operationId);
       const result = await this.#ports.fencing.execute({
         ...(await this.#requestTo(use, target)),
         operationId,
@@ -225,6 +266,8 @@ export class AgentRunner {
       return { reason: succeeded ? '' : this.#saidHere(said), durationMs: durationOf(result.durationMs) };
     } catch (error) {
       return { reason: this.#saidHere(messageOf(error)), durationMs: 0 };
+    } finally {
+      this.#fencing.delete(run);
     }
   }
 
@@ -296,7 +339,7 @@ const durationOf = (durationMs: unknown): number =>
 
 /** A result as the core takes it. One that makes no sense is a failed operation with its reason. */
 function endingOf(result: OperationResult): Ending {
-  const { status, exitCode, exitReason, durationMs } = result;
+  const { status, exitCode, exitReason, durationMs, implementation } = result;
   if (!STATUSES.includes(status) || !Number.isInteger(exitCode) || exitCode < 0 || typeof exitReason !== 'string') {
     return {
       status: 'error',
@@ -305,5 +348,6 @@ function endingOf(result: OperationResult): Ending {
       durationMs: 0,
     };
   }
-  return { status, exitCode, exitReason: clip(exitReason), durationMs: durationOf(durationMs) };
+  const ending = { status, exitCode, exitReason: clip(exitReason), durationMs: durationOf(durationMs) };
+  return typeof implementation === 'string' ? { ...ending, implementation: clip(implementation) } : ending;
 }

@@ -1,27 +1,18 @@
-/**
- * Delivers alerts, and keeps on disk what could not be delivered yet. Nothing ever waits for them.
- */
-import { readFileSync } from 'node:fs';
-import { mkdir, rename, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+/** Delivers what this node owes to receivers of alerts. Nothing ever waits for it, and nothing is lost with it: what is owed is replicated. */
 import type { AlertAddress } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
-import { AlertQueue, type KeptAlert } from '../controller/alert-queue.ts';
 import type { AlertEffect } from '../controller/effects.ts';
+import { AlertQueue, type KeptAlert } from '../controller/news/alert-queue.ts';
 import type { AlertPort, ResolveSecret } from '../ports.ts';
-
-const FORMAT = 1;
-/** How often it is looked whether the configuration is known, which says who is to be told. */
-const CONFIGURATION_POLL_MS = 1000;
 
 export interface AlertsOptions {
   readonly sender: AlertPort;
   readonly resolveSecret: ResolveSecret;
-  /** The file of what is still to be delivered. */
-  readonly path: string;
   /** The receivers as they are in force; `null` while that is not known. */
   readonly configured: () => readonly AlertConfiguration[] | null;
+  /** Called once an alert has reached its receiver. */
+  readonly onDelivered: (alert: string, seq: number) => void;
   /** Called with what could not be delivered, in words, and with `null` once all has been. */
   readonly onTrouble: (reason: string | null) => void;
   readonly wallClock: WallClock;
@@ -30,52 +21,44 @@ export interface AlertsOptions {
 
 export class Alerts {
   readonly #options: AlertsOptions;
-  readonly #queue: AlertQueue;
+  readonly #queue = new AlertQueue();
   #timer: NodeJS.Timeout | null = null;
   #trouble: string | null = null;
-  #writing: Promise<void> | null = null;
-  #mustWrite = false;
   #isClosed = false;
 
   constructor(options: AlertsOptions) {
     this.#options = options;
-    this.#queue = new AlertQueue(read(options.path));
-    this.#arm();
   }
 
-  send(alert: AlertEffect): void {
-    this.#queue.add(alert, this.#options.wallClock.epochMs());
-    this.#proceed();
+  /** All that is to be delivered from now on: what is not among it is left alone. */
+  owe(alerts: readonly AlertEffect[]): void {
+    this.#queue.owe(alerts);
+    // Whoever calls is in the middle of something, and is told of what comes of it later.
+    this.#arm(0);
   }
 
-  /** Sends nothing more. What is kept is on disk once this has settled. */
-  async close(): Promise<void> {
+  /** Sends nothing more. */
+  close(): void {
     this.#isClosed = true;
     if (this.#timer) clearTimeout(this.#timer);
-    await this.#writing;
   }
 
   #proceed(): void {
     if (this.#isClosed) return;
-    const configured = this.#options.configured();
-    if (configured !== null) {
-      this.#queue.retain(new Set(configured.map(({ id }) => id)));
-      for (const alert of this.#queue.due(this.#options.wallClock.epochMs())) {
-        const receiver = configured.find(({ id }) => id === alert.alert);
-        if (receiver) void this.#attempt(alert, receiver);
-      }
+    this.#tellTrouble();
+    const configured = this.#options.configured() ?? [];
+    for (const alert of this.#queue.due(this.#options.wallClock.epochMs())) {
+      const receiver = configured.find(({ id }) => id === alert.alert);
+      if (receiver) void this.#attempt(alert, receiver);
+      else this.#queue.delivered(alert);
     }
-    this.#keep();
-    this.#arm();
+    const nextAtMs = this.#queue.nextAtMs();
+    if (nextAtMs !== null) this.#arm(Math.max(nextAtMs - this.#options.wallClock.epochMs(), 0));
   }
 
-  #arm(): void {
+  #arm(delayMs: number): void {
     if (this.#timer) clearTimeout(this.#timer);
-    this.#timer = null;
-    const atMs = this.#queue.nextAtMs();
-    if (atMs === null || this.#isClosed) return;
-    const delayMs = Math.max(atMs - this.#options.wallClock.epochMs(), CONFIGURATION_POLL_MS);
-    this.#timer = setTimeout(() => this.#proceed(), delayMs);
+    if (!this.#isClosed) this.#timer = setTimeout(() => this.#proceed(), delayMs);
   }
 
   async #attempt(alert: KeptAlert, { receiver, timeoutMs }: AlertConfiguration): Promise<void> {
@@ -89,8 +72,10 @@ export class Alerts {
     } catch (error) {
       reason = error instanceof Error ? error.message : String(error);
     }
-    if (reason === null) this.#queue.delivered(alert);
-    else {
+    if (reason === null) {
+      this.#queue.delivered(alert);
+      if (!this.#isClosed) this.#options.onDelivered(alert.alert, alert.news.seq);
+    } else {
       this.#queue.failed(alert, reason, wallClock.epochMs());
       log.log('warn', 'an alert could not be delivered; it is tried again', {
         code: 'NYX_CLUSTER_ALERT_UNDELIVERED' satisfies NyxErrorCode,
@@ -100,7 +85,6 @@ export class Alerts {
         reason,
       });
     }
-    this.#tellTrouble();
     this.#proceed();
   }
 
@@ -126,39 +110,5 @@ export class Alerts {
     if (trouble === this.#trouble || this.#isClosed) return;
     this.#trouble = trouble;
     this.#options.onTrouble(trouble);
-  }
-
-  /** Writes what is kept, the latest state alone where the disk is slow. An alert that a crash takes from here is in the journal. */
-  #keep(): void {
-    this.#mustWrite = true;
-    this.#writing ??= this.#write();
-  }
-
-  async #write(): Promise<void> {
-    const { path, log } = this.#options;
-    try {
-      await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-      while (this.#mustWrite) {
-        this.#mustWrite = false;
-        await writeFile(`${path}.new`, JSON.stringify({ format: FORMAT, kept: this.#queue.kept() }), { mode: 0o600 });
-        await rename(`${path}.new`, path);
-      }
-    } catch (error) {
-      log.log('warn', 'undelivered alerts could not be written, and would be lost with this process', {
-        reason: String(error),
-      });
-    } finally {
-      this.#writing = null;
-    }
-  }
-}
-
-/** What is not there or cannot be read is nothing: alerts are no reason not to start. */
-function read(path: string): readonly KeptAlert[] {
-  try {
-    const stored = JSON.parse(readFileSync(path, 'utf8')) as { format?: unknown; kept?: readonly KeptAlert[] };
-    return stored.format === FORMAT && Array.isArray(stored.kept) ? stored.kept : [];
-  } catch {
-    return [];
   }
 }

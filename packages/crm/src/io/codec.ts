@@ -34,6 +34,14 @@ function validatorOf(kind: MessageType): Validator {
   return made;
 }
 
+/** Each schema is compiled when the first message of its kind is read, or here: one a call. False once all are. */
+export function compileNextSchema(): boolean {
+  const kinds = Object.keys(MESSAGE_SCHEMAS) as MessageType[];
+  const next = kinds.find((kind) => !validators.has(kind));
+  if (next !== undefined) validatorOf(next);
+  return next !== undefined;
+}
+
 const isKind = (kind: string): kind is MessageType => Object.hasOwn(MESSAGE_SCHEMAS, kind);
 
 /** Reads a message. Never throws. */

@@ -10,7 +10,6 @@ import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { Advisor, refuseMistakes } from '../advice/index.ts';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
-import { floatingAddresses } from '../configuration/floating-addresses.ts';
 import { type KnownAgents, type LocalSettings, settingsOfHost } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type {
@@ -24,32 +23,38 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { ConfigurationEdition, EditionWithDocument } from '../contract/configuration-history.ts';
 import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanation.ts';
-import type { JournalEntry } from '../contract/journal.ts';
-import type { Recovery } from '../contract/recovery.ts';
-import type { RingOperations } from '../contract/ring-operations.ts';
+import type { JournalEntry, Newcomer, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
+import type { MonitoringView } from '../contract/monitoring-view.ts';
 import type { Simulation, SimulationRequest } from '../contract/simulation.ts';
-import type { StatusView } from '../contract/status-view.ts';
 import type { Effects, InputBody, Reply } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
+import { nameOfId } from '../controller/replica/names.ts';
 import { editions, type KeptDocument } from '../controller/state/editions.ts';
-import type { AlertPort, NetworkEvidencePort } from '../ports.ts';
+import { monitoringView } from '../controller/status/monitoring-view.ts';
+import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
+import { admitNode } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { readDocument, rememberingEnvironment } from './environment.ts';
+import { keepWarm } from './keep-warm.ts';
 import { OwnFile } from './own-file.ts';
+import { OwnPart } from './own-part.ts';
 import { refuseUnlessSilent, withAnswers } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
+import { UserNews } from './user-news.ts';
 
 export interface ManagerOptions extends AgentRunnerPorts {
   /** Connected. The manager neither connects nor closes it. */
   readonly ring: RingClient;
   readonly alerts: AlertPort;
   readonly network: NetworkEvidencePort;
+  readonly replication: ReplicationPort;
+  readonly clients: ClientPort;
   /** `/var/lib/nyx`: what must outlive a power cut. */
   readonly stateDirectory: string;
   /** `/run/nyx`: what must not outlive a boot. */
@@ -124,6 +129,7 @@ interface Origin {
 class Manager implements RunningManager {
   readonly ended: Promise<ManagerEnd>;
   readonly ring: RingOperations;
+  readonly users: UserNews;
   readonly #end = Promise.withResolvers<ManagerEnd>();
   readonly #options: ManagerOptions;
   readonly #core: ManagerCore;
@@ -134,6 +140,7 @@ class Manager implements RunningManager {
   readonly #programs: AgentPrograms;
   readonly #timers: Timers;
   readonly #ownFile: OwnFile;
+  readonly #ownPart: OwnPart;
   readonly #advisor: Advisor;
   readonly #store: StateStore;
   readonly #statusListeners = new Set<(status: StatusView) => void>();
@@ -143,7 +150,7 @@ class Manager implements RunningManager {
   #search: Promise<Recovery> | null = null;
   readonly #startId: string;
   readonly #self: Asker;
-  #watched: ManagerCore['configuration'] = null;
+  readonly #coolDown: () => void;
   #planQueued = false;
   #statusQueued = false;
   #over = false;
@@ -173,17 +180,19 @@ class Manager implements RunningManager {
       recovered: origin.recovered,
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
+    this.users = new UserNews(this.#core.state.users);
     const feed = (input: InputBody): void => this.#feed(input);
     this.#session = new RingSession(
       options.ring,
       feed,
-      (id) => roster.find((node) => node.id === id)?.name ?? `node-${id}`,
+      (id) => nameOfId(id, this.#core.configuration, roster),
       () => options.wallClock.epochMs(),
       options.log,
       async () => feed({ type: 'impairment', trouble: await options.network.impairment() }),
     );
     this.#disk = new DiskWriter(store, feed, options.log);
-    this.#agents = new AgentRunner(options, identity, feed, options.log);
+    const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
+    this.#agents = new AgentRunner({ ...options, heardMsAgo }, identity, feed, options.log);
     this.#programs = new AgentPrograms({
       self: identity,
       cluster: settings.cluster,
@@ -196,20 +205,25 @@ class Manager implements RunningManager {
     this.#ownFile = new OwnFile({
       ...options.configurationFile,
       digestOf: (document) => this.#advisor.ask(identity.name, 'digestOf', () => [document]),
+      mayFollow: (before, after) => this.#advisor.ask(identity.name, 'mayFollow', () => [before, after]),
       onDigest: (digest) => feed({ type: 'file-written', digest }),
       log: options.log,
     });
+    this.#ownPart = new OwnPart({ ...options, self: identity.name, file: this.#ownFile });
     this.#alerts = new Alerts({
       sender: options.alerts,
       resolveSecret: options.resolveSecret,
-      path: join(options.stateDirectory, 'alerts.json'),
       configured: () => this.#core.configuration?.alerts ?? null,
+      onDelivered: (alert, seq) => feed({ type: 'alert-delivered', alert, seq }),
       onTrouble: (reason) => feed({ type: 'alert-trouble', reason }),
       wallClock: options.wallClock,
       log: options.log,
     });
+    this.#coolDown = keepWarm(() => this.#core.planForNothing());
     this.#timers = new Timers((id) => this.#feed({ type: 'timer', id }));
     options.network.onImpairment((trouble) => feed({ type: 'impairment', trouble }));
+    options.replication.onChange((copies) => feed({ type: 'copies', copies }));
+    options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
   }
 
   async begin(): Promise<void> {
@@ -244,23 +258,18 @@ class Manager implements RunningManager {
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
+    for (const { id, incarnation } of effects.givenUp) void this.#session.giveUp(id, incarnation);
     if (effects.endWaitForAll) void this.#session.endWaitForAll();
+    this.users.take(this.#core.state.users);
     for (const reply of effects.replies) this.#reply(reply);
     this.#programs.take(effects.attributesWritten);
-    for (const alert of effects.alerts) this.#alerts.send(alert);
+    if (effects.alerts !== null) this.#alerts.owe(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
-    this.#watchNetworks();
+    this.#ownPart.goBy(this.#core.configuration, () => this.#editions());
     if (effects.planWanted) this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
     if (effects.restart !== null) this.#finish({ kind: 'restart', reason: effects.restart });
-  }
-
-  #watchNetworks(): void {
-    const { configuration } = this.#core;
-    if (configuration === null || configuration === this.#watched) return;
-    this.#watched = configuration;
-    this.#options.network.watch(floatingAddresses(configuration));
   }
 
   #publish(entry: JournalEntry): void {
@@ -303,8 +312,9 @@ class Manager implements RunningManager {
     if (this.#over) return;
     this.#over = true;
     this.#timers.close();
+    this.#coolDown();
     this.#session.close();
-    void this.#alerts.close();
+    this.#alerts.close();
     this.#ownFile.close();
     this.#advisor.close();
     for (const waiting of this.#submitted.values()) {
@@ -319,7 +329,6 @@ class Manager implements RunningManager {
   async stop(): Promise<void> {
     this.#finish({ kind: 'stopped', reason: 'it was asked to stop' });
     await this.#disk.settled();
-    await this.#alerts.close();
     await this.#store.close();
   }
 
@@ -331,13 +340,18 @@ class Manager implements RunningManager {
     return this.#core.status();
   }
 
+  monitoring(): MonitoringView {
+    return monitoringView(this.#core.statusInput());
+  }
+
   onStatus(listener: (status: StatusView) => void): () => void {
     this.#statusListeners.add(listener);
     return () => this.#statusListeners.delete(listener);
   }
 
   eventsAfter(seq: number): readonly JournalEntry[] {
-    return this.#core.state.journal.filter((entry) => entry.seq > seq);
+    const { journal } = this.#core.state;
+    return journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1);
   }
 
   oldestEvent(): number {
@@ -431,6 +445,23 @@ class Manager implements RunningManager {
     }
     if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the manager has ended');
     return this.#send(command, asker);
+  }
+
+  admit(newcomer: Newcomer, asker: Asker): Promise<NodeFiles> {
+    return admitNode(
+      {
+        service: this,
+        advisor: this.#advisor,
+        resolveSecret: this.#options.resolveSecret,
+        log: this.#options.log,
+        configuration: () => this.#core.configuration,
+        editions: () => this.#editions(),
+        state: () => this.#core.state,
+        followed: () => this.#ownPart.followed(),
+      },
+      newcomer,
+      asker,
+    );
   }
 
   #send(command: ClusterCommand, asker: Asker): Promise<CommandAcceptance> {

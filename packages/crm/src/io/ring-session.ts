@@ -3,7 +3,9 @@
  *
  * Decides nothing. Messages that cannot be read are dropped and logged here.
  */
+
 import type { Log, NyxErrorCode } from '@nyx/foundation';
+import { within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
 import type { InputBody } from '../controller/effects.ts';
 import type { MessageBody } from '../controller/messages.ts';
@@ -15,8 +17,10 @@ const LINK_POLL_MS = 400;
 const SILENCE_QUERY_MS = 100;
 /** How long the loss of a node may wait for what must be known by then. */
 const BEFORE_LOSS_MS = 300;
-/** What a noisy host adds to the difference between two nodes' detections. */
+/** What a busy host adds to that: it is late to read an answer, or to set its timer. */
 const SKEW_MARGIN_MS = 100;
+/** The word that a node is off is worth nothing without knowing when it was heard last. */
+const HEARD_QUERY_MS = 1000;
 
 export class RingSession {
   readonly #ring: RingClient;
@@ -57,6 +61,7 @@ export class RingSession {
     await this.#pollLinks();
     this.#group = await this.#ring.join(MANAGER_GROUP);
     const events = this.#followGroup(this.#group);
+    void this.#followSilences();
     return { ended: Promise.race([membership, events, this.#ring.closed]) };
   }
 
@@ -72,6 +77,14 @@ export class RingSession {
       return new Error('the ring ended the membership');
     } catch (error) {
       return error instanceof Error ? error : new Error(String(error));
+    }
+  }
+
+  async #followSilences(): Promise<void> {
+    try {
+      for await (const silence of this.#ring.silences()) this.#feed({ type: 'silence', ...silence });
+    } catch {
+      // The membership ends with the same connection, and tells why.
     }
   }
 
@@ -96,7 +109,7 @@ export class RingSession {
     this.#feed({ type: 'group', configuration, silentMs });
   }
 
-  /** How long ago each lost node gave its last answer on any link. */
+  /** How long ago each lost node was last heard on any link. */
   async #silence(lost: readonly string[]): Promise<Record<string, number>> {
     if (lost.length === 0) return {};
     const [status] = await Promise.all([
@@ -105,7 +118,7 @@ export class RingSession {
     ]);
     const silent: Record<string, number> = {};
     for (const name of status ? lost : []) {
-      const measured = status ? silentSince(status, name) : null;
+      const measured = status ? heardMsAgo(status, name) : null;
       if (measured !== null) silent[name] = measured;
     }
     return silent;
@@ -139,8 +152,8 @@ export class RingSession {
   async #pollLinks(): Promise<void> {
     const status = await within(this.#ring.status(), LINK_POLL_MS);
     if (status) {
-      const { heartbeatIntervalMs, joinTimeoutMs } = status.timing;
-      const detectionSkewMs = 2 * heartbeatIntervalMs + joinTimeoutMs + SKEW_MARGIN_MS;
+      // Both sides of a cut count from the last answer, of which each had one in every interval.
+      const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
       this.#feed({ type: 'links', links: status.links, refusedPeers: status.refusedPeers, detectionSkewMs });
     }
     this.#poll = setTimeout(() => void this.#pollLinks(), LINK_POLL_MS);
@@ -155,6 +168,23 @@ export class RingSession {
     } catch (error) {
       this.#log.log('warn', 'the ring could not be told of an isolated node', { node: id, reason: String(error) });
     }
+  }
+
+  /** This start of a node is dead: the ring need not wait until it has been silent for long enough. */
+  async giveUp(id: number, incarnation: number): Promise<void> {
+    try {
+      await this.#ring.giveUp(
+        id as Parameters<RingClient['giveUp']>[0],
+        incarnation as Parameters<RingClient['giveUp']>[1],
+      );
+    } catch (error) {
+      this.#log.log('warn', 'the ring could not be told of a dead node', { node: id, reason: String(error) });
+    }
+  }
+
+  async heardMsAgo(name: string): Promise<number | null> {
+    const status = await within(this.#ring.status(), HEARD_QUERY_MS);
+    return status ? heardMsAgo(status, name) : null;
   }
 
   /** This node may go on without having met all others since its boot. */
@@ -185,25 +215,6 @@ export class RingSession {
   }
 }
 
-/** Milliseconds since the last answer of `peer`: a link is called down a suspicion timeout after its last answer. */
-function silentSince(status: RingStatus, peer: string): number | null {
-  const silences = status.links
-    .filter((link) => link.peer === peer)
-    .map((link) =>
-      link.state === 'down' ? link.sinceMs + status.timing.suspicionTimeoutMs : status.timing.suspicionTimeoutMs,
-    );
-  return silences.length === 0 ? null : Math.min(...silences);
-}
-
-/** The value, or `null` where it takes longer or fails. */
-async function within<Value>(promise: Promise<Value>, limitMs: number): Promise<Value | null> {
-  const limit = Promise.withResolvers<null>();
-  const timer = setTimeout(() => limit.resolve(null), limitMs);
-  try {
-    return await Promise.race([promise, limit.promise]);
-  } catch {
-    return null;
-  } finally {
-    clearTimeout(timer);
-  }
-}
+/** Milliseconds since `peer` was last heard on any link. */
+const heardMsAgo = ({ links }: RingStatus, peer: string): number | null =>
+  links.find((link) => link.peer === peer)?.heardMsAgo ?? null;

@@ -52,7 +52,10 @@ describe('a replicated disk that has lost its peer', () => {
   it('counts as the latest only once its lost peer was isolated', async () => {
     await bed.kill('beta');
     expect(await bed.run('alpha', 'drbd-fence-peer r0')).toMatchObject({ exitCode: 4 });
-    expect(bed.fenced).toEqual(['beta']);
+    // By a device that has switched it off, or that says it has no power.
+    expect(bed.manager('alpha').status().nodes).toContainEqual(
+      expect.objectContaining({ name: 'beta', state: 'fenced' }),
+    );
   });
 
   it.each([

@@ -128,8 +128,9 @@ const meta = {
     'block' as const,
   ),
   liveMigration: fc.boolean(),
+  builtIn: fc.boolean(),
 };
-const { targetRole: _role, isManaged: _managed, maintenance: _maintenance, ...timed } = meta;
+const { targetRole: _role, isManaged: _managed, maintenance: _maintenance, builtIn: _builtIn, ...timed } = meta;
 const when = fc.uniqueArray(
   fc.record({ condition: fc.constantFrom(...TIMES), settings: fc.record(timed, { requiredKeys: [] }) }),
   { selector: ({ condition }) => conditionText(condition), minLength: 1 },
@@ -429,10 +430,14 @@ export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = skelet
         fc.record({
           operationTimeoutMs: between(100, DAY),
           startFailureIsFatal: fc.boolean(),
+          isolationPatienceMs: fc.option(between(0, 600_000)),
           withoutQuorum: fc.constantFrom('stop', 'freeze', 'demote', 'ignore'),
         }),
       )
       .map(([meta, more]) => ({ ...meta, ...more })),
     alerts: fc.tuple(alert('chat'), alert('_2')),
+    clients: fc
+      .subarray(chunks.map(({ ids: [id] }) => id))
+      .map((services) => services.map((service) => ({ service, address: 'tcp://[fd00::1]:80' }))),
   });
 });

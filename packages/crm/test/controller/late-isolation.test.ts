@@ -4,10 +4,11 @@ import { expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
 import { LocalDuties } from '../../src/controller/local-duties.ts';
 import { Controller } from '../../src/controller/planning/controller.ts';
+import { applyFencing } from '../../src/controller/replica/fencing.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
-import { emptyState, type FencingOperation } from '../../src/controller/state/cluster-state.ts';
+import { type FencingOperation, findNode } from '../../src/controller/state/cluster-state.ts';
 import { rememberingEnvironment } from '../../src/io/environment.ts';
-import { document, TWO_NODES } from './two-nodes.ts';
+import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
 const FIRST_START = 11;
 const SECOND_START = 12;
@@ -29,25 +30,32 @@ const operationOn = (incarnation: number): FencingOperation => ({
   startedSeq: null,
 });
 
-it('is told of the start of the target that the agent was run for', () => {
+/** The duties of alpha, in a cluster of two whose state the test writes. */
+function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Replica } {
   const environment = rememberingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');
   assert(reading.ok, 'the document is without a mistake');
   const file = { path: 'nyx.yaml', digest: null, document: null };
   const roster = TWO_NODES.map((node) => ({ ...node, votes: 1 }));
   const self = { ...TWO_NODES[0], roster, file, shared: {}, twoNode: true, waitForAll: false };
-  const replica = new Replica(self, environment, emptyState());
+  const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
-  const duties = new LocalDuties('alpha');
-  const runs = [FIRST_START, SECOND_START].map((incarnation) => {
-    replica.state.fencing = [operationOn(incarnation)];
-    const effects = noEffects();
-    const order = { node: 'alpha', target: 'beta', device: 'power-beta', attempt: 1, action: 'reboot' };
-    duties.take({ type: 'fence', ...order }, replica, effects);
-    const [work] = effects.agents;
-    assert(work?.type === 'fence', 'the agent is run');
-    return work.run;
-  });
+  return { duties: new LocalDuties('alpha'), replica };
+}
+
+function begin({ duties, replica }: ReturnType<typeof dutiesOfAlpha>, incarnation: number, action: string): number {
+  replica.state.fencing = [operationOn(incarnation)];
+  const effects = noEffects();
+  const order = { node: 'alpha', target: 'beta', device: 'power-beta', attempt: 1, action };
+  duties.take({ type: 'fence', ...order }, replica, effects);
+  const [work] = effects.agents;
+  assert(work?.type === 'fence', 'the agent is run');
+  return work.run;
+}
+
+it('is told of the start of the target that the agent was run for', () => {
+  const { duties, replica } = dutiesOfAlpha();
+  const runs = [FIRST_START, SECOND_START].map((incarnation) => begin({ duties, replica }, incarnation, 'reboot'));
   const told = runs.map((run) => {
     const effects = noEffects();
     const answer = { type: 'fence-ended', run, target: 'beta', succeeded: true, reason: '', durationMs: 1 } as const;
@@ -55,4 +63,46 @@ it('is told of the start of the target that the agent was run for', () => {
     return effects.send.flatMap((body) => (body.type === 'fencing' ? [body.incarnation] : []));
   });
   expect(told).toEqual([[FIRST_START], [SECOND_START]]);
+});
+
+it.each([
+  ['is ended once the target counts as isolated otherwise', 'off', FIRST_START, [], ['cancel-fence']],
+  ['goes on where it is to switch the target on again', 'reboot', FIRST_START, [], []],
+  ['goes on where another start of the target was isolated', 'off', SECOND_START, [], []],
+  ['goes on while the isolation is still wanted', 'off', FIRST_START, [operationOn(FIRST_START)], []],
+] as const)('an agent %s', (_, action, isolated, fencing, ended) => {
+  const { duties, replica } = dutiesOfAlpha();
+  Object.defineProperty(replica, 'inStep', { value: true });
+  begin({ duties, replica }, FIRST_START, action);
+  const beta = findNode(replica.state, 'beta');
+  assert(beta, 'it is known');
+  Object.assign(beta, { condition: 'fenced', incarnation: isolated });
+  replica.state.fencing = [...fencing];
+  const effects = noEffects();
+  duties.tend(replica, effects);
+  expect(effects.agents.map(({ type }) => type).filter((type) => type === 'cancel-fence')).toEqual(ended);
+});
+
+it.each([
+  ['says nothing about its device once the target is isolated otherwise', FIRST_START, undefined],
+  ['tells of a device that does not work, while the target is not isolated', SECOND_START, 'failing'],
+])('an agent that ends without success %s', (_, isolated, state) => {
+  const { duties, replica } = dutiesOfAlpha();
+  const run = begin({ duties, replica }, FIRST_START, 'off');
+  const effects = noEffects();
+  const answer = {
+    type: 'fence-ended',
+    run,
+    target: 'beta',
+    succeeded: false,
+    reason: 'ended',
+    durationMs: 1,
+  } as const;
+  duties.report(answer, replica, new Controller(), 0, effects);
+  const [told] = effects.send;
+  assert(told?.type === 'fencing', 'the others are told');
+  replica.state.fencing = [];
+  Object.assign(findNode(replica.state, 'beta') ?? {}, { fencedIncarnation: isolated });
+  applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), told);
+  expect(replica.state.devices['power-beta']?.state).toBe(state);
 });

@@ -3,7 +3,7 @@ import { silentLog } from '@nyx/foundation';
 import { expect, test, vi } from 'vitest';
 import type { AgentWork, InputBody } from '../../src/controller/effects.ts';
 import { AgentRunner } from '../../src/io/agent-work.ts';
-import type { OperationExecutorPort } from '../../src/ports.ts';
+import type { KernelAnswer, OperationExecutorPort } from '../../src/ports.ts';
 
 const check = (ip: string): AgentWork => ({
   type: 'check-device',
@@ -14,13 +14,14 @@ const check = (ip: string): AgentWork => ({
   timeoutMs: 1000,
 });
 
-/** A runner whose fence agents end when the test says so. */
-function slowDevices() {
+/** A runner whose fence agents end when the test says so. Its peer was last heard a second ago, and its kernel says `kernel`. */
+function slowDevices(kernel: KernelAnswer = 'silent') {
   const asked: {
     readonly request: FenceRequest;
     readonly end: (exitReason: string, power?: FenceResult['power']) => void;
   }[] = [];
   const fed: InputBody[] = [];
+  const cancelled: string[] = [];
   const runner = new AgentRunner(
     {
       executor: { onRecurringReport: () => () => {} } as unknown as OperationExecutorPort,
@@ -46,17 +47,19 @@ function slowDevices() {
               });
             asked.push({ request, end });
           }),
-        cancel: () => false,
+        cancel: (operationId) => cancelled.push(operationId) > 0,
         prepare: () => Promise.resolve(),
       },
       describeAgent: () => Promise.resolve(null),
       resolveSecret: () => '',
+      network: { kernelAnswer: () => Promise.resolve(kernel) },
+      heardMsAgo: () => Promise.resolve(1000),
     },
     { name: 'alpha', id: 1 },
     (input) => fed.push(input),
     silentLog,
   );
-  return { runner, asked, fed };
+  return { runner, asked, fed, cancelled };
 }
 
 test('a check of a fence device that meets the one before is left out, and the next one runs', async () => {
@@ -95,17 +98,46 @@ const use = (device: string) => ({
   timeoutMs: 1000,
 });
 
+const level = (...devices: readonly string[]) => ({ device: devices[0] ?? '', uses: devices.map(use) });
+const askPower = (...levels: readonly ReturnType<typeof level>[]): AgentWork => ({
+  type: 'ask-power',
+  question: 7,
+  target: 'beta',
+  addresses: ['10.0.0.2'],
+  levels,
+});
+const known = { type: 'power-known', question: 7, target: 'beta' } as const;
+
 test.each([
-  ['off', 'off', true],
-  ['off', 'on', false],
-  ['off', 'unknown', false],
-] as const)('a node whose devices say %s and %s has no power: %j', async (left, right, isOff) => {
+  ['off', 'off', 'left'],
+  ['off', 'on', null],
+  ['off', 'unknown', null],
+] as const)(
+  'of a node whose two power supplies are %s and %s, %s says that it has no power',
+  async (left, right, offBy) => {
+    const { runner, asked, fed } = slowDevices();
+    runner.carryOut(askPower(level('left', 'right')));
+    await vi.waitFor(() => expect(asked.map(({ request }) => request.action)).toEqual(['status', 'status']));
+    asked[0]?.end('', left);
+    asked[1]?.end(right === 'unknown' ? 'no answer' : '', right);
+    await vi.waitFor(() => expect(fed).toEqual([{ ...known, offBy, aliveMsAgo: 1000 }]));
+  },
+);
+
+test('the management board that died with its host is not waited for where the outlet says that it is off', async () => {
   const { runner, asked, fed } = slowDevices();
-  runner.carryOut({ type: 'ask-power', target: 'beta', devices: [use('left'), use('right')] });
-  await vi.waitFor(() => expect(asked.map(({ request }) => request.action)).toEqual(['status', 'status']));
-  asked[0]?.end('', left);
-  asked[1]?.end(right === 'unknown' ? 'no answer' : '', right);
-  await vi.waitFor(() => expect(fed).toEqual([{ type: 'power-known', target: 'beta', isOff }]));
+  runner.carryOut(askPower(level('board'), level('outlet')));
+  await vi.waitFor(() => expect(asked).toHaveLength(2));
+  asked[1]?.end('', 'off');
+  await vi.waitFor(() => expect(fed).toEqual([{ ...known, offBy: 'outlet', aliveMsAgo: 1000 }]));
+});
+
+test('a node whose kernel answers lives now, whatever its device says', async () => {
+  const { runner, asked, fed } = slowDevices('answers');
+  runner.carryOut(askPower(level('board')));
+  await vi.waitFor(() => expect(asked).toHaveLength(1));
+  asked[0]?.end('', 'off');
+  await vi.waitFor(() => expect(fed).toEqual([{ ...known, offBy: 'board', aliveMsAgo: 0 }]));
 });
 
 test('a node with two power supplies is isolated once both are off, and only then switched on again', async () => {
@@ -131,4 +163,16 @@ test('a node with two power supplies is not isolated by one of them', async () =
   await vi.waitFor(() =>
     expect(fed[0]).toMatchObject({ succeeded: false, reason: expect.stringContaining('no such outlet') }),
   );
+});
+
+test('a run whose target is isolated otherwise is ended, and nothing once it is over', async () => {
+  const { runner, asked, fed, cancelled } = slowDevices();
+  runner.carryOut({ type: 'fence', run: 7, target: 'beta', action: 'off', devices: [use('left')] });
+  await vi.waitFor(() => expect(asked).toHaveLength(1));
+  runner.carryOut({ type: 'cancel-fence', run: 7 });
+  expect(cancelled).toEqual([asked[0]?.request.operationId]);
+  asked[0]?.end('it was cancelled');
+  await vi.waitFor(() => expect(fed).toMatchObject([{ type: 'fence-ended', run: 7, succeeded: false }]));
+  runner.carryOut({ type: 'cancel-fence', run: 7 });
+  expect(cancelled).toHaveLength(1);
 });

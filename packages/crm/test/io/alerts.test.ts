@@ -1,9 +1,6 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { AlertDelivery, AlertNews } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import type { AlertConfiguration } from '../../src/configuration/index.ts';
 import { Alerts, type AlertsOptions } from '../../src/io/alerts.ts';
 
@@ -21,19 +18,18 @@ const NEWS: AlertNews = {
 };
 const DEADLINE = { timeout: 30_000 };
 
-let directory: string;
 let webhook: string;
 /** What has arrived at the one address where somebody listens. */
 let arrived: AlertDelivery[];
 let troubles: (string | null)[];
+let told: string[];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'nyx-alerts-'));
   webhook = 'https://wrong.example.org';
   arrived = [];
   troubles = [];
+  told = [];
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const configured = (): readonly AlertConfiguration[] => [
   { id: 'chat', receiver: { to: 'webhook', webhook: { secret: 'chat' } }, events: ['failure'], timeoutMs: 5000 },
@@ -50,43 +46,32 @@ const open = (changes: Partial<AlertsOptions> = {}): Alerts =>
       },
     },
     resolveSecret: () => webhook,
-    path: join(directory, 'state', 'alerts.json'),
     configured,
+    onDelivered: (alert, seq) => told.push(`${alert} ${seq}`),
     onTrouble: (reason) => troubles.push(reason),
     wallClock: { epochMs: () => Date.now() },
     log: silentLog,
     ...changes,
   });
 
+const owed = { alert: 'chat', atMs: Date.now(), news: NEWS };
+
 test('what could not be delivered arrives once the address is corrected, and the trouble is over', async () => {
   const alerts = open();
-  alerts.send({ alert: 'chat', news: NEWS });
+  alerts.owe([owed]);
   await vi.waitFor(() => expect(troubles).toEqual(['an alert to chat: nobody answers']), DEADLINE);
+  expect(told).toEqual([]);
   webhook = 'https://right.example.org';
   await vi.waitFor(() => expect(arrived).toMatchObject([{ news: NEWS, timeoutMs: 5000 }]), DEADLINE);
-  await vi.waitFor(() => expect(troubles.at(-1)).toBeNull(), DEADLINE);
-  await alerts.close();
+  await vi.waitFor(() => expect([troubles.at(-1), told]).toEqual([null, ['chat 7']]), DEADLINE);
+  alerts.close();
 });
 
-test('a successor delivers what was kept, once it knows who is to be told; the file holds no secret', async () => {
-  const first = open();
-  first.send({ alert: 'chat', news: NEWS });
+test('what others deliver from now on is no trouble of this node any more', async () => {
+  const alerts = open();
+  alerts.owe([owed]);
   await vi.waitFor(() => expect(troubles).toHaveLength(1), DEADLINE);
-  await first.close();
-  const path = join(directory, 'state', 'alerts.json');
-  expect(existsSync(path) && readFileSync(path, 'utf8')).not.toContain('example.org');
-  webhook = 'https://right.example.org';
-  let known: readonly AlertConfiguration[] | null = null;
-  const second = open({ configured: () => known });
-  known = configured();
-  await vi.waitFor(() => expect(arrived).toMatchObject([{ news: NEWS }]), DEADLINE);
-  await second.close();
-});
-
-test('a receiver that is taken out of the configuration is owed nothing', async () => {
-  const alerts = open({ configured: () => [] });
-  alerts.send({ alert: 'chat', news: NEWS });
-  const path = join(directory, 'state', 'alerts.json');
-  await vi.waitFor(() => expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ kept: [] }), DEADLINE);
-  await alerts.close();
+  alerts.owe([]);
+  await vi.waitFor(() => expect(troubles.at(-1)).toBeNull(), DEADLINE);
+  alerts.close();
 });

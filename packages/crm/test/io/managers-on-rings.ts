@@ -212,8 +212,11 @@ export class ManagerBed {
         watch: () => {},
         impairment: () => Promise.resolve(null),
         onImpairment: () => () => {},
+        kernelAnswer: () => Promise.resolve('unknown'),
         answersOf: () => Promise.resolve(null),
       },
+      replication: { watch: () => {}, onChange: () => () => {} },
+      clients: { watch: () => {}, onSilence: () => () => {} },
       describeAgent: (agent) => Promise.resolve({ agent, operations: [] }),
       advisorProgram: new URL('../advice/advisor-program.ts', import.meta.url),
       resolveSecret: (secret) => `the value of ${secret}`,
@@ -248,9 +251,10 @@ export class ManagerBed {
     node.ring = null;
     node.executor.close();
     node.executor.active.clear();
+    // The ring first: a manager that ends before it would be seen to, and a node that answers without one is known to decide nothing.
+    await ring.close();
     node.client?.close();
     await node.manager?.stop();
-    await ring.close();
   }
 
   private async fence(request: FenceRequest): Promise<FenceResult> {

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { document, GROUP } from '../controller/two-nodes.ts';
 import { ManagerBed, reached } from './managers-on-rings.ts';
@@ -105,31 +105,43 @@ describe('managers on real rings', () => {
     expect(bed.manager('beta').status().lastEvent).toBe(before);
   });
 
-  it('the warning about a file that differs ends as soon as the file says what is in force', async () => {
+  it('files go on saying what is in force, except one that a person has changed, until that says it too', async () => {
     const bed = await started();
+    const own = `${document()}\ndefaults: { stickiness: 3 }\n`;
+    const commented = `# mine\n${document()}`;
+    writeFileSync(bed.fileOf('alpha'), own);
+    writeFileSync(bed.fileOf('beta'), commented);
     const changed = `${document()}\ndefaults: { stickiness: 7 }\n`;
     await bed.manager('alpha').submit({ type: 'configure', document: changed, origin: 'a test' });
-    const isWarnedOf = (name: string): boolean =>
-      bed
-        .manager('alpha')
-        .status()
-        .warnings.some(
-          ({ code, message }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && message.startsWith(bed.fileOf(name)),
-        );
-    expect([isWarnedOf('alpha'), isWarnedOf('beta')]).toEqual([true, true]);
-    writeFileSync(bed.fileOf('alpha'), `# the same\n${changed}`);
+    const warned = (): readonly string[] =>
+      ['alpha', 'beta'].filter((name) =>
+        bed
+          .manager('alpha')
+          .status()
+          .warnings.some(
+            ({ code, message }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && message.startsWith(bed.fileOf(name)),
+          ),
+      );
     await reached(
-      () => !isWarnedOf('alpha'),
+      () => warned().join() === 'alpha',
       () => bed.describe(),
       50_000,
     );
-    expect(isWarnedOf('beta')).toBe(true);
+    expect(readFileSync(bed.fileOf('beta'), 'utf8')).toBe(changed);
+    expect(readFileSync(`${bed.fileOf('beta')}.before`, 'utf8')).toBe(commented);
+    expect(readFileSync(bed.fileOf('alpha'), 'utf8')).toBe(own);
+    writeFileSync(bed.fileOf('alpha'), `# the same\n${changed}`);
+    await reached(
+      () => warned().length === 0,
+      () => bed.describe(),
+      50_000,
+    );
   });
 
   it('a node that leaves in order has its service moved first and is not fenced', async () => {
     const bed = await started();
     const { ended } = bed.manager('alpha');
-    await bed.manager('alpha').submit({ type: 'leave' });
+    await bed.manager('alpha').submit({ type: 'leave', stopServices: false });
     expect((await ended).kind).toBe('left');
     await reached(
       () => runsOn(bed, 'beta') && bed.manager('beta').status().settled,

@@ -3,7 +3,14 @@
  * at each thing that happens, and says where the property does not hold.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
-import type { GroupConfiguration, GroupMember, MembershipView, RingConfiguration, RingId } from '@nyx/membership';
+import type {
+  GroupConfiguration,
+  GroupMember,
+  MembershipView,
+  PeerSilence,
+  RingConfiguration,
+  RingId,
+} from '@nyx/membership';
 import type { SetVotes } from '@nyx/membership/core/quorum/expected-votes';
 import type { GroupDelivery, RingEffects, RingTrace } from '@nyx/membership/core/ring/effects';
 import type { RingFrame } from '@nyx/membership/core/ring/frames';
@@ -116,6 +123,8 @@ export interface Checker {
   onPacketAccepted?(process: SimulatedProcess, packet: Packet): void;
   onMessage?(process: SimulatedProcess, message: WorkloadMessage): void;
   onView?(process: SimulatedProcess, view: MembershipView): void;
+  /** The process has told its clients that a peer is silent, or answers again. */
+  onSilence?(process: SimulatedProcess, silence: PeerSilence): void;
   onSynchronised?(process: SimulatedProcess, moment: SynchronisedMoment): void;
   onSubmitted?(process: SimulatedProcess, message: WorkloadMessage, bytes: number): void;
   /** Something of any group for the process's clients. */

@@ -11,7 +11,8 @@ const SHARE_OF_TIME = 0.99;
 const MARGIN_MS_MIN = 1000;
 
 /**
- * A lost node counts as reset by its watchdog only after the whole time that this takes at most since a heartbeat of it was heard.
+ * A lost node counts as reset by its watchdog only once each member has said that its own waiting is over, and each says so only after the whole time that this takes
+ * at most since a heartbeat of the node was heard.
  *
  * Only heartbeats are answered, and only answers let a guarded node feed its watchdog. So a member that turns one away,
  * recorded under a key that it holds no more, need not wait for its sake.
@@ -22,6 +23,8 @@ export class SelfFencingIsWaitedFor implements Checker {
   readonly #truth: WorldTruth;
   /** By process and start of a peer: when the heartbeat that was heard of it last was sent. */
   readonly #heardMs = new Map<SimulatedProcess, Map<Incarnation, number>>();
+  /** What each process has said: that these starts of peers were reset. */
+  readonly #said = new Map<SimulatedProcess, Set<Incarnation>>();
   /** How many datagrams the process had turned away before the heartbeat that it looks at now. */
   #turnedAwayBefore: number | null = null;
 
@@ -44,7 +47,12 @@ export class SelfFencingIsWaitedFor implements Checker {
   }
 
   onTrace(process: SimulatedProcess, trace: BodyEffects['trace'][number]): void {
-    if (trace.type === 'self-fenced') this.#check(process, trace.node, trace.incarnation);
+    if (trace.type === 'reset-awaited') this.#check(process, trace.node, trace.incarnation);
+    if (trace.type !== 'self-fenced' || this.#said.get(process)?.has(trace.incarnation)) return;
+    throw new Violation(
+      this.property,
+      `${process.name} counts ${trace.node}/${trace.incarnation} as reset and has not waited for that`,
+    );
   }
 
   #hears(process: SimulatedProcess, { incarnation, sentMs }: Packet): void {
@@ -60,6 +68,7 @@ export class SelfFencingIsWaitedFor implements Checker {
     const sinceMs = this.#truth.nowMs() - heardMs;
     const neededMs = this.#truth.suspicionCapMs + watchdogTimeoutMs + Math.max(MARGIN_MS_MIN, watchdogTimeoutMs / 10);
     this.evaluations++;
+    entryOf(this.#said, process, () => new Set()).add(incarnation);
     if (sinceMs >= neededMs * SHARE_OF_TIME) return;
     throw new Violation(
       this.property,

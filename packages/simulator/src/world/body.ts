@@ -6,7 +6,8 @@
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { LinksTrace } from '@nyx/membership/core/links/links-io';
-import type { PersistRequest, RingDelivery, RingTrace } from '@nyx/membership/core/ring/effects';
+import type { GivenUp, NodeDelivery } from '@nyx/membership/core/node';
+import type { PersistRequest, RingTrace } from '@nyx/membership/core/ring/effects';
 import type {
   ClientGone,
   ClientJoined,
@@ -34,6 +35,7 @@ export type LocalEvent =
   | ClientGone
   | ClientMulticast
   | FencedReported
+  | GivenUp
   | LeaveRequested;
 
 /** Bytes that a node hands to the network, for another node, over one link. */
@@ -68,7 +70,7 @@ export interface BodyEffects {
   readonly persist: readonly PersistRequest[];
   readonly send: readonly OutgoingPacket[];
   readonly timers: readonly TimerRequest[];
-  readonly deliver: readonly RingDelivery[];
+  readonly deliver: readonly NodeDelivery[];
   readonly trace: readonly (RingTrace | LinksTrace)[];
 }
 

@@ -26,6 +26,7 @@ export class CheckerPanel {
   readonly onPacketAccepted: Listeners<'onPacketAccepted'> = [];
   readonly onMessage: Listeners<'onMessage'> = [];
   readonly onView: Listeners<'onView'> = [];
+  readonly onSilence: Listeners<'onSilence'> = [];
   readonly onSynchronised: Listeners<'onSynchronised'> = [];
   readonly onSubmitted: Listeners<'onSubmitted'> = [];
   readonly onGroupDelivery: Listeners<'onGroupDelivery'> = [];
@@ -49,6 +50,7 @@ export class CheckerPanel {
     if (hears(checker, 'onPacketAccepted')) this.onPacketAccepted.push(checker);
     if (hears(checker, 'onMessage')) this.onMessage.push(checker);
     if (hears(checker, 'onView')) this.onView.push(checker);
+    if (hears(checker, 'onSilence')) this.onSilence.push(checker);
     if (hears(checker, 'onSynchronised')) this.onSynchronised.push(checker);
     if (hears(checker, 'onSubmitted')) this.onSubmitted.push(checker);
     if (hears(checker, 'onGroupDelivery')) this.onGroupDelivery.push(checker);

@@ -5,8 +5,9 @@
 import { type Incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import type { RingId } from '@nyx/membership';
 import type { LinkedNode } from '@nyx/membership/core/links/links-io';
+import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { SetVotes } from '@nyx/membership/core/quorum/expected-votes';
-import type { RingDelivery, RingEffects, RingTrace } from '@nyx/membership/core/ring/effects';
+import type { RingEffects, RingTrace } from '@nyx/membership/core/ring/effects';
 import { decodeFrame } from '@nyx/membership/core/ring/frame-codec';
 import type { RingFrame } from '@nyx/membership/core/ring/frames';
 import type { RingInput } from '@nyx/membership/core/ring/inputs';
@@ -406,7 +407,7 @@ export class ClusterWorld implements WorldTruth {
     }
   }
 
-  #onDelivery(process: SimulatedProcess, delivery: RingDelivery): void {
+  #onDelivery(process: SimulatedProcess, delivery: NodeDelivery): void {
     switch (delivery.type) {
       case 'configuration':
         for (const checker of this.#checkers.onConfiguration) checker.onConfiguration(process, delivery.configuration);
@@ -417,6 +418,9 @@ export class ClusterWorld implements WorldTruth {
         break;
       case 'group':
         this.clients.onGroupDelivery(process, delivery);
+        break;
+      case 'silence':
+        for (const checker of this.#checkers.onSilence) checker.onSilence(process, delivery);
         break;
       case 'client-throttled':
         this.clients.onThrottled(process, delivery.throttled);

@@ -4,6 +4,7 @@
  */
 import { type Incarnation, type NodeId, nodeId } from '@nyx/foundation';
 import type { LinkEvent } from '@nyx/membership/core/boundary';
+import type { GivenUp, SilenceDelivery } from '@nyx/membership/core/node';
 import type { RingEffects } from '@nyx/membership/core/ring/effects';
 import type { RingEvent, RingTimer } from '@nyx/membership/core/ring/inputs';
 import type { MembershipStepper } from '@nyx/membership/core/ring/membership-core';
@@ -29,6 +30,7 @@ interface Observed {
   incarnation: Incarnation | null;
   lastAnswerMs: number;
   reachable: boolean;
+  isCalledSilent: boolean;
 }
 
 export class RingBody implements Body {
@@ -38,6 +40,7 @@ export class RingBody implements Body {
   readonly #links: ModelledLinks;
   readonly #roundTrip: RoundTrip;
   readonly #peers: ReadonlyMap<NodeId, Observed>;
+  #startedMs = 0;
 
   constructor(options: MembershipOptions, membership: MembershipStepper, links: ModelledLinks, roundTrip: RoundTrip) {
     this.membership = membership;
@@ -47,11 +50,15 @@ export class RingBody implements Body {
     this.#roundTrip = roundTrip;
     const others = options.nodes.filter((node) => node.id !== options.self);
     this.#peers = new Map(
-      others.map(({ id }) => [id, { incarnation: null, lastAnswerMs: Number.NEGATIVE_INFINITY, reachable: false }]),
+      others.map(({ id }) => [
+        id,
+        { incarnation: null, lastAnswerMs: Number.NEGATIVE_INFINITY, reachable: false, isCalledSilent: false },
+      ]),
     );
   }
 
   start(nowMs: number): BodyEffects {
+    this.#startedMs = nowMs;
     return joined([this.#step({ type: 'start' }, nowMs), this.#beat(nowMs)]);
   }
 
@@ -77,16 +84,43 @@ export class RingBody implements Body {
   }
 
   local(event: LocalEvent, nowMs: number): BodyEffects {
-    return this.#step(event, nowMs);
+    return event.type === 'give-up' ? this.#giveUp(event, nowMs) : this.#step(event, nowMs);
+  }
+
+  /** When `node` last answered, or when this one began to listen to it. */
+  heardAtMs(node: NodeId): number {
+    return Math.max(this.#startedMs, this.#peers.get(node)?.lastAnswerMs ?? 0);
+  }
+
+  #giveUp({ node, incarnation }: GivenUp, nowMs: number): BodyEffects {
+    const observed = this.#peers.get(node);
+    if (!observed?.reachable || observed.incarnation !== incarnation) return joined([]);
+    observed.reachable = false;
+    return this.#step({ type: 'peer-suspected', node }, nowMs);
   }
 
   #beat(nowMs: number): BodyEffects {
+    const deliver = [...this.#peers].flatMap(([node, observed]) => this.#listen(node, observed, nowMs));
     const events = [...this.#peers].flatMap(([node, observed]) => this.#observe(node, observed, nowMs));
     const beat: BodyEffects = {
       ...joined([]),
+      deliver,
       timers: [{ timer: HEARTBEAT, atMs: nowMs + this.#links.heartbeatIntervalMs }],
     };
     return joined([beat, ...events.map((event) => this.#step(event, nowMs))]);
+  }
+
+  /** What real links tell of a peer as soon as a heartbeat is missing, and when it answers again. */
+  #listen(node: NodeId, observed: Observed, nowMs: number): readonly SilenceDelivery[] {
+    const { incarnation, reachable, lastAnswerMs, isCalledSilent } = observed;
+    const answering = this.#roundTrip(node);
+    const isSilent = answering === null;
+    if (answering !== null && answering !== incarnation) observed.isCalledSilent = false;
+    const isMissed = reachable && nowMs - lastAnswerMs > this.#links.heartbeatIntervalMs / 2;
+    if (incarnation === null || isSilent === isCalledSilent || (isSilent ? !isMissed : answering !== incarnation))
+      return [];
+    observed.isCalledSilent = isSilent;
+    return [{ type: 'silence', node, incarnation, isSilent }];
   }
 
   #observe(node: NodeId, observed: Observed, nowMs: number): readonly LinkEvent[] {

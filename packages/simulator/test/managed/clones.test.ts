@@ -82,7 +82,7 @@ describe('a clone', () => {
 
   it('stops on a node that takes leave', () => {
     const cluster = withClone(cache());
-    cluster.ask('node-3', { type: 'leave' });
+    cluster.ask('node-3', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-3').hasLeft, 10_000, 'node-3 gone');
     cluster.settle();
     expect(nodesOf(cluster, 'cache')).toEqual(['node-1', 'node-2']);

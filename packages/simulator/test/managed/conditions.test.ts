@@ -123,7 +123,7 @@ describe('a ticket', () => {
     const cluster = Scene.started({ document: constrained('ticket: site-a, allows: service') });
     expect(cluster.placeOf('web')).toBeNull();
     cluster.write('node-2', granted('true'));
-    cluster.settle();
+    cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the start of the service');
     cluster.expectService('node-1');
     cluster.write('node-2', granted('false'));
     cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');

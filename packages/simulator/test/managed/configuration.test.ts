@@ -85,6 +85,7 @@ describe('the configuration', () => {
     cluster.ask('node-1', configure);
     cluster.ask('node-2', { ...configure, document: other });
     cluster.heal();
+    cluster.runUntil(() => cluster.diverged.length > 0, 30_000, 'a second history');
     cluster.settle();
     const [first, second] = [cluster.core('node-1'), cluster.core('node-2')];
     expect(first.configurationDocument()).toEqual(second.configurationDocument());

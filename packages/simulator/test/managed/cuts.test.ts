@@ -67,13 +67,27 @@ describe('a cut between two nodes', () => {
     cluster.settle();
     cluster.expectService('node-2');
     const { delay } = cluster.core('node-1').status().fencing;
-    expect(delay.ms).toBeGreaterThanOrEqual(2000);
+    expect(delay.ms - cluster.core('node-2').status().fencing.delay.ms).toBeGreaterThanOrEqual(2000);
     expect(delay.origin).toContain('check of power-1');
-    expect(cluster.core('node-2').status().fencing.delay.ms).toBe(0);
     cluster.cut('node-1');
     cluster.runUntil(() => !cluster.host('node-1').isPowered, 20_000, 'node-1 isolated');
     cluster.runFor(5000);
     cluster.expectService('node-2');
+  });
+
+  it('that heals as the patience ends fences nobody, though the ring takes its time to form', () => {
+    const cluster = Scene.started();
+    cluster.cut('node-1');
+    cluster.runFor(1000);
+    // Joins are lost: both hear each other, and are in no ring together.
+    cluster.cluster.ring.losesFrame = ({ type }) => type === 'join' || type === 'announcement';
+    cluster.heal();
+    cluster.runFor(1000);
+    cluster.cluster.ring.losesFrame = null;
+    cluster.settle();
+    cluster.runFor(60_000);
+    expect([cluster.fenced, cluster.told]).toEqual([[], []]);
+    cluster.expectService('node-1');
   });
 
   it('that heals before the agent was started fences nobody', () => {

@@ -21,6 +21,23 @@ describe('fencing', () => {
     cluster.expectService('node-2');
   });
 
+  it('is said to fail by a node that checks its device, and not once nobody does', () => {
+    let works = true;
+    const cluster = Scene.started({ deviceWorks: () => works });
+    const stateOf = (id: string) =>
+      cluster
+        .core('node-2')
+        .status()
+        .fencing.devices.find((device) => device.id === id)?.state;
+    works = false;
+    cluster.runUntil(() => stateOf('power-1') === 'failing' && stateOf('power-2') === 'failing', 200_000, 'two checks');
+    cluster.ask('node-1', { type: 'leave', stopServices: false });
+    cluster.runUntil(() => cluster.host('node-1').hasLeft, 30_000, 'node-1 gone');
+    cluster.settle();
+    expect([stateOf('power-1'), stateOf('power-2')]).toEqual(['failing', 'unknown']);
+    expect(cluster.warnings('node-2').filter((code) => code === 'NYX_CLUSTER_FENCING_FAILS')).toHaveLength(1);
+  });
+
   it('without a device blocks the takeover, and the status says what is awaited', () => {
     const bare = document().replace(/ {2}power-1: .*\n/, '');
     const cluster = Scene.started({ document: bare });
@@ -36,7 +53,7 @@ describe('fencing', () => {
 
   it('waits as long as its device is told to, and the peer reckons with that', () => {
     const patient = document().replaceAll('action: off }', 'action: off, delay: 10s }');
-    const cluster = Scene.started({ document: patient });
+    const cluster = Scene.started({ document: patient, devicesTell: false });
     cluster.kill('node-1');
     cluster.runFor(9000);
     expect(cluster.fenced).toEqual([]);
@@ -55,7 +72,7 @@ describe('fencing', () => {
   });
 
   it('goes on when the DC dies in the middle of it', () => {
-    const cluster = Scene.started({ nodeCount: 3, deviceMs: 1000 });
+    const cluster = Scene.started({ nodeCount: 3, deviceMs: 1000, devicesTell: false });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
     cluster.settle();
     cluster.kill('node-3');
@@ -79,9 +96,9 @@ describe('fencing', () => {
     expect(cluster.core('node-3').mayRunSomething()).toBe(true);
     expect(cluster.core('node-1').mayRunSomething()).toBe(false);
     cluster.kill('node-3');
-    cluster.runUntil(() => cluster.core('node-1').status().nodes[2]?.awaiting !== null, 10_000, 'what is awaited');
+    const awaited = (): string => cluster.core('node-1').status().nodes[2]?.awaiting ?? '';
+    cluster.runUntil(() => awaited().includes('once its watchdog has reset it'), 5000, 'what is awaited');
     expect(cluster.placeOf('web')).toBeNull();
-    expect(cluster.core('node-1').status().nodes[2]?.awaiting).toContain('once its watchdog has reset it');
     cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the service on another node');
     expect(cluster.core('node-1').state.fencing).toEqual([]);
   });
@@ -110,15 +127,19 @@ describe('fencing', () => {
 });
 
 describe('a node dies', () => {
-  it('is fenced before anything starts elsewhere, and the service goes on', () => {
-    const cluster = Scene.started();
+  it.each([
+    ['is found to have no power, and nobody switches it off once more,', true, []],
+    ['is switched off, where no device tells of its power,', false, ['fencing-started']],
+  ])('%s before anything starts elsewhere, and the service goes on', (_, devicesTell, orders) => {
+    const cluster = Scene.started({ devicesTell });
     cluster.kill('node-1');
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 20_000, 'the service on node-2');
     cluster.settle();
     cluster.expectService('node-2');
-    const fenced = cluster.log.indexOf('fenced node-1 by node-2');
-    expect(fenced).toBeGreaterThan(0);
-    expect(fenced).toBeLessThan(cluster.log.indexOf('start disk node-2'));
+    expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
+    expect(cluster.log.indexOf('fenced node-1 by node-2')).toBeLessThan(cluster.log.indexOf('start disk node-2'));
+    const kinds = cluster.core('node-2').state.journal.map(({ kind }) => kind);
+    expect(kinds.filter((kind) => kind === 'fencing-started')).toEqual(orders);
   });
 
   it('comes back and does not take the service away', () => {

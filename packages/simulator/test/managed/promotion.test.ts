@@ -89,6 +89,43 @@ describe('a promotable resource', () => {
     ).toBe('started');
   });
 
+  it.each([
+    ['the manager of its node begins anew', (cluster: Scene) => cluster.restartManager('node-1')],
+    [
+      'its failures are forgotten',
+      (cluster: Scene) => cluster.ask('node-2', { type: 'cleanup', resource: null, node: null }),
+    ],
+  ])('keeps what runs with it while it is looked at again, however slowly: %s', (_, lookAgain) => {
+    const isProbe = ({ resource, operation, intervalMs }: OperationInFlight): boolean =>
+      resource === DATA && operation === 'monitor' && intervalMs === 0;
+    const cluster = started({ agent: (operation) => (isProbe(operation) ? { durationMs: 5000 } : null) });
+    const before = cluster.log.length;
+    lookAgain(cluster);
+    cluster.runFor(2000);
+    cluster.settle();
+    expect(workSince(cluster, before)).toEqual([]);
+  });
+
+  it.each<readonly [string, (cluster: Scene) => void]>([
+    ['a person stops it', (cluster) => cluster.ask('node-2', { type: 'stop', resource: 'service' })],
+    [
+      'its node is to run nothing',
+      (cluster) => cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false }),
+    ],
+  ])('has stopped at once what must stop whatever is found, while it is looked at again: %s', (_, end) => {
+    let isSlow = false;
+    const isProbe = ({ resource, operation, intervalMs }: OperationInFlight): boolean =>
+      isSlow && resource === DATA && operation === 'monitor' && intervalMs === 0;
+    const cluster = started({ agent: (operation) => (isProbe(operation) ? { durationMs: 10_000 } : null) });
+    isSlow = true;
+    cluster.ask('node-2', { type: 'cleanup', resource: null, node: null });
+    cluster.runFor(1000);
+    const before = cluster.log.length;
+    end(cluster);
+    cluster.runFor(2000);
+    expect(workSince(cluster, before)).toContain('stop disk node-1');
+  });
+
   it('of two nodes that lose each other leaves the one alone on which it is promoted, whichever id that has', () => {
     const cluster = started();
     cluster.ask('node-1', { type: 'move', resource: DATA, node: 'node-2' });

@@ -27,6 +27,21 @@ describe('commands', () => {
     expect(refusal?.code).toBe('NYX_CLUSTER_SERVICE_STOPS');
   });
 
+  it('so is a leave of the last node that could run it, which says so and goes on once it is told to', () => {
+    const cluster = Scene.started();
+    expect(cluster.ask('node-2', { type: 'standby', nodes: ['node-2'], stopServices: false }).refusal).toBeUndefined();
+    cluster.settle();
+    const { refusal } = cluster.ask('node-1', { type: 'leave', stopServices: false });
+    expect(refusal).toMatchObject({
+      code: 'NYX_CLUSTER_SERVICE_STOPS',
+      message: `${GROUP.join(', ')} would run nowhere without node-1`,
+    });
+    cluster.expectService('node-1');
+    cluster.ask('node-1', { type: 'leave', stopServices: true });
+    cluster.runUntil(() => cluster.host('node-1').hasLeft, 30_000, 'node-1 gone');
+    expect(cluster.fenced).toEqual([]);
+  });
+
   it('move ends and leaves nothing behind', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
@@ -156,7 +171,7 @@ describe('a leave while a start hangs', () => {
   it('ends the start, stops what it may have left, and holds nothing against the resource', () => {
     for (const resource of ['address', 'web']) {
       const cluster = hanging(resource);
-      cluster.ask('node-1', { type: 'leave' });
+      cluster.ask('node-1', { type: 'leave', stopServices: true });
       cluster.runUntil(() => cluster.host('node-1').hasLeft, 30_000, 'node-1 gone');
       cluster.settle();
       cluster.expectService('node-2');
@@ -174,7 +189,7 @@ describe('a leave while a start hangs', () => {
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     const isStarting = () => cluster.core('node-2').state.operations.some((entry) => entry.kind === 'start');
     cluster.runUntil(isStarting, 30_000, 'a start on node-2');
-    cluster.ask('node-2', { type: 'leave' });
+    cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-2').hasLeft, 30_000, 'node-2 gone');
     expect(cluster.core('node-1').state.journal.filter(({ message }) => message.includes('cancelled'))).toEqual([]);
     cluster.settle();
@@ -204,7 +219,7 @@ describe('words for what is not possible', () => {
       cluster.ask('node-2', { type: 'configure', document: text, origin: 'new.yaml' });
     configure(document('defaults: { is-managed: false }\n'));
     cluster.settle();
-    cluster.ask('node-1', { type: 'leave' });
+    cluster.ask('node-1', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-1').hasLeft, 10_000, 'node-1 gone');
     configure(document());
     cluster.runUntil(() => cluster.core('node-2').state.settled, 10_000, 'a settled cluster');

@@ -67,7 +67,7 @@ describe('resources', () => {
 
   it('move away from a node that takes leave, which is then not fenced', () => {
     const cluster = Scene.started();
-    cluster.ask('node-1', { type: 'leave' });
+    cluster.ask('node-1', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-1').hasLeft, 10_000, 'node-1 gone');
     cluster.settle();
     cluster.expectService('node-2');

@@ -3,6 +3,7 @@
  * agents and devices did. What all worlds are checked for holds at each step here too.
  */
 import {
+  type AlertEffect,
   type AttributeChange,
   type ClusterCommand,
   type ClusterState,
@@ -43,6 +44,8 @@ export interface SceneOptions {
   /** Whether a device isolates its node now. */
   readonly deviceWorks?: (target: string) => boolean;
   readonly deviceMs?: number;
+  /** Devices tell whether their nodes have power; else they isolate them and no more. */
+  readonly devicesTell?: boolean;
   /** Devices say that their nodes are off and do nothing. */
   readonly deviceLies?: boolean;
   /** After so long without a sign of life, a node has been reset by its own watchdog. */
@@ -52,6 +55,8 @@ export interface SceneOptions {
 }
 
 const STEP_MS = 5;
+/** A message has been delivered and a plan has been made by then. */
+const PLANNING_MS = 10;
 const AGENT_MS = 30;
 const DEVICE_MS = 100;
 const PATIENCE_MS = 120_000;
@@ -64,6 +69,8 @@ class Diary implements ManagedChecker {
   readonly diverged: Extract<Write, { type: 'diverged' }>[] = [];
   /** What became of attributes that agents wrote, by the names of the writes. */
   readonly attributesWritten = new Map<string, Effects['attributesWritten'][number]>();
+  /** The chat. */
+  readonly told: string[] = [];
   /** How often a host's manager has written its whole state to the disk. */
   readonly stateWrites = new Map<string, number>();
   /** How often any manager has taken a turn to plan. */
@@ -78,6 +85,13 @@ class Diary implements ManagedChecker {
     for (const written of effects.attributesWritten) this.attributesWritten.set(written.writeId, written);
     if (input.type === 'fence-ended' && input.succeeded && input.target !== name)
       this.lines.push(`fenced ${input.target} by ${name}`);
+    for (const body of effects.send)
+      if (body.type === 'fencing' && body.step === 'succeeded' && body.action === 'status')
+        this.lines.push(`fenced ${body.target} by ${name}`);
+  }
+
+  onAlert(_host: ManagedHost, { news }: AlertEffect): void {
+    this.told.push(news.text);
   }
 
   onRegistered({ name }: ManagedHost): void {
@@ -105,6 +119,7 @@ export class Scene {
         document: text,
         noticesDeaths: false,
         clockSkewMaxMs: 0,
+        hasOtherNetwork: false,
         detectionSkewMs: DETECTION_SKEW_MS,
       },
       behaviourOf(options),
@@ -147,6 +162,8 @@ export class Scene {
 
   /** Until every manager takes part and nobody has anything left to do. */
   settle(): void {
+    // Until it has planned, the DC does not know that what has just happened leaves something to do.
+    this.runFor(PLANNING_MS);
     this.runUntil(() => conditionOf(this.cluster, null, 'settled') === null, PATIENCE_MS, 'a settled cluster');
   }
 
@@ -290,6 +307,11 @@ export class Scene {
     return this.log.filter((line) => line.startsWith('fenced'));
   }
 
+  /** What people have read in the chat. */
+  get told(): readonly string[] {
+    return this.#diary.told;
+  }
+
   /** Second histories that members set aside. */
   get diverged(): readonly { readonly document: string }[] {
     return this.#diary.diverged;
@@ -314,7 +336,7 @@ export class Scene {
 }
 
 function behaviourOf(options: SceneOptions): Behaviour {
-  const { agent, deviceWorks = () => true, deviceMs = DEVICE_MS, deviceLies = false } = options;
+  const { agent, deviceWorks = () => true, deviceMs = DEVICE_MS, deviceLies = false, devicesTell = true } = options;
   return {
     agent: ({ name }, operation) => {
       const wanted = agent?.(operation, name) ?? {};
@@ -324,6 +346,7 @@ function behaviourOf(options: SceneOptions): Behaviour {
       deviceWorks(target)
         ? { cutMs: deviceLies ? null : deviceMs, answerMs: deviceMs, succeeds: true }
         : { cutMs: null, answerMs: deviceMs, succeeds: false },
+    power: (target) => ({ answerMs: deviceMs, looksAt: 0.5, says: null, succeeds: devicesTell && deviceWorks(target) }),
     managerRestMs: () => 200,
     bootMs: () => 3000,
   };

@@ -26,14 +26,15 @@ it('a node is unfenced after each boot, and before anything starts there', () =>
   cluster.expectService('node-1');
 });
 
-it('managers that begin anew know who was unfenced', () => {
+it('a manager that begins anew learns who was unfenced, and where all do each node is once more, beside what runs', () => {
   const cluster = started();
   cluster.restartManager('node-1');
   cluster.settle();
+  expect(unfencings(cluster)).toHaveLength(2);
   cluster.restartManager('node-1');
   cluster.restartManager('node-2');
   cluster.settle();
-  expect(unfencings(cluster)).toHaveLength(2);
+  expect(unfencings(cluster)).toHaveLength(4);
   expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
 });
 

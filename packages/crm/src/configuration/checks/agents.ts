@@ -42,6 +42,8 @@ export function checkAgents(context: CheckContext): void {
     checkParameters(context, use, description);
     checkActions(context, use, description);
     checkBoot(context, use, description);
+    checkPrograms(context, use, description);
+    checkBuiltIn(context, use, description);
   }
 }
 
@@ -53,6 +55,35 @@ function checkBoot(context: CheckContext, { path, agent }: AgentUse, { disableCo
     code: 'NYX_CONFIG_STARTED_AT_BOOT',
     message: `this host starts ${quoted(agent)} at boot, also while the cluster runs it elsewhere`,
     remedy: `Run \`${disableCommand}\` on every node: the cluster starts it where it is needed.`,
+    command: disableCommand,
+  });
+}
+
+function checkPrograms(context: CheckContext, { path, agent }: AgentUse, { missingPrograms }: AgentDescription): void {
+  for (const { program, package: name } of missingPrograms ?? []) {
+    const command = `apt-get install -y ${name}`;
+    context.problems.report(context.places.value([...path, 'agent']), {
+      severity: 'warning',
+      code: 'NYX_CONFIG_PROGRAM_MISSING',
+      message: `the agent ${quoted(agent)} runs the program ${quoted(program)}, which this host does not have`,
+      remedy: `Run \`${command}\` on every node.`,
+      command,
+    });
+  }
+}
+
+function checkBuiltIn(
+  { places, problems }: CheckContext,
+  { path, agent }: AgentUse,
+  { isBuiltIn }: AgentDescription,
+): void {
+  const setting = [...path, 'built-in'];
+  if (isBuiltIn !== false || !places.has(setting)) return;
+  problems.report(places.key(setting), {
+    severity: 'warning',
+    code: 'NYX_CONFIG_WITHOUT_EFFECT',
+    message: `the agent ${quoted(agent)} exists in one form alone, which runs in any case`,
+    remedy: 'Remove `built-in`.',
   });
 }
 
@@ -96,14 +127,6 @@ function checkUnfencing(
       message: `the fence agent ${quoted(agent)} has no action \`on\`, so no node could be unfenced`,
       allowed: 'an agent with the action `on`, such as fence_scsi',
       remedy: 'Remove `unfence`, or use another agent.',
-    });
-  }
-  if (device?.unfence === true && on && device.action !== 'reboot') {
-    problems.report(places.value(['fencing', id, 'unfence']), {
-      severity: 'warning',
-      code: 'NYX_CONFIG_LEAVES_RUNNING',
-      message: `the fencing device ${quoted(id)} leaves nodes running: after a cut a resource can still run on two of them`,
-      remedy: 'Use devices that switch nodes off for what must never run twice.',
     });
   }
   if (device?.unfence === true || on?.automatic !== true) return;

@@ -1,6 +1,7 @@
-/** Checks of the alerts: whether each has what its kind of receiver needs, and nothing that it would ignore. */
+/** Checks of who is told what: whether each alert has what its kind of receiver needs, and nothing that it would ignore, and whose clients are asked for. */
+import { nearestWord } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
-import { quoted } from '../text-forms.ts';
+import { listedNames, quoted } from '../text-forms.ts';
 import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
 
 type Alert = NonNullable<NonNullable<PartialDocument['alerts']>[string]>;
@@ -27,6 +28,20 @@ export function checkAlerts(context: CheckContext): void {
     if (alert.to !== undefined) checkKeys(context, id, alert.to);
     checkAddresses(context, id, alert);
     checkEvents(context, id, alert);
+  }
+}
+
+export function checkClients({ document, places, problems }: CheckContext): void {
+  const services = Object.keys(document.resources ?? {});
+  for (const [service] of readEntriesOf(document.clients)) {
+    if (services.includes(service)) continue;
+    const near = nearestWord(service, services);
+    problems.report(places.key(['clients', service]), {
+      code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
+      message: `${quoted(service)} is no resource directly under \`resources\``,
+      allowed: services.length === 0 ? 'the id of a resource; there is none' : listedNames(services),
+      remedy: near === null ? 'Name the group or clone that clients use as a whole.' : `Did you mean ${quoted(near)}?`,
+    });
   }
 }
 
@@ -74,14 +89,16 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
   }
 }
 
-/** Alert agents know operations, and no failovers. */
+/** Alert agents know what happens to nodes and resources, and nothing of what that means for people. */
 function checkEvents({ places, problems }: CheckContext, id: string, { to, events = [] }: Alert): void {
-  const index = events.indexOf('failover');
+  const index = events.findIndex((event) => event !== undefined && FOR_PEOPLE.includes(event));
   if (to !== 'ocf' || index < 0) return;
   problems.report(places.value(['alerts', id, 'events', index]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: 'an alert agent is told of operations, and cannot be told of a failover as such',
+    message: `an alert agent is told of operations, and cannot be told of ${quoted(events[index] ?? '')}`,
     allowed: 'fencing, failure, node, operation',
     remedy: 'Write `operation`: it is told of each start and stop.',
   });
 }
+
+const FOR_PEOPLE: readonly string[] = ['service', 'redundancy', 'failover'];

@@ -1,7 +1,7 @@
 /** Checks of the files on this host that a document names: the cluster key and the secrets. */
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
-import { SECRETS_DIRECTORY } from '../surroundings.ts';
+import { SECRETS_DIRECTORY, writeSecret } from '../surroundings.ts';
 import { quoted } from '../text-forms.ts';
 import { type CheckContext, readEntriesOf } from './check-context.ts';
 import { readPrimitives } from './found-resources.ts';
@@ -45,6 +45,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
       message: `the key file ${quoted(path)} has the permissions ${showMode(facts.mode)}: others than its owner can use it`,
       allowed: 'the permissions 0600 or 0400',
       remedy: `Run \`chmod 0600 ${path}\`, and make a new key if others may have read it.`,
+      command: `chmod 0600 ${path}`,
     });
   }
   if (facts.sizeBytes < KEY_BYTES_MIN) {
@@ -93,7 +94,8 @@ function checkSecret({ places, problems, surroundings }: CheckContext, path: Pat
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_SECRET_MISSING',
       message: `the secret ${quoted(name)} is missing: ${facts === null ? 'there is no file' : 'there is something other than a file at'} ${quoted(file)}`,
-      remedy: `Write it on every node with: install -D -m 0600 /dev/stdin ${file}`,
+      remedy: `Write it on every node, typed in and ended with Enter and Ctrl-D: ${writeSecret(name)}`,
+      command: writeSecret(name),
     });
   } else if ((facts.mode & OTHERS) !== 0) {
     problems.report(places.value(path), {
@@ -101,6 +103,7 @@ function checkSecret({ places, problems, surroundings }: CheckContext, path: Pat
       message: `the secret ${quoted(name)} is in ${quoted(file)} with the permissions ${showMode(facts.mode)}: others than its owner can use it`,
       allowed: 'the permissions 0600 or 0400',
       remedy: `Run \`chmod 0600 ${file}\`, and change the secret if others may have read it.`,
+      command: `chmod 0600 ${file}`,
     });
   }
 }

@@ -4,12 +4,12 @@
  * A device with `unfence` isolates a node and leaves it running: what the node ran can write nothing any more, and may still run. Were it let
  * in again with that, it would write what it had held back over what others have written since.
  */
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
+import type { GraphAction } from '@nyx/scheduler';
+import { type ClusterConfiguration, placesOf, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import { isProbed } from '../planning/safety.ts';
-import { mayRunOn } from '../replica/records.ts';
-import { isCutOff } from '../replica/unfencing.ts';
+import { makesRun, mayRunAt, mayRunOn } from '../replica/records.ts';
+import { FORGOTTEN, isCutOff } from '../replica/unfencing.ts';
 import { type ClusterState, counts, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
-import { unfencingDevices } from './devices.ts';
 
 /** What the node's access depends on, as a text: with another one it must be unfenced anew. Empty where nothing can cut it off. */
 export function definitionOf(configuration: ClusterConfiguration, node: string): string {
@@ -50,7 +50,20 @@ export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfig
   // Also where its device is gone from the configuration since: then nothing but the stops was missing.
   if (record?.phase === 'cut-off') return stillToStop(state, configuration, node.name)?.length === 0;
   if (definition === '' || record?.phase === 'running') return false;
+  if (record?.phase === 'done' && record.definition === FORGOTTEN) return runsAlone(state, configuration, node.name);
   return record?.phase !== 'done' || record.definition !== definition;
+}
+
+/** Whether it is known what the node runs, and nothing of it may run elsewhere that runs in one place. */
+function runsAlone(state: ClusterState, configuration: ClusterConfiguration, node: string): boolean {
+  const running = stillToStop(state, configuration, node);
+  if (running === null) return false;
+  const isElsewhere = (resource: string): boolean =>
+    state.nodes.some(({ name }) => name !== node && mayRunAt(state, resource, name));
+  return running.every(
+    (resource) =>
+      !primitiveOf(configuration, resource) || placesOf(configuration, resource).running > 1 || !isElsewhere(resource),
+  );
 }
 
 /** Why the node could not be unfenced in its present start, in the agent's own words; `null` where it was, or was not tried. */
@@ -83,17 +96,26 @@ export function stuckOn(state: ClusterState, node: string): string | null {
   return failed.length === 0 ? null : failed.map(({ resource, reason }) => `${resource} (${reason})`).join(', ');
 }
 
-/** Whether a start on the node has to wait, because its devices have changed since it was unfenced, and it is being unfenced anew. */
-export function awaitsNewAccess(
+/** Whether the action needs access that its node does not have yet, or that is being renewed because the devices have changed since. */
+export function awaitsAccess(
   state: ClusterState,
   configuration: ClusterConfiguration,
-  resource: string | null,
-  node: string | null,
+  { kind, recordedAs: resource, node: on, migrateTarget }: GraphAction,
 ): boolean {
-  const record = node === null ? null : accessRecord(state, node);
-  if (!record || node === null || resource === null || record.unfencedMs === null) return false;
-  const isUnderWay =
-    (record.phase === 'running' && record.attempt === 1) ||
-    (record.phase === 'done' && record.definition !== definitionOf(configuration, node));
-  return isUnderWay && needsAccess(configuration, resource);
+  if (!RISES.includes(kind) || resource === null || !needsAccess(configuration, resource)) return false;
+  const node = kind === 'migrateTo' ? migrateTarget : on;
+  if (node === null || definitionOf(configuration, node) === '') return false;
+  const record = accessRecord(state, node);
+  if (!record || record.unfencedMs === null) return true;
+  return record.phase === 'running'
+    ? record.attempt === 1
+    : record.phase === 'done' && record.definition !== definitionOf(configuration, node);
 }
+
+const RISES: readonly GraphAction['kind'][] = ['start', 'promote', 'migrateTo'];
+
+/** Whether an agent may be about to let the node in, which may run something. Whoever cuts it off now cannot know which comes last. */
+export const mayLetItselfIn = (state: ClusterState, node: string): boolean =>
+  accessRecord(state, node)?.phase === 'running' &&
+  (mayRunOn(state, node).length > 0 ||
+    state.operations.some((operation) => operation.node === node && makesRun(operation.kind)));

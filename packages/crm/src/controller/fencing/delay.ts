@@ -10,10 +10,15 @@
  *
  * Each turn begins when everybody before it would have isolated this node, and a side acts only if it is still there then: whoever
  * came before it was dead.
+ *
+ * No turn begins before the silence has lasted for a while: a cut that ends by itself is to cost nobody its node. Both sides count from the last
+ * answer that they had of each other, so it moves their turns alike.
+ *
+ * Safety rests on none of this. Nothing is taken over before an isolation was verified, whoever went first and however long anything took: a
+ * delay that is too short costs the wrong node its power, or both.
  */
-import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor, ISOLATION_PATIENCE_MS } from '../../configuration/index.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { devicesFor } from './devices.ts';
 
 /** What the tie-break looks at. */
 export interface TieBreak {
@@ -36,6 +41,8 @@ export interface FencingDelay {
 const UNMEASURED_CHECK_MS = 500;
 /** How much longer an isolation may take than a check: it is a check, an order, and a look at what came of it. */
 const OFF_PER_CHECK = 2;
+/** No device is taken to need longer by its checks alone: what an `off` took says more, and the service waits meanwhile. */
+const CHECK_MAX_MS = 2500;
 /** How long a power supply or its controller may go on after the order. No check tells, and of a target that was off already no `off` does. */
 const POWER_GOES_MS = 2000;
 
@@ -63,6 +70,12 @@ export const isolationTimes = (
   ofPeer: isolationTime(state, configuration, peer, detectionSkewMs),
 });
 
+/** The one in the middle; a check that met a busy host says nothing of the device. */
+function medianOf(durationsMs: readonly number[]): number | null {
+  const sorted = [...durationsMs].sort((left, right) => left - right);
+  return sorted[Math.floor((sorted.length - 1) / 2)] ?? null;
+}
+
 /** The slowest recent `off` of the devices that can isolate `target`, at least what one is taken to need, plus the skew. */
 function isolationTime(
   state: ClusterState,
@@ -74,13 +87,14 @@ function isolationTime(
   let slowest = 0;
   let origin = `no device can isolate ${target}`;
   for (const device of devices) {
-    const { offDurationsMs = [], checkMs = null } = state.devices[device.id] ?? {};
-    const estimate = OFF_PER_CHECK * (checkMs ?? UNMEASURED_CHECK_MS) + POWER_GOES_MS;
+    const { offDurationsMs = [], checkDurationsMs = [] } = state.devices[device.id] ?? {};
+    const checkMs = Math.min(CHECK_MAX_MS, medianOf(checkDurationsMs) ?? UNMEASURED_CHECK_MS);
+    const estimate = OFF_PER_CHECK * checkMs + POWER_GOES_MS;
     const measured = Math.max(0, ...offDurationsMs);
     const [ofAgent, how] =
       measured > estimate
         ? [measured, `the slowest recent off of ${device.id}`]
-        : [estimate, `twice a check of ${device.id} and ${POWER_GOES_MS} ms for the power to go`];
+        : [estimate, `twice a usual check of ${device.id} and ${POWER_GOES_MS} ms for the power to go`];
     const duration = ofAgent + device.delayMs;
     if (duration > slowest || slowest === 0) {
       slowest = duration;
@@ -104,6 +118,25 @@ export function withDelayOfDevice(
   const [device] = devicesFor(configuration, target);
   if (!device || device.delayMs === 0) return { ms, origin };
   return { ms: ms + device.delayMs, origin: `${origin}; ${device.id} waits for ${device.delayMs} ms, as configured` };
+}
+
+/** For how long a node must have been silent before it is isolated, unless its device says that it has no power. */
+export const isolationPatienceMs = ({ defaults, timing }: ClusterConfiguration): number =>
+  defaults.isolationPatienceMs ?? ISOLATION_PATIENCE_MS[timing.profile];
+
+/** The delay of a turn with what is missing of the patience. `silentMs`: for how long the node has been silent. */
+export function afterPatience(
+  { ms, origin }: FencingDelay,
+  configuration: ClusterConfiguration,
+  silentMs: number,
+): FencingDelay {
+  const patienceMs = isolationPatienceMs(configuration);
+  const leftMs = Math.max(0, Math.round(patienceMs - silentMs));
+  if (leftMs === 0) return { ms, origin };
+  return {
+    ms: ms + leftMs,
+    origin: `${origin}, once a cut has had ${patienceMs} ms from the last answer to end by itself`,
+  };
 }
 
 /** The delay before this node isolates its peer, in the words that `status` and journal show. */

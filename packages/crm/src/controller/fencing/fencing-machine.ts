@@ -15,8 +15,6 @@ export interface FencingInput {
 }
 
 type FencingEvent =
-  /** The target has no power, so it isolates nobody. */
-  | { readonly type: 'OFF' }
   | { readonly type: 'STARTED' }
   | { readonly type: 'FAILED' }
   | { readonly type: 'NO_DEVICE' }
@@ -65,7 +63,7 @@ export const fencingMachine = setup({
         { target: 'held' },
       ],
     },
-    held: { after: { hold: 'asked' }, on: { OFF: 'asked' } },
+    held: { after: { hold: 'asked' } },
     asked: {
       entry: ['countAttempt', 'start'],
       on: { STARTED: 'running', FAILED: 'backingOff', NO_DEVICE: 'withoutDevice' },

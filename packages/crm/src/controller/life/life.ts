@@ -2,6 +2,8 @@
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
 import { advance, begin } from '../machine.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import type { Agreement } from '../sync/primary-component.ts';
 import { type LifeEvent, type LifeState, lifeMachine } from './life-machine.ts';
 
 const TIMER_PREFIX = 'life/';
@@ -18,6 +20,42 @@ export class Life {
   take(event: LifeEvent, reason: string, effects: Effects): void {
     this.#advance(event, effects);
     this.reason = reason;
+  }
+
+  /** Goes by what the members have agreed on as they met, for the member `name`. */
+  takeAgreement(agreement: Agreement, state: ClusterState, name: string, effects: Effects): void {
+    const refused = agreement.refused.find((entry) => entry.name === name);
+    if (refused) return this.take({ type: 'REFUSED' }, refused.reason, effects);
+    if (agreement.kind === 'waiting') {
+      const type = agreement.soleLast === name ? 'SOLE_LAST' : 'WAITING';
+      return this.take({ type }, agreement.reason, effects);
+    }
+    if (agreement.behind.includes(name)) {
+      this.take({ type: 'BEHIND' }, `it takes the state of the cluster over from ${agreement.source}`, effects);
+    } else if (!agreement.inStep.includes(name)) {
+      const reason = 'it knows more than the members that are here, and waits for a majority';
+      this.take({ type: 'WAITING' }, reason, effects);
+    } else if (findNode(state, name)?.caughtUp !== true) {
+      this.take({ type: 'BEHIND' }, 'it begins with the state of its disk', effects);
+    }
+  }
+
+  /** Goes by what the cluster has agreed on about this node. */
+  follow(state: ClusterState, name: string, effects: Effects): void {
+    const self = findNode(state, name);
+    if (!self) return;
+    if (self.condition !== 'member') {
+      effects.restart = 'the others took this node for gone, and yet it runs';
+      return;
+    }
+    if (!self.caughtUp) return;
+    if (this.state === 'catchingUp') this.take({ type: 'CAUGHT_UP' }, 'it has the state of the cluster', effects);
+    const isDc = state.dc === name;
+    if (isDc && this.state === 'member') {
+      this.take({ type: 'CHARGED' }, 'it is the DC: of the caught-up members it has been there longest', effects);
+    } else if (!isDc && this.state === 'inCharge') {
+      this.take({ type: 'RELIEVED' }, `${state.dc ?? 'nobody'} is in charge`, effects);
+    }
   }
 
   /** Takes a timer. Returns whether this member is to go on from its disk; `null` where the timer is none of this life's. */

@@ -20,6 +20,7 @@ export function assumedModel(configuration: ClusterConfiguration, epochMs: numbe
     leaving: false,
     diskTrouble: null,
     impairment: null,
+    impairedSinceMs: null,
     alertTrouble: null,
     isOnRecord: false,
     isGivenUp: false,

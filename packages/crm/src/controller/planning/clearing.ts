@@ -29,7 +29,8 @@ export function withoutClearing(state: ClusterState, model: ClusterModel): Clust
   return { ...model, nodes, ...knownOf(model, (node) => !clearing.includes(node)) };
 }
 
-const stopped = (meta: MetaAttributes): MetaAttributes => ({ ...meta, 'target-role': 'Stopped' });
+/** Also what is not managed: it can write nothing, and keeps the node out. */
+const stopped = (meta: MetaAttributes): MetaAttributes => ({ ...meta, 'target-role': 'Stopped', 'is-managed': 'true' });
 
 function stoppedResource<Model extends ResourceModel>(resource: Model): Model {
   const meta = stopped(resource.meta);

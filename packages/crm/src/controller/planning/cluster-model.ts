@@ -211,6 +211,7 @@ function metaAttributes(meta: ResourceMeta | WrittenMeta): Readonly<Record<strin
   if (meta.requires !== undefined && meta.requires !== null) entries.push(['requires', meta.requires]);
   if (meta.multipleActive !== undefined) entries.push(['multiple-active', MULTIPLE_ACTIVE[meta.multipleActive]]);
   if (meta.liveMigration !== undefined) entries.push(['allow-migrate', String(meta.liveMigration)]);
+  if (meta.builtIn !== undefined) entries.push(['built-in', String(meta.builtIn)]);
   return Object.fromEntries(entries);
 }
 

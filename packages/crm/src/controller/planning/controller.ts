@@ -4,15 +4,20 @@
  * It changes nothing by itself: each decision is a message, and takes effect when it is delivered in the agreed order, at this
  * member as at any other. So a DC that dies leaves nothing half-done but what is in the state for the next one to see.
  */
+
+import type { PeerSilence } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
-import type { Effects } from '../effects.ts';
-import { accessRecord, awaitsNewAccess } from '../fencing/access.ts';
+import type { Effects, InputBody } from '../effects.ts';
+import { accessRecord, awaitsAccess } from '../fencing/access.ts';
 import { FencingDuty, type FencingView, type RestartPromise } from '../fencing/fencing-duty.ts';
+import { type PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
+import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
 import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
 import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
+import { NewsDuty } from '../news/news-duty.ts';
 import type { Environment } from '../replica/context.ts';
 import { makesRun, mayRunOn } from '../replica/records.ts';
 import type { AttributeTable } from '../state/agent-attributes.ts';
@@ -25,7 +30,7 @@ import { clearingModel, clearingNodes } from './clearing.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
 import { dispatchOf } from './dispatch.ts';
 import { readyActions } from './next-steps.ts';
-import { stepNotices } from './notices.ts';
+import { stepNotices, toldInstances } from './notices.ts';
 import { OperationWatch } from './operation-watch.ts';
 import {
   awaitsFirstProbes,
@@ -35,6 +40,7 @@ import {
   restartsInPlace,
   unsurePlaces,
 } from './safety.ts';
+import { awaitsSecondLook } from './second-look.ts';
 import { type TransitionEvent, transitionMachine } from './transition-machine.ts';
 
 export interface ControllerView extends FencingView {
@@ -47,17 +53,17 @@ export interface ControllerView extends FencingView {
   readonly schedule: Environment['schedule'];
 }
 
-/** What needs access that was not needed before. */
-const RISES: readonly string[] = ['start', 'promote', 'migrateTo'];
-
 const RECHECK_TIMER = 'controller/recheck';
 
 export class Controller {
   #transition: SnapshotFrom<typeof transitionMachine> = begin(transitionMachine, undefined).snapshot;
-  readonly #fencing = new FencingDuty();
+  readonly #power = new PowerDuty();
+  readonly #fencing = new FencingDuty(this.#power);
+  readonly #silence = new SilenceDuty(this.#power);
   readonly #unfencing = new UnfencingDuty();
   readonly #watch = new OperationWatch();
   readonly #absences = new AbsenceWatch();
+  readonly #news = new NewsDuty();
   #inTransit = 0;
   #operationCount = 0;
   #shutdownsSent: readonly string[] = [];
@@ -87,8 +93,10 @@ export class Controller {
   }
 
   /** A message of this DC's own has been delivered. */
-  noteDelivery(effects: Effects): void {
-    if (this.#inTransit === 0) return;
+  noteDelivery(body: MessageBody, effects: Effects): void {
+    // No plan waits for what people are told. What has changed meanwhile is looked at with the next one.
+    if (body.type === 'news' && this.#news.noteDelivery()) this.#take({ type: 'CHANGED' }, effects);
+    if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
     if (this.#inTransit === 0) this.#take({ type: 'DELIVERED' }, effects);
   }
@@ -100,7 +108,13 @@ export class Controller {
     this.#fencing.reset(effects);
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
+    this.#news.reset(effects);
     this.#take({ type: 'EPOCH' }, effects);
+  }
+
+  /** Clients of a service get answers again. Noted by every member, for the same reason. */
+  noteClients(silence: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
+    this.#news.noteClients(silence, epochMs);
   }
 
   /** A node promises to be back soon after it falls silent. Noted by every member: any may be in charge by then. */
@@ -138,20 +152,30 @@ export class Controller {
     if (quorate && standing === 'primary') this.#unfencing.reconcile(view, effects);
     for (const node of clearingNodes(state)) this.#clear(view, node, effects);
     const startsWait = awaitsFirstProbes(state, plan);
+    const awaitsLook = awaitsSecondLook({ state, configuration, epochMs, quorate }, plan, view.schedule);
     const unsure = unsurePlaces(state, configuration, plan);
     const ready = readyActions(plan, (action) => restartsInPlace(state, configuration, action)).filter(
       (action) =>
         !(startsWait && (makesRun(action.kind) || action.kind === 'migrateTo')) &&
-        !(RISES.includes(action.kind) && awaitsNewAccess(state, configuration, action.recordedAs, action.node)) &&
+        !awaitsAccess(state, configuration, action) &&
+        !awaitsLook(action) &&
         maySafelyBegin(state, configuration, standing, action) &&
         (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, unsure)),
     );
+    // What is found may lead to another plan.
+    const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
+    const told = new Set([...toldInstances(state, configuration).values()].flatMap((names) => [...names]));
     const dispatch = dispatchOf({
       epoch: view.epoch,
       state,
       configuration,
       plan,
       step: stepNotices({ state, configuration, plan, ready }),
+      isFollowed: (action) =>
+        !isLooking &&
+        unsure.length === 0 &&
+        !awaitsAccess(state, configuration, action) &&
+        !(action.recordedAs !== null && told.has(action.recordedAs)),
       // An operation under way may tell.
       unsure: unsure.filter(
         ({ resource, node }) => !state.operations.some((each) => each.resource === resource && each.node === node),
@@ -177,6 +201,7 @@ export class Controller {
         blocked: [...blocked],
       });
     }
+    this.#news.look(view, model, plan, effects);
     armRecheck(plan, epochMs, effects);
   }
 
@@ -202,13 +227,16 @@ export class Controller {
     );
     const step = { ready, notices: state.notices, tellings: [] };
     const nextOperationId = (): string => this.#nextOperationId(view);
-    const dispatch = dispatchOf({ epoch, state, configuration, plan, step, unsure: [], news: null, nextOperationId });
+    const isFollowed = null;
+    const dispatch = dispatchOf({
+      ...{ epoch, state, configuration, plan, step, isFollowed, unsure: [], news: null, nextOperationId },
+    });
     if (dispatch) effects.send.push(dispatch);
   }
 
   /** Takes a timer that fired; false where it is none of the controller's. */
   takeTimer(view: ControllerView | null, id: string, effects: Effects): boolean {
-    if (id === RECHECK_TIMER || this.#unfencing.takeTimer(id)) {
+    if (id === RECHECK_TIMER || this.#unfencing.takeTimer(id) || this.#news.takeTimer(id)) {
       this.noteChange(view, effects);
       return true;
     }
@@ -222,12 +250,28 @@ export class Controller {
     return true;
   }
 
-  /** A device of a node that is to be isolated says that this has no power. */
-  noteOff(view: ControllerView | null, target: string, effects: Effects): void {
+  /** A member has missed a heartbeat, or answers again. `member` is `null` where this one may decide nothing, `view` where it is not in charge. */
+  noteSilence(
+    member: SilenceView | null,
+    view: ControllerView | null,
+    name: string,
+    silence: PeerSilence,
+    effects: Effects,
+  ): void {
+    this.#silence.take(member, name, silence, effects);
+    if (!silence.isSilent && view && mayIsolate(view)) this.#fencing.noteHeard(view, name, effects);
+  }
+
+  noteKernel(member: SilenceView | null, answer: Extract<InputBody, { type: 'kernel-known' }>, effects: Effects): void {
+    this.#silence.takeKernel(member, answer, effects);
+  }
+
+  /** The fence devices of a silent node have told whether it has power. */
+  notePower(member: SilenceView | null, view: ControllerView | null, answer: PowerAnswer, effects: Effects): void {
+    if (!member || !this.#power.take(answer, member.nowMs)) return;
+    this.#silence.notePower(member, answer.target, effects);
     if (!view || !mayIsolate(view)) return;
-    const before = effects.send.length;
-    this.#fencing.noteOff(view, target, effects);
-    this.#noteSent(before, effects);
+    this.#fencing.notePower(view, answer.target, effects);
   }
 
   /** When this DC first wanted the target isolated, on its monotonic clock. */
@@ -240,7 +284,7 @@ export class Controller {
 const mayIsolate = ({ quorate, standing }: ControllerView): boolean => quorate && standing !== 'apart';
 
 /** Whether a message changes what the next plan starts from, and is sent by the DC alone. */
-export const isDecision = (body: MessageBody): boolean =>
+const isDecision = (body: MessageBody): boolean =>
   body.type === 'dispatch' ||
   body.type === 'settled' ||
   (body.type === 'unfencing' && body.step === 'started') ||

@@ -8,13 +8,13 @@ import {
   type PrimitiveConfiguration,
   primitiveOf,
 } from '../../configuration/index.ts';
-import type { Dispatch, DispatchedOperation } from '../messages.ts';
+import type { Dispatch, DispatchedOperation, FollowUp } from '../messages.ts';
 import { startOf } from '../replica/starts.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, plannedRevision } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
-import { planInWords } from './next-steps.ts';
+import { planInWords, waitingSteps } from './next-steps.ts';
 import type { NoticeStep, Telling } from './notices.ts';
 import { operationModels } from './operation-settings.ts';
 
@@ -37,6 +37,8 @@ export interface DispatchInput {
   readonly plan: Schedule;
   /** What may begin, and what instances of clones are to be told of it. */
   readonly step: NoticeStep;
+  /** Whether what comes after an action may begin without another plan; `null`: what follows stays as it is. */
+  readonly isFollowed: ((action: GraphAction) => boolean) | null;
   /** Where a resource must be probed once more: what is known of it there is dropped. */
   readonly unsure: readonly { readonly resource: string; readonly node: string }[];
   /** Changes of attributes since the plan before, in words. */
@@ -49,10 +51,17 @@ export interface DispatchInput {
 export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { state, step } = input;
   const { ready, notices, tellings } = step;
+  const begun = ready
+    .filter((action) => OPERATION_KINDS.has(action.kind))
+    .flatMap((action) => {
+      const operation = operationOf(input, action, input.nextOperationId());
+      return operation === null ? [] : [{ action, operation }];
+    });
   const operations = [
-    ...ready.filter((action) => OPERATION_KINDS.has(action.kind)).flatMap((action) => operationOf(input, action) ?? []),
+    ...begun.map(({ operation }) => operation),
     ...tellings.flatMap((telling) => notificationOf(input, telling) ?? []),
   ];
+  const followUps = followUpsOf(input, begun);
   const onNode = (kind: GraphAction['kind']) =>
     ready.flatMap(({ kind: own, recordedAs: resource, node, operation, intervalMs }) =>
       own === kind && resource !== null && node !== null ? [{ resource, node, operation, intervalMs }] : [],
@@ -64,6 +73,8 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
     announce: null,
     because: null,
     operations,
+    followUps,
+    revision: plannedRevision(state),
     cancels: onNode('cancel'),
     clearFailCounts: onNode('clearFailCount').map(place),
     deleteHistories: [...onNode('deleteHistory').map(place), ...input.unsure],
@@ -73,7 +84,7 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { cancels, clearFailCounts, deleteHistories, shutdowns } = dispatch;
   const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, deleteHistories, shutdowns];
   const isNews = JSON.stringify(notices) !== JSON.stringify(state.notices);
-  if (parts.every((part) => part.length === 0) && !isNews) return null;
+  if (parts.every((part) => part.length === 0) && !isNews && followUps === null) return null;
   const announce = announcement(input, operations);
   // What else has happened meanwhile is the better reason.
   const isTriggered = state.triggerSeq !== null && state.triggerSeq !== state.announcedTriggerSeq;
@@ -91,9 +102,62 @@ function announcement(
   return planInWords(plan, configuration);
 }
 
+/** An operation that is under way or begins now, and what it is in the plan. */
+interface Begun {
+  readonly action: GraphAction;
+  readonly operation: Pick<DispatchedOperation, 'operationId'>;
+}
+
+/** What else has to end as planned before something follows it, and can follow itself. */
+const FOLLOWING_KINDS: ReadonlySet<GraphAction['kind']> = new Set(['start', 'stop', 'promote', 'demote']);
+
+/** All that follows what is under way or begins now, as far as that needs no other plan; `null` where that is known. */
+function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] | null {
+  const { state, plan, isFollowed } = input;
+  if (isFollowed === null) return null;
+  const isStep = (action: GraphAction): boolean => FOLLOWING_KINDS.has(action.kind) && isFollowed(action);
+  const ids = new Map(
+    [...underWay(state, plan), ...begun]
+      .filter(({ action }) => isStep(action))
+      .map(({ action, operation }) => [action.id, operation.operationId]),
+  );
+  const starts = new Set(begun.filter(({ action }) => action.kind === 'start').map(({ action }) => placeOf(action)));
+  const followUps: FollowUp[] = [];
+  for (const { action, after } of waitingSteps(plan)) {
+    const awaited = after.flatMap((id) => ids.get(id) ?? []);
+    const isBegun = action.inFlight || action.awaited || ids.has(action.id);
+    // What is done to a resource is done with what it was started with, which is on record once it has begun to start.
+    if (isBegun || awaited.length < after.length || !isStep(action) || starts.has(placeOf(action))) continue;
+    const known = state.followUps.find(({ operation }) => isOf(operation, action))?.operation.operationId;
+    const operation = operationOf(input, action, known ?? input.nextOperationId());
+    if (operation === null) continue;
+    if (action.kind === 'start') starts.add(placeOf(action));
+    ids.set(action.id, operation.operationId);
+    followUps.push({ after: awaited, operation });
+  }
+  return JSON.stringify(followUps) === JSON.stringify(state.followUps) ? null : followUps;
+}
+
+/**
+ * A plan takes a start or promotion in flight for done. A stop or demotion that it has not asked for is none of its steps: the plan has the resource stay as it
+ * was, and does not know yet what comes of it.
+ */
+const underWay = ({ operations }: ClusterState, { graph }: Schedule): readonly Begun[] =>
+  graph.actions
+    .filter(({ kind, inFlight, awaited }) => inFlight && !(awaited && (kind === 'stop' || kind === 'demote')))
+    .flatMap((action) => {
+      const operation = operations.find((each) => isOf(each, action));
+      return operation ? [{ action, operation }] : [];
+    });
+
+const isOf = ({ kind, resource, node }: DispatchedOperation, action: GraphAction): boolean =>
+  kind === action.kind && resource === action.recordedAs && node === action.node;
+
+const placeOf = ({ recordedAs, node }: GraphAction): string => `${recordedAs} ${node}`;
+
 const PARAMETER_CHECK_LEVEL = 'OCF_CHECK_LEVEL';
 
-function operationOf(input: DispatchInput, action: GraphAction): DispatchedOperation | null {
+function operationOf(input: DispatchInput, action: GraphAction, operationId: string): DispatchedOperation | null {
   const { recordedAs: resource, node } = action;
   if (resource === null || node === null) return null;
   const placed = primitiveOf(input.configuration, resource);
@@ -107,7 +171,7 @@ function operationOf(input: DispatchInput, action: GraphAction): DispatchedOpera
   const what = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
   if (!what) return null;
   return {
-    operationId: input.nextOperationId(),
+    operationId,
     kind: action.kind as DispatchedOperation['kind'],
     resource,
     node,

@@ -1,26 +1,52 @@
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readyActions } from './next-steps.ts';
+import { readyActions, waitingSteps } from './next-steps.ts';
 
 const action = (id: number, kind: GraphAction['kind']): GraphAction =>
   ({ id: String(id), kind, inFlight: false, awaited: false }) as GraphAction;
 
+/** Graphs of work and markers, whose edges lead from lower to higher ids. */
+const graphs = fc
+  .tuple(
+    fc.array(fc.constantFrom<GraphAction['kind'][]>('start', 'pseudo'), { minLength: 1, maxLength: 8 }),
+    fc.array(fc.tuple(fc.nat({ max: 7 }), fc.nat({ max: 7 })), { maxLength: 14 }),
+  )
+  .map(([parts, pairs]) => {
+    const forward = pairs.filter(([first, then]) => first < then && then < parts.length);
+    const edges = forward.map(([first, then]) => ({ first: String(first), then: String(then) }));
+    const plan = { graph: { actions: parts.map((kind, id) => action(id, kind)), edges } } as unknown as Schedule;
+    return { parts, forward, plan };
+  });
+
 test('the next steps of a plan are those that no work precedes, as a plain walk over all paths finds', () => {
-  const kinds = fc.array(fc.constantFrom<GraphAction['kind'][]>('start', 'pseudo'), { minLength: 1, maxLength: 8 });
-  const edges = fc.array(fc.tuple(fc.nat({ max: 7 }), fc.nat({ max: 7 })), { maxLength: 14 });
   fc.assert(
-    fc.property(kinds, edges, (parts, pairs) => {
-      const actions = parts.map((kind, id) => action(id, kind));
-      const forward = pairs.filter(([first, then]) => first < then && then < parts.length);
-      const graph = {
-        actions,
-        edges: forward.map(([first, then]) => ({ first: String(first), then: String(then) })),
-      };
+    fc.property(graphs, ({ parts, forward, plan }) => {
       const isPreceded = (id: number): boolean =>
         forward.some(([first, then]) => then === id && (parts[first] !== 'pseudo' || isPreceded(first)));
       const expected = parts.flatMap((kind, id) => (kind !== 'pseudo' && !isPreceded(id) ? [String(id)] : []));
-      expect(readyActions({ graph } as unknown as Schedule).map(({ id }) => id)).toEqual(expected);
+      expect(readyActions(plan).map(({ id }) => id)).toEqual(expected);
+    }),
+  );
+});
+
+test('all other work waits for the last work before it, and comes after that', () => {
+  fc.assert(
+    fc.property(graphs, ({ parts, forward, plan }) => {
+      const workBefore = (id: number): number[] =>
+        forward.flatMap(([first, then]) =>
+          then !== id ? [] : parts[first] === 'pseudo' ? workBefore(first) : [first],
+        );
+      const steps = waitingSteps(plan);
+      const expected = parts.flatMap((kind, id) => {
+        const after = [...new Set(workBefore(id))].sort().map(String);
+        return kind !== 'pseudo' && after.length > 0 ? [{ id: String(id), after }] : [];
+      });
+      const found = steps.map((step) => ({ id: step.action.id, after: [...step.after].sort() }));
+      expect(found.toSorted((left, right) => Number(left.id) - Number(right.id))).toEqual(expected);
+      const order = steps.map((step) => step.action.id);
+      for (const { action: next, after } of steps)
+        for (const id of after) expect(order.indexOf(id)).toBeLessThan(order.indexOf(next.id));
     }),
   );
 });

@@ -1,5 +1,5 @@
 /**
- * What of a plan can be begun now.
+ * What of a plan can be begun now, and what follows it.
  *
  * A plan is made anew after each change, and what has been done is no longer in it. So an action may begin exactly when
  * nothing but pseudo-actions precedes it. Decides nothing about what should run where.
@@ -52,6 +52,35 @@ function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean
     }
   }
   return waits;
+}
+
+/** An action that waits for work, with the ids of the last work before it. */
+export interface WaitingStep {
+  readonly action: GraphAction;
+  readonly after: readonly string[];
+}
+
+/** The work of the plan that waits for other work, in an order in which it can be done. */
+export function waitingSteps({ graph: { actions, edges } }: Schedule): readonly WaitingStep[] {
+  const successors = Map.groupBy(edges, ({ first }) => first);
+  const open = new Map(actions.map(({ id }) => [id, 0]));
+  for (const { then } of edges) open.set(then, (open.get(then) ?? 0) + 1);
+  const workBefore = new Map(actions.map(({ id }) => [id, new Set<string>()]));
+  const steps: WaitingStep[] = [];
+  const free = actions.filter(({ id }) => open.get(id) === 0);
+  const known = new Map(actions.map((action) => [action.id, action]));
+  for (const action of free) {
+    const before = workBefore.get(action.id) ?? new Set();
+    if (!isMarker(action) && before.size > 0) steps.push({ action, after: [...before] });
+    for (const { then } of successors.get(action.id) ?? []) {
+      for (const id of isMarker(action) ? before : [action.id]) workBefore.get(then)?.add(id);
+      const left = (open.get(then) ?? 0) - 1;
+      open.set(then, left);
+      const next = known.get(then);
+      if (left === 0 && next) free.push(next);
+    }
+  }
+  return steps;
 }
 
 /**

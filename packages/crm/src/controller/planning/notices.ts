@@ -42,19 +42,31 @@ interface Work {
   readonly ready: readonly GraphAction[];
 }
 
+/** The names on record of all instances that are told of each other, by their clones. */
+export const toldInstances = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+): ReadonlyMap<CloneConfiguration, ReadonlySet<string>> =>
+  new Map(
+    configuration.resources
+      .filter((each) => each.kind === 'clone')
+      .filter((each) => isNotified(state, each))
+      .map((clone) => [
+        clone,
+        new Set(
+          placedPrimitives(configuration)
+            .filter((placed) => placed.clone?.id === clone.id)
+            .flatMap((placed) => namesOnRecord(configuration, placed)),
+        ),
+      ]),
+  );
+
 /** Takes each clone's round as far as it can go now. */
 export function stepNotices({ state, configuration, plan, ready }: Work): NoticeStep {
-  const clones = configuration.resources
-    .filter((each) => each.kind === 'clone')
-    .filter((each) => isNotified(state, each));
-  const steps = clones.map((clone) => {
-    const names = new Set(
-      placedPrimitives(configuration)
-        .filter((placed) => placed.clone?.id === clone.id)
-        .flatMap((placed) => namesOnRecord(configuration, placed)),
-    );
-    return { names, ...stepClone({ state, configuration, plan, ready }, clone, names) };
-  });
+  const steps = [...toldInstances(state, configuration)].map(([clone, names]) => ({
+    names,
+    ...stepClone({ state, configuration, plan, ready }, clone, names),
+  }));
   const isOfClone = ({ recordedAs }: GraphAction): boolean =>
     recordedAs !== null && steps.some(({ names }) => names.has(recordedAs));
   return {

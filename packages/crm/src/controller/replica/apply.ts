@@ -6,6 +6,8 @@
  */
 import { assertNever } from '@nyx/foundation';
 import type { MessageBody } from '../messages.ts';
+import { plannedRevision } from '../state/cluster-state.ts';
+import { goesAsPlanned, turn } from '../state/follow-ups.ts';
 import { applyAttributes, applyDampened } from './attributes.ts';
 import {
   applyChange,
@@ -20,14 +22,23 @@ import { noteRecorded } from './enter-component.ts';
 import { applyDeviceChecked, applyFencing } from './fencing.ts';
 import { isHolding } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
+import { applyAlertsDelivered, applyNews } from './news.ts';
 import { applyDescribed, applyDiverged, applyObserved } from './observations.ts';
 import { applyDispatch, applyReport, applyResult, applySettled } from './operations.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';
+import { isAboutUsers } from './users.ts';
 
 /** Applies `body`. What members exchange to come into step belongs to `sync/` and changes nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
+  const { state } = context;
+  const planned = plannedRevision(state);
+  apply(context, body);
+  if (plannedRevision(state) !== planned && !goesAsPlanned(body)) turn(state);
+}
+
+function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'go-on') return;
   // A settling names the revision that it was decided on, before itself.
   if (body.type === 'settled') applySettled(context, body);
@@ -77,11 +88,15 @@ export function applyMessage(context: ApplyContext, body: MessageBody): void {
       return applyDiverged(context, body);
     case 'dampened':
       return applyDampened(context, body);
+    case 'news':
+      return applyNews(context, body);
+    case 'alerts-delivered':
+      return applyAlertsDelivered(context, body);
     default:
       return assertNever(body, 'every message is applied');
   }
 }
 
-export const isVersioned = (type: string): boolean => VERSIONED.includes(type) || isHolding(type);
+export const isVersioned = (type: string): boolean => VERSIONED.includes(type) || isHolding(type) || isAboutUsers(type);
 
 const VERSIONED: readonly string[] = ['configure', 'standby', 'unstandby'];

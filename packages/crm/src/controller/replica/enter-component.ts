@@ -4,11 +4,13 @@
  */
 import type { Summary } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { turn } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, isRecorded, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { applyArrival, beginFromDisk } from './manager-restart.ts';
+import { noteToldByAll, recallTold } from './news.ts';
 import {
   announceConditions,
   applyAbsence,
@@ -52,10 +54,12 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
       namesOf(state).filter((name) => !names.includes(name)),
     );
   announceConditions(state, writer, source.silentMs);
+  recallTold(context, summaries, agreement.live);
   if (agreement.standing === 'primary') promote(context, names, recoveries);
   // A member that cannot write has no say in what was agreed before it was there. Who may decide was asked of the nodes before that.
   if (!agreement.live) commitProposals(context);
   state.revision += 1;
+  turn(state);
   state.settled = false;
   noteFiles(state, summaries);
   determineDc(state, writer);
@@ -97,6 +101,7 @@ export function promote(context: ApplyContext, members: readonly string[], recov
     configuration !== null && !configuration.quorum.twoNode && isMajority(votersOf(configuration), members);
   state.component = nextComponent(state.component, { recoveries, ringSeq, change, members }, isOfMajority);
   state.recordedOn = [];
+  noteToldByAll(state);
   // A disk on which the record is missing counts for those who were there before: what is proposed must be written together with it.
   for (const proposal of state.proposals) proposal.durableOn = [];
   context.consequences.push({ type: 'component-changed' });

@@ -12,7 +12,7 @@ import { disproveFencing } from './fencing.ts';
 import { forgetFailuresOf } from './operations.ts';
 import { abandonFencingBy, determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
 import { mayRun } from './records.ts';
-import { doubtAccess, isCutOff } from './unfencing.ts';
+import { doubtAccess, FORGOTTEN, isCutOff, recallLeftRunning } from './unfencing.ts';
 
 /** Marks a node as present and not caught up. What it may run stays on record until it is probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
@@ -24,6 +24,8 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
     state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     // Whoever wanted it isolated meant the start that is over.
     state.fenceRequests = state.fenceRequests.filter((request) => request.target !== node.name);
+    // Its disks come up again: what they are then is no change.
+    state.copies = { ...state.copies, [node.name]: [] };
   }
   node.condition = 'member';
   node.caughtUp = false;
@@ -33,6 +35,7 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
   node.leaving = false;
   node.diskTrouble = null;
   node.impairment = null;
+  node.impairedSinceMs = null;
   node.alertTrouble = null;
   abandonFencingBy(state, node.name);
   if (state.unfencing.some((record) => record.node === node.name && record.phase === 'running'))
@@ -62,6 +65,7 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   state.lastRank += 1;
   node.memberSince = state.lastRank;
   forgetResources(state, name);
+  recallLeftRunning(state, name);
   state.fencing = state.fencing.filter((operation) => operation.target !== name || operation.phase === 'running');
   node.conditionSeq = writeEntry(state, writer, { kind: 'node-joined', message: `${name} joined`, node: name });
   trigger(state, node.conditionSeq);
@@ -81,13 +85,18 @@ export function beginFromDisk(state: ClusterState): void {
   state.notices = [];
   state.isolated = [];
   state.detection = {};
+  state.implementations = {};
   state.blocked = [];
   state.triggerSeq = null;
   state.announcedTriggerSeq = null;
   state.transitionSeq = null;
   state.dc = null;
+  state.ranBefore = [...new Set(state.starts.map(({ resource }) => resource))];
   state.history = state.history.filter((entry) => mayRun(entry.operations));
-  for (const node of state.nodes) node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
+  for (const node of state.nodes) {
+    node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
+    doubtAccess(state, node.name, FORGOTTEN);
+  }
 }
 
 /** Drops what was known of a node's resources: it runs nothing any more, or it is being probed. */

@@ -34,3 +34,16 @@ export function unknownTicket({ constraints }: ClusterConfiguration, name: strin
     message: `no constraint is about a ticket ${name}${near ? `; did you mean ${near}?` : ''}`,
   };
 }
+
+/**
+ * The name of a node by its id: by the configuration in force, which also has nodes that the cluster has taken in since this manager
+ * started, and else by what this node began with.
+ */
+export function nameOfId(
+  id: number,
+  configuration: ClusterConfiguration | null,
+  roster: readonly { readonly name: string; readonly id: number }[],
+): string {
+  const isIt = (node: { readonly id: number }): boolean => node.id === id;
+  return (configuration?.nodes.find(isIt) ?? roster.find(isIt))?.name ?? `node-${id}`;
+}

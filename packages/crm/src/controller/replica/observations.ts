@@ -1,10 +1,12 @@
 /**
  * Applies what nodes see of the ring: links, the vote, and nodes without a manager. And what agents advertise.
  */
+import type { ReplicatedCopy } from '../../ports.ts';
 import type { MessageOf, Observed } from '../messages.ts';
-import { findNode } from '../state/cluster-state.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import { findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { isoTime, trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
+import { forgetFailuresOf } from './operations.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
 export function applyObserved(context: ApplyContext, observed: Observed): void {
@@ -28,12 +30,70 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   }
   const node = findNode(state, sender);
   if (node && observed.disk !== undefined) node.diskTrouble = observed.disk;
-  if (node && observed.impairment !== undefined) node.impairment = observed.impairment;
+  if (node && observed.impairment !== undefined) noteImpairment(context, node, observed.impairment);
   if (node && observed.alertTrouble !== undefined) node.alertTrouble = observed.alertTrouble;
+  if (observed.copies !== undefined) applyCopies(context, observed.copies);
   const { fileDigest } = observed;
   if (fileDigest !== undefined)
     state.files = state.files.map((file) => (file.node === sender ? { ...file, digest: fileDigest } : file));
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);
+}
+
+/** The kernel tells of an address that is gone with its interface before anybody has looked at the networks. */
+const FAILED_BEFORE_MS = 5000;
+
+/** What failed while the networks of the node were broken may be tried there again once they are in order. */
+function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impairment: string | null): void {
+  const sinceMs = node.impairedSinceMs;
+  const wasBroken = node.impairment !== null;
+  node.impairment = impairment;
+  node.impairedSinceMs = impairment === null ? null : (sinceMs ?? writer.epochMs);
+  if (wasBroken === (impairment !== null)) return;
+  const tell = (message: string): void =>
+    trigger(state, writeEntry(state, writer, { kind: 'network', message, node: node.name }));
+  if (impairment !== null) return tell(`the networks of ${node.name} are broken: ${impairment}`);
+  const since = isoTime((sinceMs ?? 0) - FAILED_BEFORE_MS);
+  const failed = state.failures.filter((failure) => failure.node === node.name && failure.at >= since);
+  const resources = [...new Set(failed.map(({ resource }) => resource))];
+  for (const resource of resources) forgetFailuresOf(state, { resource, node: node.name });
+  const free = resources.length === 0 ? '' : `, so ${resources.join(', ')} may run there again`;
+  tell(`the networks of ${node.name} are in order again${free}`);
+}
+
+/** How far copies have come is shown; what a person would ask about later is written down. */
+function applyCopies({ state, writer, sender }: ApplyContext, copies: readonly ReplicatedCopy[]): void {
+  const before = state.copies[sender] ?? [];
+  state.copies = { ...state.copies, [sender]: copies };
+  for (const copy of copies) {
+    const known = before.find(({ name }) => name === copy.name);
+    const message = known === undefined ? null : copyNews(sender, known, copy);
+    if (message !== null) writeEntry(state, writer, { kind: 'data', message, node: sender, data: { disk: copy.disk } });
+  }
+}
+
+/** Whether a copy is without its disk. While DRBD is started or stopped it has none, and no connection either. */
+export const hasLostDisk = ({ disk, connection }: Pick<ReplicatedCopy, 'disk' | 'connection'>): boolean =>
+  ['Diskless', 'Failed'].includes(disk) && connection === 'Connected';
+
+/** What has become of a copy since it was last told of, or `null` where that is nothing to remember. */
+function copyNews(node: string, before: ReplicatedCopy, copy: ReplicatedCopy): string | null {
+  const { name, disk, connection } = copy;
+  if (connection === 'StandAlone' && before.connection !== connection)
+    return `${node} does not replicate ${name} any more: its copy and the other one have parted`;
+  if (disk === before.disk) return null;
+  switch (disk) {
+    case 'UpToDate':
+      return `${node} has all data of ${name} again`;
+    case 'Inconsistent':
+      return `${node} catches up with the data of ${name}`;
+    case 'Outdated':
+      return `${node} lacks the latest data of ${name}`;
+    case 'Diskless':
+    case 'Failed':
+      return before.disk === 'UpToDate' && hasLostDisk(copy) ? `${node} has lost its disk below ${name}` : null;
+    default:
+      return null;
+  }
 }
 
 /** The first description of an agent holds; one that a node lacks may come from another. */

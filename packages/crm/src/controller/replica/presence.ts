@@ -32,6 +32,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     leaving: false,
     diskTrouble: null,
     impairment: null,
+    impairedSinceMs: null,
     alertTrouble: null,
     isOnRecord: false,
     isGivenUp: false,
@@ -263,12 +264,13 @@ function conditionEntry(
   }
 }
 
-/** The DC: the caught-up member that has been in the group longest; ties fall to the lowest id. */
+/** The caught-up members; who has been in the group longest comes first, and of those the one with the lowest id. */
+export const membersByRank = (state: ClusterState): readonly NodeRecord[] =>
+  state.nodes.filter(counts).sort((left, right) => left.memberSince - right.memberSince || left.id - right.id);
+
+/** The first of {@link membersByRank} is the DC. */
 export function determineDc(state: ClusterState, writer: Writer): void {
-  const ranked = state.nodes
-    .filter(counts)
-    .sort((left, right) => left.memberSince - right.memberSince || left.id - right.id);
-  const dc = ranked[0]?.name ?? null;
+  const dc = membersByRank(state)[0]?.name ?? null;
   if (dc === state.dc) return;
   const previous = state.dc;
   state.dc = dc;

@@ -17,6 +17,8 @@ import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
 import type { ApplyContext, Consequence, Environment } from './context.ts';
 import { enterComponent, promote } from './enter-component.ts';
+import { nameOfId } from './names.ts';
+import { oweAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
 import { followRestarts } from './restarts.ts';
 import { foundBy } from './whereabouts.ts';
@@ -89,8 +91,13 @@ export class Replica {
     return nodes.map((node) => ({ name: node.name, id: node.id, votes: node.votes }));
   }
 
+  /** Of members that know the same, one speaks for all: the first of them. */
+  get speaksFirst(): boolean {
+    return Math.min(...this.members.map(({ node }) => node)) === this.#self.id;
+  }
+
   nameOf(id: number): string {
-    return this.#self.roster.find((node) => node.id === id)?.name ?? `node-${id}`;
+    return nameOfId(id, this.configuration, this.#self.roster);
   }
 
   context(sender: { readonly name: string; readonly epochMs: number }): ApplyContext {
@@ -181,6 +188,8 @@ export class Replica {
       twoNode: configuration?.quorum.twoNode ?? this.#self.twoNode,
       waitForAll: this.#self.waitForAll,
       fencing: configuration?.fencing.enabled ?? true,
+      knowsUsers: true,
+      toldApart: state.troubles.filter(({ isToldApart }) => isToldApart).map(({ subject }) => subject),
     };
   }
 
@@ -200,6 +209,7 @@ export class Replica {
     const context = this.context(sender);
     applyMessage(context, body);
     followRestarts(context);
+    oweAlerts(context);
     if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
     if (!this.inStep || this.standing === 'primary') return;
     const recoveries = body.type === 'command' && body.command.type === 'recover' ? 1 : 0;
@@ -251,6 +261,7 @@ export class Replica {
       present: this.#presentMembers(agreement),
       recoveries,
     });
+    oweAlerts(context);
     if (!agreement.live) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {
       const parts = splitSnapshot(this.epoch, JSON.stringify(this.state));
@@ -287,7 +298,8 @@ export class Replica {
     const agreement = round?.agreement;
     const isBehind = agreement?.kind === 'agreed' && agreement.behind.includes(this.#self.name) && !this.inStep;
     if (!round || !isBehind || !takePart(round, part) || round.snapshot === null) return;
-    this.state = JSON.parse(round.snapshot) as ClusterState;
+    // A source of an earlier version does not have all that a state has here.
+    this.state = { ...emptyState(), ...(JSON.parse(round.snapshot) as ClusterState) };
     this.#agreedIn = this.epoch;
     this.#past = this.epoch;
     this.standing = agreement.standing;

@@ -1,5 +1,5 @@
 /**
- * Commands that ask for something once and change nothing that is versioned: move, ticket, cleanup, fence, leave, restart,
+ * Commands that ask for something once and change nothing that is versioned: move, ticket, cleanup, fence, rehearse, leave, restart,
  * announce-restart.
  */
 
@@ -14,9 +14,11 @@ import { askerWords, trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { NOT_FOUNDED, standingRefusal } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
+import { decideFence } from './fence-requests.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
 import { lookAnew } from './operations.ts';
 import { awaitedNodes, isolatedByWord } from './presence.ts';
+import { decideRehearsal, noteRehearsal } from './rehearsals.ts';
 import { decideRestart } from './restarts.ts';
 import { foundBy } from './whereabouts.ts';
 
@@ -75,6 +77,10 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
       return decideCleanup(context.state, configuration, command.resource, command.node);
     case 'fence':
       return decideFence(context.state, configuration, command.node, command.confirm);
+    case 'rehearse':
+      return decideRehearsal(context, configuration, command.node);
+    case 'report-rehearsal':
+      return noteRehearsal(context, command);
     case 'recover':
       return decideRecover(context, command.confirm);
     case 'leave':
@@ -207,42 +213,6 @@ function decideCleanup(
           state.agentAttributes = withoutBan(state.agentAttributes, placed.primitive.id, name);
         }
       }
-    },
-  };
-}
-
-function decideFence(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  name: string,
-  confirm: string,
-): RequestOutcome {
-  const known = configuration.nodes.map((node) => node.name as string);
-  if (!known.includes(name)) return unknownNode(name, known);
-  if (confirm !== name) {
-    return {
-      code: 'NYX_CLUSTER_CONFIRMATION',
-      message: `fencing cuts the power of a node; the confirmation names ${confirm || 'nothing'} and not ${name}`,
-      remedy: `Confirm it with: nyxctl fence ${name} --confirm=${name}`,
-    };
-  }
-  if (!configuration.fencing.devices.some((device) => (device.targets as readonly string[]).includes(name))) {
-    return { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: `no fence device of the configuration can isolate ${name}` };
-  }
-  const others = state.nodes.filter((node) => counts(node) && node.name !== name);
-  if (others.length === 0) {
-    return {
-      code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
-      message: `no other node is there that could isolate ${name}`,
-      remedy: 'A node cannot fence itself.',
-    };
-  }
-  return {
-    summary: `an operator asked to fence ${name}`,
-    node: name,
-    durable: true,
-    then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'an operator asked for it' });
     },
   };
 }

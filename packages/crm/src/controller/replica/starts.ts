@@ -72,7 +72,9 @@ export function noteRemovals(state: ClusterState, before: ClusterConfiguration, 
     const operations = operationModels(before, placed, state.agents[primitive.agent] ?? null);
     const stopTimeoutMs = operations.find(({ name }) => name === 'stop')?.timeoutMs ?? null;
     const isOfIt = ({ resource }: { readonly resource: string }): boolean => resource.split(':', 1)[0] === primitive.id;
-    state.starts = state.starts.map((start) => (isOfIt(start) ? { ...start, stopTimeoutMs } : start));
+    const withTimeout = (start: StartRecord): StartRecord => (isOfIt(start) ? { ...start, stopTimeoutMs } : start);
+    state.starts = state.starts.map(withTimeout);
+    state.leftRunning = state.leftRunning.map(withTimeout);
     state.history = state.history.filter((entry) => !isOfIt(entry) || state.starts.some(isAt(entry)));
     state.failCounts = state.failCounts.filter((count) => !isOfIt(count));
     state.failures = state.failures.filter((failure) => !isOfIt(failure));

@@ -1,10 +1,9 @@
 /**
  * Applies what becomes of a node's access to what fence devices can cut it off from.
  */
-import type { ClusterConfiguration } from '../../configuration/index.ts';
-import { withCompanions } from '../fencing/devices.ts';
+import { type ClusterConfiguration, withCompanions } from '../../configuration/index.ts';
 import type { Unfencing } from '../messages.ts';
-import { type ClusterState, counts, findNode, type UnfencingRecord } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, type StartRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -70,15 +69,35 @@ export const leavesRunning = (configuration: ClusterConfiguration | null, device
 
 /** A device has isolated the node. One that was left running must stop what it ran before it is let in again. */
 export function noteIsolated({ state, configuration }: ApplyContext, node: string, device: string | null): void {
-  const cutOff = {
+  const isOfNode = (start: StartRecord): boolean => start.node === node;
+  if (!leavesRunning(configuration, device)) {
+    state.leftRunning = state.leftRunning.filter((start) => !isOfNode(start));
+    return put(state, node, null);
+  }
+  state.leftRunning = joined(state.starts.filter(isOfNode), state.leftRunning);
+  put(state, node, {
     incarnation: null,
     phase: 'cut-off',
     attempt: 0,
     definition: '',
     unfencedMs: null,
     trouble: null,
-  } as const;
-  put(state, node, leavesRunning(configuration, device) ? cutOff : null);
+  });
+}
+
+/** Both, where of a resource on a node the first one knows how it was started last. */
+const joined = (latest: readonly StartRecord[], earlier: readonly StartRecord[]): readonly StartRecord[] => [
+  ...latest,
+  ...earlier.filter(({ resource, node }) =>
+    latest.every((start) => start.resource !== resource || start.node !== node),
+  ),
+];
+
+/** The node that was cut off is back: what it was left with is on record again, so that it can be stopped as it was started. */
+export function recallLeftRunning(state: ClusterState, node: string): void {
+  const left = state.leftRunning.filter((start) => start.node === node);
+  state.starts = joined(state.starts, left);
+  state.leftRunning = state.leftRunning.filter((start) => !left.includes(start));
 }
 
 export const isCutOff = (state: ClusterState, node: string): boolean => recordOf(state, node)?.phase === 'cut-off';
@@ -87,8 +106,11 @@ export const isCutOff = (state: ClusterState, node: string): boolean => recordOf
  * Nobody can tell whether the node has the access that it had: an agent that should have cut it off has failed, or one that should have let it
  * in was left alone. Being unfenced once more does no harm to a node of which nothing was taken over.
  */
-export function doubtAccess(state: ClusterState, node: string): void {
+export function doubtAccess(state: ClusterState, node: string, definition = ''): void {
   const known = recordOf(state, node);
   if (!known || known.phase === 'cut-off') return;
-  put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition: '' });
+  put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition });
 }
+
+/** In place of what the devices were: nobody remembers whether the node was cut off since, and what it ran taken over. */
+export const FORGOTTEN = 'forgotten';

@@ -102,15 +102,24 @@ export const withoutBan = (table: AttributeTable, resource: string, node: string
   table.filter((entry) => entry.scope !== 'ban' || entry.owner !== node || entry.name !== resource);
 
 const REACH = '#service-network';
-/** A cable that is put back at once moves nothing. */
-const REACH_DELAY_MS = 5000;
+/**
+ * A cable that is put back at once moves nothing, nor does a switch that both nodes lose: they look every second, and not at the same time.
+ * A node that is reached again may be moved to at once.
+ */
+const UNREACHED_DELAY_MS = 3000;
 
 /** A node tells whether clients reach the service through it, as an agent that watches the network would. */
 export const clientsReach = (node: string, isReached: boolean): MessageOf<'attributes'> => ({
   type: 'attributes',
   writeId: null,
   changes: [
-    { scope: 'transient', owner: node, name: REACH, value: isReached ? null : 'broken', delayMs: REACH_DELAY_MS },
+    {
+      scope: 'transient',
+      owner: node,
+      name: REACH,
+      value: isReached ? null : 'broken',
+      delayMs: isReached ? 0 : UNREACHED_DELAY_MS,
+    },
   ],
 });
 

@@ -9,10 +9,13 @@ import type { FailCount, ResourceHistory } from '@nyx/scheduler';
 import type { Asker } from '../../contract/commands.ts';
 import type { Hold } from '../../contract/holds.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
-import type { AgentAdvice } from '../../ports.ts';
-import type { DispatchedOperation, Notice } from '../messages.ts';
+import type { RehearsalResult, TakeoverGap } from '../../contract/status-view.ts';
+import type { UserCredentials } from '../../contract/users.ts';
+import type { AgentAdvice, ReplicatedCopy } from '../../ports.ts';
+import type { DispatchedOperation, FollowUp, Notice } from '../messages.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { EarlierEdition, Edition } from './editions.ts';
+import type { OwedAlert, Trouble } from './troubles.ts';
 
 /** One version of the configuration as the lineage remembers it. */
 export interface LineageEntry {
@@ -80,6 +83,8 @@ export interface Proposal {
   readonly documentDigest: string;
   readonly attributes: AttributesByNode;
   readonly holds: readonly Readonly<Hold>[];
+  /** Absent: they are those before it, as with every change that members of earlier versions know. */
+  readonly users?: readonly UserCredentials[];
   /** It ends what has everything left alone, and was made while a lost node may be deciding too: that one is isolated for it. */
   readonly isolatesFirst: boolean;
   /** The state's revision with this proposal: whoever has that state on disk has it too. */
@@ -116,6 +121,8 @@ export interface NodeRecord {
   diskTrouble: string | null;
   /** Why its own networks are broken, by its own word. */
   impairment: string | null;
+  /** Since when they are, in civil time; null while they are not. */
+  impairedSinceMs: number | null;
   /** Which alerts it could not deliver, by its own word. */
   alertTrouble: string | null;
   /** Disks of a majority know it as a member: whoever decides later isolates it before anything of it is started elsewhere. */
@@ -212,12 +219,13 @@ export interface DeviceRecord {
   /** Why it is failing. */
   trouble: string | null;
   offDurationsMs: number[];
-  /** How long its latest successful check (`monitor`) took. */
-  checkMs: number | null;
+  /** How long its latest successful checks (`monitor`) took, {@link CHECK_DURATIONS_MAX} at most. */
+  checkDurationsMs?: readonly number[];
   /** What showed that it calls a node isolated that runs on. It isolates nobody from then on, until a cleanup. */
   disproof: string | null;
 }
 export const OFF_DURATIONS_MAX = 10;
+export const CHECK_DURATIONS_MAX = 9;
 
 /** A move in progress: a preference that ends when the resource has arrived, or cannot. */
 export interface MoveRequest {
@@ -242,6 +250,8 @@ export interface RequestedFencing {
   readonly target: string;
   readonly seq: number;
   readonly reason: string;
+  /** It is switched on again once others may take over. */
+  readonly isRehearsal: boolean;
 }
 
 /** A second history of the configuration that was found and kept. */
@@ -277,6 +287,8 @@ export interface ClusterState {
   attributes: AttributesByNode;
   /** What people want to be left alone or kept stopped. Part of each version, as the attributes are. */
   holds: readonly Readonly<Hold>[];
+  /** Who may sign in. Part of each version too, and replaced as a whole by each change. */
+  users: readonly UserCredentials[];
   /** What agents have written down. Replaced as a whole by each change. */
   agentAttributes: AttributeTable;
   /**
@@ -305,6 +317,10 @@ export interface ClusterState {
   failCounts: readonly FailCount[];
   failures: FailureRecord[];
   operations: OperationInFlight[];
+  /** What begins once operations in flight have succeeded; see `follow-ups.ts`. */
+  followUps: readonly FollowUp[];
+  /** The planned revision at which something last happened that another plan must look at before more begins. */
+  turnedAt: number;
   /** How far instances of clones have been told of what is done with others. */
   notices: Notice[];
   /** Instances that ended with the isolation of their node, while others run on that have yet to be told. */
@@ -315,11 +331,17 @@ export interface ClusterState {
   lastPromoted: Record<string, string>;
   /** How a death of the resource is noticed where it runs now. */
   detection: Record<string, string>;
+  /** Of resources whose agent exists in two forms, which one runs them now. */
+  implementations: Record<string, string>;
   fencing: FencingOperation[];
   fenceRequests: RequestedFencing[];
   devices: Record<string, DeviceRecord>;
+  /** By node: its copies of replicated disks, as it last told. */
+  copies: Record<string, readonly ReplicatedCopy[]>;
   /** One for each node that was unfenced or cut off. */
   unfencing: readonly UnfencingRecord[];
+  /** What nodes had been given to run when they were cut off; it is among `starts` again once they are back. */
+  leftRunning: readonly StartRecord[];
   moves: MoveRequest[];
   restarts: readonly RestartRequest[];
   agents: Record<string, AgentAdvice | null>;
@@ -332,6 +354,19 @@ export interface ClusterState {
   announcedTriggerSeq: number | null;
   /** The journal entry of the plan that was announced last, while its work goes on. */
   transitionSeq: number | null;
+  /** What is amiss with the services, as far as people are or will be told: see `news/`. */
+  troubles: readonly Trouble[];
+  /** Resources that ran when everybody's state was last on disk alone: if they do not run now, nobody asked for that. */
+  ranBefore: readonly string[];
+  /** The nodes without which something would run nowhere now; `null` before that was looked at. */
+  takeoverGaps: readonly TakeoverGap[] | null;
+  lastRehearsal: Readonly<RehearsalResult> | null;
+  /** In the order of the journal. */
+  owedAlerts: readonly OwedAlert[];
+  /** Up to which entry it was asked who is to be told. */
+  alertedSeq: number;
+  /** How many revisions were about what people are told alone, which no plan knows. */
+  newsRevisions: number;
   dc: string | null;
   journal: JournalEntry[];
   lastSeq: number;
@@ -355,6 +390,7 @@ export function emptyState(): ClusterState {
     earlier: [],
     attributes: {},
     holds: [],
+    users: [],
     agentAttributes: [],
     lightRevisions: { private: 0, transient: 0 },
     heard: 0,
@@ -371,15 +407,20 @@ export function emptyState(): ClusterState {
     failCounts: [],
     failures: [],
     operations: [],
+    followUps: [],
+    turnedAt: 0,
     notices: [],
     isolated: [],
     lastNode: {},
     lastPromoted: {},
     detection: {},
+    implementations: {},
     fencing: [],
     fenceRequests: [],
     devices: {},
+    copies: {},
     unfencing: [],
+    leftRunning: [],
     moves: [],
     restarts: [],
     agents: {},
@@ -388,6 +429,13 @@ export function emptyState(): ClusterState {
     triggerSeq: null,
     announcedTriggerSeq: null,
     transitionSeq: null,
+    troubles: [],
+    ranBefore: [],
+    takeoverGaps: null,
+    lastRehearsal: null,
+    owedAlerts: [],
+    alertedSeq: 0,
+    newsRevisions: 0,
     dc: null,
     journal: [],
     lastSeq: 0,
@@ -395,8 +443,8 @@ export function emptyState(): ClusterState {
 }
 
 /** Rises with whatever plans may be made with. */
-export const plannedRevision = ({ revision, lightRevisions }: ClusterState): number =>
-  revision - lightRevisions.private;
+export const plannedRevision = ({ revision, lightRevisions, newsRevisions }: ClusterState): number =>
+  revision - lightRevisions.private - newsRevisions;
 
 export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
   state.nodes.find((node) => node.name === name);

@@ -4,6 +4,7 @@
 import type { Asker } from '../../contract/commands.ts';
 import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
+import { turn } from './follow-ups.ts';
 
 /** Who writes, and when by its own clock: taken from the message that is being applied. */
 export interface Writer {
@@ -70,6 +71,7 @@ export const askerWords = ({ by, reason }: Asker): string => (reason === '' ? by
 
 /** Notes that `seq` is why the next plan is made, and that work may follow. */
 export function trigger(state: ClusterState, seq: number): void {
+  turn(state);
   state.triggerSeq = seq;
   state.settled = false;
 }

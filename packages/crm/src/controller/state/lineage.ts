@@ -8,11 +8,11 @@ import { succeed } from './editions.ts';
 /** A collision-resistant digest of a text; the shell gives SHA-256 in hexadecimal. */
 export type Digest = (text: string) => string;
 
-/** The digest of a document and of what is replicated with it. */
-const contentDigest = (digest: Digest, { document, attributes, holds }: Proposal): string =>
-  digest(
-    JSON.stringify([document, Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1)), holds]),
-  );
+/** The digest of a document and of what is replicated with it. It is shown, and tells nothing of passwords: random secrets are among the users. */
+function contentDigest(digest: Digest, { document, attributes, holds, users }: Proposal): string {
+  const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
+  return digest(JSON.stringify([document, sorted, holds, ...(users === undefined ? [] : [users])]));
+}
 
 /** Puts a proposal into force: it becomes the head of the lineage. */
 export function bringIntoForce(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
@@ -38,6 +38,7 @@ export function bringIntoForce(state: ClusterState, proposal: Proposal, digest: 
   }
   state.attributes = proposal.attributes;
   state.holds = proposal.holds;
+  state.users = proposal.users ?? state.users;
   if (!state.founding) {
     state.founding = { digest: version.digest, author: proposal.author, documentDigest: proposal.documentDigest };
   }

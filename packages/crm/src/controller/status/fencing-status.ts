@@ -1,8 +1,14 @@
 /** The status of fencing: devices, the delay that would hold now, and what is being isolated. */
+import type { FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
-import { fencingDelay, isolationTimes, withDelayOfDevice } from '../fencing/delay.ts';
+import { afterPatience, fencingDelay, isolationTimes, withDelayOfDevice } from '../fencing/delay.ts';
 import { holdings } from '../replica/records.ts';
+import { type ClusterState, counts } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
+
+/** Whether a node is there that may have to use the device, and so checks it: where none is, the latest check says nothing of now. */
+export const isChecked = ({ nodes }: ClusterState, { targets }: FenceDevice): boolean =>
+  nodes.some((node) => counts(node) && targets.some((target) => target !== node.name));
 
 export function fencingStatus(input: StatusInput): FencingStatus {
   const { state, configuration } = input;
@@ -16,7 +22,7 @@ export function fencingStatus(input: StatusInput): FencingStatus {
         id: device.id,
         agent: device.agent,
         targets: [...device.targets],
-        state: record?.disproof ? 'failing' : (record?.state ?? 'unknown'),
+        state: record?.disproof ? 'failing' : isChecked(state, device) ? (record?.state ?? 'unknown') : 'unknown',
         lastOffMs: durations.length === 0 ? null : Math.max(...durations),
       };
     }),
@@ -50,5 +56,5 @@ function presentDelay(input: StatusInput): FencingStatus['delay'] {
     },
     isolationTimes(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );
-  return withDelayOfDevice(delay, configuration, peer.name);
+  return afterPatience(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
 }

@@ -19,6 +19,7 @@ const link = (number: number, localAddress: string, peerAddress: string): LinkVi
   sinceMs: 0,
   roundTripUs: null,
   flaps: 0,
+  heardMsAgo: 0,
 });
 const [first, second] = [link(0, '10.0.0.1', '10.0.0.2'), link(1, 'fd00:0::1', 'fd00:0:0::2')];
 

@@ -21,7 +21,7 @@ import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { type ClusterState, counts, findNode, type OperationInFlight } from '../state/cluster-state.ts';
 import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
-import { askerWords } from '../state/journal.ts';
+import { askerWords, isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {
@@ -85,20 +85,34 @@ function resourceStatus(
   const activeOn = seenOn.filter(isKnown);
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
   const detections = names.flatMap((name) => state.detection[name] ?? []);
+  const implementations = names.flatMap((name) => state.implementations[name] ?? []);
+  const place = promotedOn[0] ?? activeOn[0];
   return {
     id,
     agent: primitive.agent,
     group,
     state: resourceState(input, configuration, subject),
     managed: activity?.instances.every(({ managed }) => managed) ?? true,
-    node: promotedOn[0] ?? activeOn[0] ?? operation?.node ?? seenOn[0] ?? null,
+    node: place ?? operation?.node ?? seenOn[0] ?? null,
+    since: place === undefined ? null : activeSince(state, names, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
     operation: operation ? `${operation.kind === 'probe' ? 'probe' : operation.operation} on ${operation.node}` : null,
     failCounts: failCounts(state, names),
     detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(state, names)),
+    implementation: (activeOn.length === 0 ? undefined : implementations[0]) ?? null,
     why: reasonOf(input, model, subject),
   };
+}
+
+/** When the resource last began to be what it is on the node, by the records that are kept of it there. */
+function activeSince({ history }: ClusterState, names: readonly string[], node: string): string | null {
+  const begins = history
+    .filter((entry) => entry.node === node && names.includes(entry.resource))
+    .flatMap(({ operations }) => operations)
+    .filter(({ operation, exitCode }) => ['start', 'promote', 'migrate_from'].includes(operation) && exitCode === 0)
+    .flatMap(({ lastChangeMs }) => lastChangeMs ?? []);
+  return begins.length === 0 ? null : isoTime(Math.max(...begins));
 }
 
 const instanceStatuses = (

@@ -7,6 +7,7 @@ import { knownNodes } from '../replica/records.ts';
 import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
+import { copyStatuses } from './copies.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { resourceStatuses } from './resource-status.ts';
 import type { StatusInput } from './view-input.ts';
@@ -51,6 +52,11 @@ export function statusView(input: StatusInput): StatusView {
     fencing: fencingStatus(input),
     nodes: nodeStatuses(input),
     resources,
+    copies: copyStatuses(input),
+    takeoverGaps: input.isCurrent
+      ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources] })) ?? null)
+      : null,
+    lastRehearsal: state.lastRehearsal && { ...state.lastRehearsal },
     failures: state.failures.map(({ intervalMs: _, ...failure }) => failure),
     warnings: warningsOf(input, resources),
     lastEvent: state.lastSeq,

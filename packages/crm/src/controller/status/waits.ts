@@ -11,7 +11,7 @@ import { accessAwaited } from '../fencing/access.ts';
 import { PATIENCE_MS } from '../planning/absence-watch.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import { mayRunOn, recordsOf } from '../replica/records.ts';
-import type { NodeRecord } from '../state/cluster-state.ts';
+import type { FencingOperation, NodeRecord } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/holds.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
@@ -19,13 +19,22 @@ import { warning } from './warning.ts';
 const listed = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
+/** How far an isolation has come that nothing has gone wrong with. Why it is delayed stands with the fencing: here it would hide what happens. */
+function isolationWords({ phase, delayMs, device }: FencingOperation): string {
+  if (phase === 'delayed') {
+    const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
+    return `it is isolated by itself, after a delay of ${formatDuration(wholeSecondsMs)} at most`;
+  }
+  return device === null ? 'it is isolated by itself in a moment' : `it is being isolated through ${device}`;
+}
+
 /** What is awaited from or for a node, or `null`. */
 export function awaitedOf(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
   const fencing = input.state.fencing.find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device') return `it must be isolated, and ${fencing.lastError ?? 'nothing can do that'}`;
   if (fencing) {
     return fencing.lastError === null
-      ? `it is to be isolated: ${fencing.reason}`
+      ? isolationWords(fencing)
       : `it must be isolated before anything of it goes on elsewhere, and that fails: ${fencing.lastError}`;
   }
   if (name === input.self.name && (input.life === 'joining' || input.life === 'soleLast' || input.life === 'refused'))

@@ -1,13 +1,14 @@
 /** What people should settle, each with the command that settles it. */
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import { primitiveOf } from '../../configuration/index.ts';
+import { primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
-import { unfencingDevices } from '../fencing/devices.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import { bansIn } from '../state/agent-attributes.ts';
 import { counts } from '../state/cluster-state.ts';
+import { copyWarnings } from './copies.ts';
+import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
 import type { StatusInput } from './view-input.ts';
 import { waitWarnings, wayOutWithout } from './waits.ts';
@@ -25,6 +26,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...unfencingWarnings(input),
     ...configurationWarnings(input),
     ...linkWarnings(input, (message) => warning('NYX_CLUSTER_LINKS_DIFFER', message)),
+    ...copyWarnings(input),
     ...activityWarnings(resources),
     ...banWarnings(input),
     ...removalWarnings(input),
@@ -92,11 +94,14 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
 function fencingWarnings(input: StatusInput): Warning[] {
   const { state, configuration } = input;
   const warnings: Warning[] = [];
-  if (configuration?.fencing.enabled === false) {
+  // A node alone has nobody who could run anything twice.
+  if (configuration?.fencing.enabled === false && configuration.nodes.length > 1) {
+    const [{ name } = { name: 'NODE' }] = configuration.nodes;
     warnings.push(
       warning(
         'NYX_CLUSTER_UNFENCED',
-        'this cluster runs unfenced by an explicit setting: a service may run on two nodes at once',
+        'this cluster has no fence device: a service may run on two nodes at once',
+        `Add one for each node, such as: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
       ),
     );
   }
@@ -112,7 +117,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
       );
       continue;
     }
-    if (trouble === null) continue;
+    if (trouble === null || !isChecked(state, device)) continue;
     warnings.push(
       warning(
         'NYX_CLUSTER_FENCING_FAILS',
@@ -151,8 +156,11 @@ function withoutFencing(input: StatusInput, target: string, remedy: string): str
     : `${remedy} ${wayOutWithout(input, absent)}`;
 }
 
-function configurationWarnings({ state }: StatusInput): Warning[] {
-  const differing = state.files.filter(({ digest }) => state.documentDigest !== '' && digest !== state.documentDigest);
+function configurationWarnings({ state, configuration }: StatusInput): Warning[] {
+  const isNode = (name: string): boolean => configuration?.nodes.some((node) => node.name === name) ?? true;
+  const differing = state.files.filter(
+    ({ node, digest }) => state.documentDigest !== '' && digest !== state.documentDigest && isNode(node),
+  );
   const differences = differing.map((entry) =>
     warning(
       'NYX_CLUSTER_FILE_DIFFERS',

@@ -11,6 +11,7 @@ import { WhatIsAcknowledgedIsOnDisk } from './on-disk.ts';
 import { TheJournalOnlyGrows } from './one-journal.ts';
 import { ExclusiveResourcesRunOnce, ResourcesArePromotedOnce } from './one-place.ts';
 import { ARingHasOneState } from './one-state.ts';
+import { PeopleAreToldTheTruth } from './true-news.ts';
 import { WhatIsSaidIsSo } from './true-words.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
@@ -22,6 +23,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new NodesAreIsolatedByOthers(),
   new NothingIsLeftBehind(),
   new OnlyTheUnreachableAreIsolated(cluster),
+  new PeopleAreToldTheTruth(cluster),
   new ResourcesArePromotedOnce(cluster),
   new TheJournalOnlyGrows(cluster),
   new WhatIsAcknowledgedIsOnDisk(cluster),

@@ -3,6 +3,7 @@
  * the world.
  */
 import {
+  type AlertEffect,
   type ClusterCommand,
   type Effects,
   type InputBody,
@@ -61,6 +62,8 @@ export interface ManagedChecker {
   /** A manager starts with what its disk had, of which so many bytes at the end were no whole record. */
   onRecovered?(host: ManagedHost, tornBytes: number): void;
   onWritten?(host: ManagedHost, write: Write): void;
+  /** People read a message that the manager of the host has sent. */
+  onAlert?(host: ManagedHost, alert: AlertEffect): void;
   onAnswer?(request: OperatorRequest): void;
   /** From time to time, whatever happens. */
   onLook?(): void;

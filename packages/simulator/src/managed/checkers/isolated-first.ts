@@ -34,6 +34,8 @@ export class LostNodesAreIsolatedFirst implements ManagedChecker {
       this.evaluations++;
       // Only a manager that has been a member since it started can start something there.
       if (other.manager === null || !other.hasTakenPart || !this.#cluster.canWrite(other)) continue;
+      // Taken out of the configuration, it is given nothing, and knows that.
+      if (!other.manager.core.configuration?.nodes.some(({ name }) => name === other.name)) continue;
       // To the other side too it is at home here.
       if (other.manager.core.state.lastNode[resource] === host.name) continue;
       throw new Violation(

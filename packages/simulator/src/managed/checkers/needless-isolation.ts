@@ -1,5 +1,5 @@
 /** A node that can be asked is asked, and not switched off. */
-import type { InputBody } from '@nyx/crm/core';
+import type { ClusterCommand, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -15,6 +15,12 @@ const SETTLED_MS = 2000;
 
 /** Refusals of requests that may be carried out all the same. */
 const CARRIED_OUT = ['NYX_CLUSTER_OUTCOME_UNKNOWN', 'NYX_CLUSTER_NOT_DURABLE'];
+
+/** Somebody asks for an isolation. */
+const asksForIsolation = (
+  command: ClusterCommand,
+): command is Extract<ClusterCommand, { type: 'fence' | 'rehearse' }> =>
+  command.type === 'fence' || command.type === 'rehearse';
 
 export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   readonly property = 'no node is isolated that can be talked to and has stopped all that it should';
@@ -41,7 +47,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   onAnswer(request: OperatorRequest): void {
     const { command } = request;
     const code = refusalOf(request);
-    if (command.type === 'fence' && (code === null || CARRIED_OUT.includes(code))) this.#wanted.add(command.node);
+    if (asksForIsolation(command) && (code === null || CARRIED_OUT.includes(code))) this.#wanted.add(command.node);
   }
 
   onLook(): void {
@@ -101,7 +107,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     return (
       this.#wanted.has(target.name) ||
       this.#cluster.requests.some(({ command, answer }) => {
-        return command.type === 'fence' && command.node === target.name && answer === null;
+        return asksForIsolation(command) && command.node === target.name && answer === null;
       })
     );
   }

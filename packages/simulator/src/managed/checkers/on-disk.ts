@@ -14,6 +14,9 @@ const IN_FORCE_ONCE_WRITTEN: readonly string[] = [
   'start',
   'claim-promotion',
   'release-promotion',
+  'put-user',
+  'remove-user',
+  'end-sessions',
 ];
 /** Commands that are answered once enough disks have them. */
 const ANSWERED_ONCE_WRITTEN: readonly string[] = ['move', 'cleanup', 'restart'];

@@ -1,7 +1,7 @@
 /** How the modelled parts of a managed cluster behave while faults strike, and afterwards. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import type { FenceRun } from '../world/fence-devices.ts';
+import type { FenceRun, PowerLook } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import type { Behaviour } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -46,6 +46,15 @@ export class DrawnBehaviour implements Behaviour {
     const answerMs = usualMs * (0.8 + 0.4 * random.unit());
     if (!this.isCalm && this.brokenDevices.has(target)) return this.#broken(answerMs);
     return { cutMs: answerMs * cutShare, answerMs, succeeds: true };
+  }
+
+  /** Some devices notice late that a host is off; a broken one may say for ever that it is on, and none says *off* of a host that has power. */
+  power(target: string): PowerLook {
+    const random = this.#random;
+    const { answerMs, succeeds } = this.device(target);
+    const isBroken = !this.isCalm && this.brokenDevices.has(target);
+    const says = random.chance(isBroken ? 0.5 : 0.2) ? 'on' : null;
+    return { answerMs, looksAt: random.unit(), says, succeeds: succeeds || says !== null };
   }
 
   /** It does nothing, or says nothing of what it did. */

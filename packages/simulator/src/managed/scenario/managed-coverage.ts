@@ -12,6 +12,7 @@ import { MANAGED_FAULTS } from './managed-scenario.ts';
 const JOURNAL_KINDS = [
   ...['node-joined', 'node-lost', 'node-left', 'quorum', 'dc', 'fencing-delayed', 'fencing-started'],
   ...['fencing-succeeded', 'fencing-failed', 'failure', 'failover', 'operation-failed', 'settled', 'configuration'],
+  ...['service-down', 'service-back', 'redundancy-lost', 'redundancy-back'],
 ];
 
 /** Names that must not be zero after a thousand seeds or more. */

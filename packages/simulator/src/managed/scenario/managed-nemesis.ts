@@ -128,8 +128,14 @@ export class ManagedNemesis {
         return this.#stallManagers([host], random);
       case 'stallAllManagers':
         return this.#stallManagers(hosts, random);
+      case 'freezeHost':
+      case 'hangHost':
+      case 'panicHost':
+      case 'cyclePower':
+        return this.#strikeHost(name, host, random);
       case 'cutOff':
       case 'cutPair':
+      case 'cutBriefly':
       case 'blackout':
         return this.#cut(name, host, random);
       case 'crashResource':
@@ -157,11 +163,37 @@ export class ManagedNemesis {
     return `managers stand still for ${durationMs.toFixed(0)} ms: ${hosts.map(({ name }) => name).join(' ')}`;
   }
 
-  #cut(name: 'cutOff' | 'cutPair' | 'blackout', host: ManagedHost, random: SeededRandom): string {
+  /** A host that hangs or is frozen goes on afterwards as if nothing had been; one whose kernel has panicked is reset. */
+  #strikeHost(
+    name: 'freezeHost' | 'hangHost' | 'panicHost' | 'cyclePower',
+    host: ManagedHost,
+    random: SeededRandom,
+  ): string {
+    const { queue } = this.#cluster;
+    const durationMs = random.pick([300, 1200, 4000, 15_000]) * (0.7 + 0.6 * random.unit());
+    const { agents } = host;
+    if (name === 'cyclePower') {
+      this.#cluster.cutPower(host, 'somebody resets it');
+      const offMs = durationMs / 10;
+      queue.after(offMs, () => this.#cluster.boot(host, random.pick([0, 500, 6000])));
+      return `${host.name} is off for ${offMs.toFixed(0)} ms`;
+    }
+    this.#cluster.stall(host, durationMs, name === 'hangHost');
+    if (name === 'panicHost') {
+      queue.after(durationMs, () => {
+        if (host.agents === agents) this.#cluster.cutPower(host, 'its kernel had panicked, and resets it');
+      });
+    }
+    const words = { freezeHost: 'is frozen', hangHost: 'hangs', panicHost: 'panics' }[name];
+    return `${host.name} ${words} for ${durationMs.toFixed(0)} ms`;
+  }
+
+  #cut(name: 'cutOff' | 'cutPair' | 'cutBriefly' | 'blackout', host: ManagedHost, random: SeededRandom): string {
     const { network } = this.#cluster.ring;
     const others = this.#cluster.hosts.filter((each) => each !== host);
-    const cut = name === 'cutOff' ? others : name === 'cutPair' ? [random.pick(others)] : this.#cluster.hosts;
-    const usualMs = name === 'blackout' ? random.pick([300, 450, 800]) : random.pick([500, 3000, 15_000]);
+    const cut = name === 'cutPair' ? [random.pick(others)] : name === 'blackout' ? this.#cluster.hosts : others;
+    const isBrief = name === 'blackout' || name === 'cutBriefly';
+    const usualMs = isBrief ? random.pick([300, 450, 800]) : random.pick([500, 3000, 15_000]);
     const durationMs = usualMs * (0.7 + 0.6 * random.unit());
     const pairs = cut.flatMap((left) =>
       (name === 'blackout' ? this.#cluster.hosts : [host]).map((right) => [left, right]),

@@ -15,6 +15,11 @@ export interface ManagedFaultWeights {
   readonly cutOff: number;
   readonly cutPair: number;
   readonly blackout: number;
+  readonly cutBriefly: number;
+  readonly freezeHost: number;
+  readonly hangHost: number;
+  readonly panicHost: number;
+  readonly cyclePower: number;
   readonly crashResource: number;
   readonly breakDevice: number;
   readonly fillDisk: number;
@@ -41,6 +46,8 @@ export interface ManagedScenario {
   readonly terms: DocumentTerms;
   readonly noticesDeaths: boolean;
   readonly clockSkewMaxMs: number;
+  /** Whether hosts reach each other on a network that carries no link. */
+  readonly hasOtherNetwork: boolean;
   /** How long agents take. */
   readonly agentMs: Range;
   /** Of one run of an agent, while faults strike. */
@@ -64,6 +71,7 @@ export const MANAGED_FAULTS = [
   ...['stallManager', 'stallAllManagers', 'cutOff', 'cutPair', 'blackout', 'crashResource', 'breakDevice'],
   ...['fillDisk', 'lockDisk', 'hangDisk', 'standby', 'unstandby', 'move', 'cleanup', 'fence', 'leave'],
   ...['announceRestart', 'configure', 'maintenance', 'stop', 'start', 'restart'],
+  ...['cutBriefly', 'freezeHost', 'hangHost', 'panicHost', 'cyclePower'],
 ] as (keyof ManagedFaultWeights)[];
 
 /** Rarer than the others: they end much that other faults need. */
@@ -102,6 +110,7 @@ function drawManagedScenario(random: SeededRandom): ManagedScenario {
     terms,
     noticesDeaths: random.chance(0.5),
     clockSkewMaxMs: random.pick([0, 50, 3000]),
+    hasOtherNetwork: random.stream('other network').chance(0.5),
     agentMs: random.pick([
       [5, 60],
       [50, 400],
@@ -134,6 +143,17 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
   power: withFaults('losePower', 'losePowerEverywhere', 'cutOff', 'breakDevice', 'standby', 'unstandby', 'move'),
+  silence: withFaults(
+    'cutBriefly',
+    'cutOff',
+    'freezeHost',
+    'hangHost',
+    'panicHost',
+    'cyclePower',
+    'losePower',
+    'breakDevice',
+    'stallRing',
+  ),
   disks: withFaults(
     'fillDisk',
     'lockDisk',

@@ -65,7 +65,7 @@ export class Operators {
       case 'fence':
         return { type: 'fence', node: someNode, confirm: someNode };
       case 'leave':
-        return { type: 'leave' };
+        return { type: 'leave', stopServices: true };
       case 'announceRestart':
         return { type: 'announce-restart', withinMs: random.pick([2000, 10_000]) };
       case 'maintenance':

@@ -59,6 +59,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
       document: documentOf(scenario.terms),
       noticesDeaths: scenario.noticesDeaths,
       clockSkewMaxMs: scenario.clockSkewMaxMs,
+      hasOtherNetwork: scenario.hasOtherNetwork,
       detectionSkewMs: DETECTION_SKEW_MS,
     },
     behaviour,

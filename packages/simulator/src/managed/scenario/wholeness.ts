@@ -1,6 +1,6 @@
 /** Whether a managed cluster in which everything works again is as it should be. */
 import type { DocumentTerms } from '../world/documents.ts';
-import { agentOf, DATA, nameOfNode, parametersOf, SERVICE_MEMBERS } from '../world/documents.ts';
+import { agentOf, DATA, nameOfNode, parametersOf, SERVICE, SERVICE_MEMBERS } from '../world/documents.ts';
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
@@ -12,13 +12,16 @@ const untouchable = ({ unmanaged }: DocumentTerms): readonly string[] =>
       ? [...unmanaged, ...SERVICE_MEMBERS]
       : unmanaged;
 
+const wayIn = (terms: DocumentTerms, resource: string): string =>
+  wayOf({ agent: agentOf(resource), parameters: parametersOf(terms, resource) });
+
 /** Something that runs and is not configured, or not in this way, as a sentence. */
 function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): string | null {
   for (const { name, agents } of cluster.hosts) {
     for (const resource of agents?.active ?? []) {
       if (!terms.resources.includes(resource)) return `${resource} runs on ${name} and is not configured`;
       if (untouchable(terms).includes(resource)) continue;
-      const wanted = wayOf({ agent: agentOf(resource), parameters: parametersOf(terms, resource) });
+      const wanted = wayIn(terms, resource);
       const other = agents?.waysOf(resource).find((way) => way !== wanted);
       if (other !== undefined) return `${resource} runs on ${name} as ${other}, and is configured as ${wanted}`;
     }
@@ -54,6 +57,18 @@ export function whatIsMissing(
   const why = (id: string): string | undefined =>
     cluster.hosts[0]?.manager?.core.status().resources.find((resource) => resource.id === id)?.why;
   if (missing !== undefined) return `${missing} runs nowhere: ${why(missing)}`;
+  // What is not managed may still run as it was configured before, where no monitor finds it.
+  const isFound = (resource: string): boolean =>
+    cluster.hosts.some(({ agents }) => {
+      const ways = agents?.waysOf(resource) ?? [];
+      return agents?.active.has(resource) && (ways.length === 0 || ways.includes(wayIn(terms, resource)));
+    });
+  const isThere = (subject: string): boolean =>
+    subject === DATA
+      ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
+      : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
+  const told = state.troubles.find(({ subject, isTold }) => subject !== null && isTold && isThere(subject));
+  if (told) return `people were told that ${told.subject} is away, and it runs`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;
   const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));
   const without = places.find(({ agents }) => !agents?.active.has(DATA));

@@ -24,6 +24,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
       return standby(cluster, []);
     case 'one':
       return oneDc(cluster);
+    case 'lost':
+      return lost(cluster);
     case 'status':
       return status(cluster, Number(second), others);
     default:
@@ -72,6 +74,11 @@ function standby({ hosts }: ManagedCluster, expected: readonly string[]): string
 function oneDc({ hosts }: ManagedCluster): string | null {
   const inCharge = hosts.filter(({ manager }) => manager?.core.status().manager.state === 'in-charge');
   return inCharge.length === 1 ? null : `${inCharge.map(({ name }) => name).join(' ') || 'nobody'} is in charge`;
+}
+
+function lost({ hosts }: ManagedCluster): string | null {
+  const entries = hosts.flatMap(({ manager }) => manager?.core.state.journal ?? []);
+  return entries.find(({ kind }) => kind === 'node-lost')?.message ?? null;
 }
 
 function status({ hosts }: ManagedCluster, id: number, [resource, ...expected]: readonly string[]): string | null {

@@ -30,7 +30,7 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
     case 'fence':
       return { type: 'fence', node, confirm: node };
     case 'leave':
-      return { type: 'leave' };
+      return { type: 'leave', stopServices: true };
     case 'announce-restart':
       return { type: 'announce-restart', withinMs: durationOf(first) ?? 0 };
     case 'recover':

@@ -4,6 +4,7 @@
  *     nodes 3                         how many; all of them boot, and the service runs when the next line begins
  *     nodes 3 off                     the same, and nobody boots
  *     nodes 3 promotable              the service runs where `data` is promoted, which runs on every node
+ *     nodes 3 sharing                 isolated nodes are cut off from the disk that all share, and run on
  *     boot 1 [10s]                    switches a host on; its ring starts after so long
  *     power off 1 | dc | all          cuts the power; `dc` is the host whose manager is in charge, here as elsewhere
  *     crash manager|ring 1 | all      ends a process; the ring starts its manager again, nobody starts a ring
@@ -17,6 +18,8 @@
  *     agent web stop fails|hangs 1    what an agent does on a host, or how long it takes (`4s`); `agent web stop works 1` ends it
  *     device 1 fails|works|4s         what the fence device of a host does, or how long it takes; the power is gone after half of that
  *     device 1 answers 8s             it cuts the power at once, and answers after so long
+ *     device 1 says on|off|nothing    what it says when it is asked whether the host has power; `device 1 says so`: what is so
+ *     freeze 1 5s | hang 1 5s         the whole host stands still for so long | its processes do, and its kernel answers
  *     scheduler hurries starts        in its plans they wait for nothing from now on; or `promotions`
  *     kill web                        a resource ends by itself, where it runs
  *     ask 1 standby 2                 asks a manager: standby, unstandby, move RESOURCE, cleanup, fence, leave, announce-restart 60s, recover NODE...
@@ -28,7 +31,7 @@
  *     repeat 20 | end                 does so often what stands between these two lines
  *
  * Conditions: `settled`; `web on 2`, `web anywhere`, `web nowhere`, `data promoted 2`; `power 1 2`: these hosts are on, and no others; `accepted`, `refused`: the answer
- * to the latest request; `standby 2`, `no standby`; `one dc`; `status 1 web stopped`: what a manager says.
+ * to the latest request; `standby 2`, `no standby`; `one dc`; `lost nobody`; `status 1 web stopped`: what a manager says.
  * Durations are written `250ms` and `10s`.
  */
 import { assert } from '@nyx/foundation';
@@ -117,7 +120,7 @@ class ClusterScript {
       variants: {},
       unmanaged: [],
       failureTimeout: '1h',
-      fencing: 'devices',
+      fencing: option === 'sharing' ? 'disk' : 'devices',
       fenceAction: 'off',
     };
     const cluster: ManagedCluster = new ManagedCluster(
@@ -126,6 +129,7 @@ class ClusterScript {
         document: documentOf(terms),
         noticesDeaths: true,
         clockSkewMaxMs: 0,
+        hasOtherNetwork: false,
         detectionSkewMs: DETECTION_SKEW_MS,
       },
       this.#behaviour,
@@ -187,8 +191,13 @@ class ClusterScript {
           this.#behaviour.agents.set(`${first} ${second} ${node}`, durationOf(third) ?? (third as 'fails' | 'hangs'));
         return;
       case 'device':
+        if (second === 'says') return this.#teach(first, third);
         if (second === 'works') this.#behaviour.devices.delete(nameOfNode(Number(first)));
         else this.#behaviour.devices.set(nameOfNode(Number(first)), isolationBy(words.slice(1)));
+        return;
+      case 'freeze':
+      case 'hang':
+        for (const host of this.#hosts(first)) cluster.stall(host, durationOf(second) ?? 0, verb === 'hang');
         return;
       case 'kill':
         for (const { agents } of cluster.hosts) agents?.crashResource(first);
@@ -197,6 +206,13 @@ class ClusterScript {
         return this.#ask(cluster, words);
       default:
         assert(false, `a script knows its commands, and not ${verb}`);
+    }
+  }
+
+  #teach(nodes: string, word: string): void {
+    for (const { name } of this.#hosts(nodes)) {
+      if (word === 'so') this.#behaviour.words.delete(name);
+      else this.#behaviour.words.set(name, word as 'on' | 'off' | 'nothing');
     }
   }
 

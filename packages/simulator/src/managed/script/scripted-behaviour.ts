@@ -1,6 +1,6 @@
 /** Agents and devices that do their work, each in the same time, but for what a script wants to go wrong. */
 import type { OperationInFlight } from '@nyx/crm/core';
-import type { FenceRun } from '../world/fence-devices.ts';
+import type { FenceRun, PowerLook } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
 import type { Behaviour } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -8,6 +8,7 @@ import { durationOf } from './duration.ts';
 
 const AGENT_MS = 30;
 const DEVICE_MS = 300;
+const REFUSAL_MS = 20;
 const LONG_AFTER_MS = 3_600_000;
 
 /** The power is gone after half of the time. */
@@ -26,6 +27,8 @@ export class ScriptedBehaviour implements Behaviour {
   readonly agents = new Map<string, number | 'fails' | 'hangs'>();
   /** By node: how its device goes about an isolation. */
   readonly devices = new Map<string, FenceRun>();
+  /** By node: what its device says of its power, whatever is so; `nothing`: it does not know that. */
+  readonly words = new Map<string, 'on' | 'off' | 'nothing'>();
   /** A manager that ends is started again after so long. */
   restMs = 0;
 
@@ -40,6 +43,13 @@ export class ScriptedBehaviour implements Behaviour {
 
   device(target: string): FenceRun {
     return this.devices.get(target) ?? isolationWithin(DEVICE_MS);
+  }
+
+  power(target: string): PowerLook {
+    const { answerMs, succeeds } = this.device(target);
+    const says = this.words.get(target) ?? null;
+    if (says === 'nothing') return { answerMs: REFUSAL_MS, looksAt: 0.5, says: null, succeeds: false };
+    return { answerMs, looksAt: 0.5, says, succeeds };
   }
 
   managerRestMs(): number {

@@ -86,6 +86,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...nodes.map((id) => `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}] }`),
     'key: /etc/nyx/cluster.key',
     ...(fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
+    'alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" } }',
     'resources:',
     ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),

@@ -12,6 +12,16 @@ export interface FenceRun {
   readonly succeeds: boolean;
 }
 
+/** How a device goes about the question whether its host has power. */
+export interface PowerLook {
+  readonly answerMs: number;
+  /** It tells how it was after this share of that time. */
+  readonly looksAt: number;
+  /** What it says whatever is so; `null`: the truth of that moment. */
+  readonly says: 'on' | 'off' | null;
+  readonly succeeds: boolean;
+}
+
 export interface FenceOrder {
   readonly target: string;
   readonly action: 'off' | 'reboot';

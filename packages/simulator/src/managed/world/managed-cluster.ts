@@ -13,7 +13,7 @@ import type {
   Reply,
 } from '@nyx/crm/core';
 import { MANAGER_GROUP, rememberingEnvironment } from '@nyx/crm/core';
-import type { MembershipView } from '@nyx/membership';
+import type { MembershipView, PeerSilence } from '@nyx/membership';
 import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
 import type { Checker, SimulatedProcess } from '../../checkers/checker.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -22,12 +22,13 @@ import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
-import { type FenceOrder, type FenceRun, isolate } from './fence-devices.ts';
+import { type FenceOrder, type FenceRun, isolate, type PowerLook } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
 import { buildManager } from './production-manager.ts';
 import { RingConnection } from './ring-connection.ts';
+import { SignsOfLife } from './signs-of-life.ts';
 import { StateDisk } from './state-disk.ts';
 import { StateWriter } from './state-writer.ts';
 
@@ -35,6 +36,7 @@ import { StateWriter } from './state-writer.ts';
 export interface Behaviour {
   agent(host: ManagedHost, operation: OperationInFlight): AgentRun;
   device(target: string): FenceRun;
+  power(target: string): PowerLook;
   /** After how long a manager that has ended is started again. */
   managerRestMs(): number;
   /** A host whose device switches it on again, or that a person does. */
@@ -50,6 +52,8 @@ export interface ClusterTerms {
   /** By how much two nodes may differ in noticing that they lost each other. */
   readonly detectionSkewMs: number;
   readonly clockSkewMaxMs: number;
+  /** Hosts reach each other on the network of the service too, whatever becomes of the ring's. */
+  readonly hasOtherNetwork: boolean;
 }
 
 const EPOCH_START_MS = Date.UTC(2026, 0, 1);
@@ -68,11 +72,14 @@ export class ManagedCluster implements Checker {
   readonly environment: Environment;
   /** The hosts that may write to the disk they share, of those that a device can cut off from it. */
   readonly registered = new Set<string>();
+  /** Agents at the disk's device, with the manager that began them. */
+  readonly #atDisk: { readonly agents: HostAgents | null; readonly manager: ManagerProcess }[] = [];
   /** In the scheduler's plans such actions wait for nothing: the last look before them alone holds them back. */
   hurried: 'start' | 'promote' | null = null;
   behaviour: Behaviour;
   readonly terms: ClusterTerms;
   readonly #random: SeededRandom;
+  readonly #signs: SignsOfLife;
   readonly #checkers: ManagedChecker[] = [];
   readonly #say: (words: string) => void;
   /** By number: the latest entry of the journal that was said. */
@@ -88,6 +95,7 @@ export class ManagedCluster implements Checker {
     this.#say = say;
     this.ring = new ClusterWorld(terms.ring, random.stream('ring'), () => {});
     this.ring.addChecker(this);
+    this.#signs = new SignsOfLife(this);
     this.hosts = this.ring.hosts.map((node) => {
       const disk = new StateDisk(this.queue, random.stream(`state disk ${node.id}`));
       const skewMs = random.stream(`clock ${node.id}`).unit() * terms.clockSkewMaxMs;
@@ -128,6 +136,7 @@ export class ManagedCluster implements Checker {
     host.agents = agents;
     host.hasStartedRing = false;
     host.poweredSinceMs = this.queue.nowMs;
+    host.frozenUntilMs = 0;
     this.registered.delete(host.name);
     this.#say(`${host.name} boots`);
     for (const checker of this.#checkers) checker.onBoot?.(host);
@@ -154,6 +163,14 @@ export class ManagedCluster implements Checker {
     host.agents = null;
     this.ring.crash(host.ring, true);
     for (const checker of this.#checkers) checker.onPowerLoss?.(host);
+  }
+
+  /** A host stands still, with all that runs there. A kernel that goes on answers, and nothing else does. */
+  stall(host: ManagedHost, durationMs: number, kernelAnswers: boolean): void {
+    if (!host.isPowered) return;
+    host.ring.stall(durationMs);
+    host.manager?.stall(durationMs);
+    if (!kernelAnswers) host.frozenUntilMs = this.queue.nowMs + durationMs;
   }
 
   /** The ring process ends without a farewell, and its manager with it. What runs on the host goes on. */
@@ -186,6 +203,10 @@ export class ManagedCluster implements Checker {
     if (delivery.group !== MANAGER_GROUP) return;
     const connection = this.#connectionTo(process);
     if (connection && delivery.clients.includes(connection.client)) connection.receive(delivery);
+  }
+
+  onSilence(process: SimulatedProcess, silence: PeerSilence): void {
+    this.#connectionTo(process)?.receive({ type: 'silence', ...silence });
   }
 
   onView(process: SimulatedProcess, view: MembershipView): void {
@@ -259,7 +280,8 @@ export class ManagedCluster implements Checker {
 
   /** Tells the manager once what a former one had left running has ended. */
   #sweep(agents: HostAgents, manager: ManagerProcess): void {
-    if (agents.hasOrphans) this.queue.after(SWEEP_POLL_MS, () => this.#sweep(agents, manager));
+    const isAtDisk = this.#atDisk.some((other) => other.agents === agents && other.manager !== manager);
+    if (agents.hasOrphans || isAtDisk) this.queue.after(SWEEP_POLL_MS, () => this.#sweep(agents, manager));
     else manager.take({ type: 'swept' });
   }
 
@@ -282,6 +304,9 @@ export class ManagedCluster implements Checker {
       silence: (names) => this.#silence(host, names),
       nameOf: nameOfNode,
       runAgent: (work) => this.#runAgent(host, self(), work),
+      onAlert: (alert) => {
+        for (const checker of this.#checkers) checker.onAlert?.(host, alert);
+      },
       onReplies: (replies) => {
         for (const reply of replies) this.#onReply(reply);
       },
@@ -306,13 +331,7 @@ export class ManagedCluster implements Checker {
   }
 
   #silence(host: ManagedHost, names: readonly string[]): Readonly<Record<string, number>> {
-    const { suspicionTimeoutMs } = this.terms.ring.modelledLinks;
-    const nowMs = this.queue.nowMs;
-    const sinceMs = (peer: ManagedHost): number =>
-      this.ring.network.closedSinceMs(host.id, peer.id) ?? peer.ring.silentSinceMs ?? nowMs - suspicionTimeoutMs;
-    return Object.fromEntries(
-      names.map((name) => [name, Math.max(suspicionTimeoutMs, nowMs - sinceMs(this.host(name)))]),
-    );
+    return Object.fromEntries(names.map((name) => [name, this.#signs.silentMs(host, this.host(name))]));
   }
 
   #onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
@@ -382,10 +401,14 @@ export class ManagedCluster implements Checker {
         return agents.cancelAllRecurring();
       case 'fence':
         return this.#fence(host, manager, work);
+      case 'cancel-fence':
+        return;
       case 'check-device':
         return this.#checkDevice(manager, work);
       case 'ask-power':
-        return this.#askPower(manager, work);
+        return this.#signs.askPower(host, manager, work);
+      case 'ask-kernel':
+        return this.#signs.askKernel(host, manager, this.host(work.target));
       case 'describe':
         return this.#describe(manager, work.agents);
     }
@@ -432,7 +455,10 @@ export class ManagedCluster implements Checker {
     const { answerMs, succeeds } = this.behaviour.device(target);
     const timeoutMs = Math.max(...devices.map((device) => device.timeoutMs));
     const durationMs = Math.min(answerMs, timeoutMs);
+    const work = { agents, manager };
+    this.#atDisk.push(work);
     this.queue.after(durationMs, () => {
+      this.#atDisk.splice(this.#atDisk.indexOf(work), 1);
       if (host.agents !== agents) return;
       const succeeded = succeeds && answerMs <= timeoutMs && (action === 'on' || this.registered.has(host.name));
       if (succeeded && action === 'on') this.registered.add(target);
@@ -453,18 +479,6 @@ export class ManagedCluster implements Checker {
     this.queue.after(durationMs, () =>
       manager.take({ type: 'device-checked', device: work.device, working, reason, durationMs }),
     );
-  }
-
-  #askPower(
-    manager: ManagerProcess,
-    { target, devices }: Extract<Effects['agents'][number], { type: 'ask-power' }>,
-  ): void {
-    const { answerMs, succeeds } = this.behaviour.device(target);
-    const timeoutMs = Math.min(...devices.map((device) => device.timeoutMs));
-    this.queue.after(Math.min(answerMs, timeoutMs), () => {
-      const isOff = succeeds && answerMs <= timeoutMs && !this.host(target).isPowered;
-      manager.take({ type: 'power-known', target, isOff });
-    });
   }
 
   #describe(manager: ManagerProcess, agents: readonly string[]): void {

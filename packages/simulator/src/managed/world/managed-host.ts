@@ -17,6 +17,8 @@ export class ManagedHost {
   agents: HostAgents | null = null;
   /** When it was last switched on. */
   poweredSinceMs = 0;
+  /** Until then not even its kernel runs. */
+  frozenUntilMs = 0;
   /** Its ring took leave in order, and has not started since. */
   hasLeft = false;
   manager: ManagerProcess | null = null;

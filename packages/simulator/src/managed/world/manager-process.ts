@@ -3,6 +3,7 @@
  * comes meanwhile waits, then timers that ran out are due.
  */
 import {
+  type AlertEffect,
   decodeMessage,
   type Effects,
   encodeManagerMessage,
@@ -11,8 +12,9 @@ import {
   type ManagerCore,
 } from '@nyx/crm/core';
 import type { MembershipView } from '@nyx/membership';
-import type { RingDelivery } from '@nyx/membership/core/ring/effects';
+import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { EventQueue } from '../../world/event-queue.ts';
+import { AlertCourier } from './alert-courier.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateWriter } from './state-writer.ts';
 
@@ -27,6 +29,8 @@ export interface ManagerPorts {
   readonly silence: (names: readonly string[]) => Readonly<Record<string, number>>;
   readonly nameOf: (id: number) => string;
   readonly runAgent: (work: Effects['agents'][number]) => void;
+  /** Somebody is told of an event. */
+  readonly onAlert: (alert: AlertEffect) => void;
   readonly onReplies: (replies: Effects['replies']) => void;
   /** Everything has moved away: the ring is to take leave. */
   readonly leave: () => void;
@@ -43,6 +47,7 @@ export class ManagerProcess {
   readonly core: ManagerCore;
   readonly startedMs: number;
   readonly #ports: ManagerPorts;
+  readonly #courier: AlertCourier;
   readonly #inbox: InputBody[] = [];
   readonly #timers = new Map<string, object>();
   readonly #due: string[] = [];
@@ -57,6 +62,12 @@ export class ManagerProcess {
     this.core = core;
     this.#ports = ports;
     this.startedMs = ports.queue.nowMs;
+    this.#courier = new AlertCourier({
+      queue: ports.queue,
+      epochMs: () => ports.now().epochMs,
+      show: ports.onAlert,
+      onDelivered: ({ alert, news: { seq } }) => this.take({ type: 'alert-delivered', alert, seq }),
+    });
   }
 
   get client(): number {
@@ -116,7 +127,8 @@ export class ManagerProcess {
   }
 
   /** Takes what the ring process delivers. */
-  takeFromRing(delivery: RingDelivery): void {
+  takeFromRing(delivery: NodeDelivery): void {
+    if (delivery.type === 'silence') return this.take(delivery);
     if (delivery.type === 'membership') return this.take(this.#membership(delivery.view));
     if (delivery.type !== 'group') return;
     const { event } = delivery;
@@ -155,6 +167,8 @@ export class ManagerProcess {
     }
     for (const work of effects.agents) runAgent(work);
     for (const { id, incarnation } of effects.fenced) this.#reportFenced(id, incarnation);
+    for (const { id, incarnation } of effects.givenUp) this.#giveUp(id, incarnation);
+    if (effects.alerts !== null) this.#courier.owe(effects.alerts);
     if (effects.replies.length > 0) onReplies(effects.replies);
     if (effects.planWanted) this.#queuePlan();
     if (effects.endWaitForAll) ring.send({ type: 'end-wait-for-all', reason: 'the manager may go on alone' });
@@ -164,6 +178,11 @@ export class ManagerProcess {
 
   #reportFenced(id: number, dead: number): void {
     const event = { type: 'report-fenced', node: id, incarnation: dead };
+    this.#ports.ring.send(event as Parameters<RingConnection['send']>[0]);
+  }
+
+  #giveUp(id: number, dead: number): void {
+    const event = { type: 'give-up', node: id, incarnation: dead };
     this.#ports.ring.send(event as Parameters<RingConnection['send']>[0]);
   }
 

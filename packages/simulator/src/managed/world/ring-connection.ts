@@ -1,5 +1,5 @@
 /** The socket between a manager and the ring process of its host: everything arrives, in order, after a moment. */
-import type { RingDelivery } from '@nyx/membership/core/ring/effects';
+import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { LocalEvent } from '../../world/body.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
@@ -14,7 +14,7 @@ export class RingConnection {
   readonly #node: SimulatedNode;
   /** The ring process that it was made to. */
   readonly #incarnation: number | null;
-  readonly #deliver: (delivery: RingDelivery) => void;
+  readonly #deliver: (delivery: NodeDelivery) => void;
   #lastSentMs = 0;
   #lastReceivedMs = 0;
 
@@ -23,7 +23,7 @@ export class RingConnection {
     client: number,
     queue: EventQueue,
     random: SeededRandom,
-    deliver: (delivery: RingDelivery) => void,
+    deliver: (delivery: NodeDelivery) => void,
   ) {
     this.client = client;
     this.#node = node;
@@ -42,7 +42,7 @@ export class RingConnection {
   }
 
   /** Takes what the ring process has for the manager. */
-  receive(delivery: RingDelivery): void {
+  receive(delivery: NodeDelivery): void {
     this.#lastReceivedMs = this.#laterThan(this.#lastReceivedMs);
     this.#queue.at(this.#lastReceivedMs, () => this.#deliver(delivery));
   }

@@ -1,6 +1,19 @@
 /** Which devices are used for a node, and with which others. */
-import type { ClusterConfiguration, ConfiguredParameters, FenceDevice } from '../../configuration/index.ts';
-import type { DeviceUse } from '../effects.ts';
+import type { ClusterConfiguration, ConfiguredParameters, FenceDevice } from './cluster-configuration.ts';
+
+/** A fence device with what its agent needs to act on one node. */
+export interface DeviceUse {
+  readonly device: string;
+  readonly agent: string;
+  readonly plug: string | null;
+  /** The target's number, of which agents that want one make its key. */
+  readonly targetId: number | null;
+  /** It leaves its targets running, and only they let themselves in again. */
+  readonly unfence: boolean;
+  readonly parameters: Readonly<Record<string, string>>;
+  readonly secrets: Readonly<Record<string, string>>;
+  readonly timeoutMs: number;
+}
 
 /** The devices that can isolate `target`, in the order in which they are tried. What merely completes another one is none of them. */
 export function devicesFor({ fencing }: ClusterConfiguration, target: string): readonly FenceDevice[] {

@@ -4,17 +4,13 @@
  * One message at a time goes to each receiver. After a failure there is a pause, longer with each in a row; then the message that
  * was tried least is next, so that one which is refused holds up no other. What is older than a day is no news any more.
  */
-import type { AlertEffect } from './effects.ts';
+import type { AlertEffect } from '../effects.ts';
+import { NEWS_MS } from '../state/troubles.ts';
 
-const NEWS_MS = 86_400_000;
-/** Of each receiver; beyond it the oldest give way. */
-const KEPT_MAX = 100;
 const PAUSE_FIRST_MS = 1000;
 const PAUSE_MAX_MS = 300_000;
 
 export interface KeptAlert extends AlertEffect {
-  /** Civil time, since the epoch: it outlives this process. */
-  readonly sinceMs: number;
   readonly attempts: number;
 }
 
@@ -27,23 +23,26 @@ interface Lane {
   reason: string;
 }
 
-const isNews = ({ sinceMs }: KeptAlert, nowMs: number): boolean => nowMs - sinceMs <= NEWS_MS;
+const isNews = ({ atMs }: KeptAlert, nowMs: number): boolean => nowMs - atMs <= NEWS_MS;
+
+const isSame =
+  (one: AlertEffect) =>
+  (other: AlertEffect): boolean =>
+    one.alert === other.alert && one.news.seq === other.news.seq;
 
 export class AlertQueue {
   readonly #lanes = new Map<string, Lane>();
 
-  /** Begins with what an earlier process had left. */
-  constructor(kept: readonly KeptAlert[]) {
-    for (const alert of kept) this.#keep(alert);
-  }
-
-  add(alert: AlertEffect, nowMs: number): void {
-    this.#keep({ ...alert, sinceMs: nowMs, attempts: 0 });
-  }
-
-  /** Forgets what receivers were to be told that are not among `alerts` any more. */
-  retain(alerts: ReadonlySet<string>): void {
-    for (const alert of this.#lanes.keys()) if (!alerts.has(alert)) this.#lanes.delete(alert);
+  /** Everything that is to be delivered from now on. What is not among it any more is forgotten, also while it is under way. */
+  owe(alerts: readonly AlertEffect[]): void {
+    for (const id of new Set([...this.#lanes.keys(), ...alerts.map(({ alert }) => alert)])) {
+      const lane = this.#lanes.get(id) ?? { kept: [], underWay: null, failures: 0, notBeforeMs: 0, reason: '' };
+      lane.kept = alerts
+        .filter(({ alert }) => alert === id)
+        .map((alert) => lane.kept.find(isSame(alert)) ?? { ...alert, attempts: 0 });
+      if (lane.kept.length > 0 || lane.underWay !== null) this.#lanes.set(id, lane);
+      else this.#lanes.delete(id);
+    }
   }
 
   /** What is to be sent now, one to each receiver. Each is answered by {@link delivered} or {@link failed}. */
@@ -93,16 +92,5 @@ export class AlertQueue {
       kept.length === 1 ? `an alert to ${id}: ${reason}` : `${kept.length} alerts to ${id}: ${reason}`,
     );
     return parts.length === 0 ? null : parts.join('; ');
-  }
-
-  kept(): readonly KeptAlert[] {
-    return [...this.#lanes.values()].flatMap(({ kept }) => kept);
-  }
-
-  #keep(alert: KeptAlert): void {
-    const lane = this.#lanes.get(alert.alert) ?? { kept: [], underWay: null, failures: 0, notBeforeMs: 0, reason: '' };
-    const oldest = lane.kept.length < KEPT_MAX ? undefined : lane.kept.find((each) => each !== lane.underWay);
-    lane.kept = [...lane.kept.filter((each) => each !== oldest), alert];
-    this.#lanes.set(alert.alert, lane);
   }
 }

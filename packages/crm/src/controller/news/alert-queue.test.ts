@@ -1,12 +1,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { AlertQueue, type KeptAlert } from './alert-queue.ts';
-import type { AlertEffect } from './effects.ts';
+import type { AlertEffect } from '../effects.ts';
+import { AlertQueue } from './alert-queue.ts';
 
 const DAY_MS = 86_400_000;
 
-const alert = (seq: number, id = 'chat'): AlertEffect => ({
+const alert = (seq: number, id = 'chat', atMs = 0): AlertEffect => ({
   alert: id,
+  atMs,
   news: {
     cluster: 'nyx',
     kind: 'failure',
@@ -21,11 +22,11 @@ const alert = (seq: number, id = 'chat'): AlertEffect => ({
   },
 });
 
-const seqs = (alerts: readonly KeptAlert[]): readonly number[] => alerts.map(({ news }) => news.seq);
+const seqs = (alerts: readonly AlertEffect[]): readonly number[] => alerts.map(({ news }) => news.seq);
 
 test('one message at a time goes to each receiver, in order', () => {
-  const queue = new AlertQueue([]);
-  for (const each of [alert(1), alert(2), alert(3, 'mail')]) queue.add(each, 0);
+  const queue = new AlertQueue();
+  queue.owe([alert(1), alert(2), alert(3, 'mail')]);
   expect(seqs(queue.due(0))).toEqual([1, 3]);
   expect(queue.due(0)).toEqual([]);
   queue.delivered(alert(1));
@@ -33,8 +34,8 @@ test('one message at a time goes to each receiver, in order', () => {
 });
 
 test('a receiver that cannot be told is left alone for longer and longer, and told of everything afterwards', () => {
-  const queue = new AlertQueue([]);
-  for (const seq of [1, 2, 3]) queue.add(alert(seq), 0);
+  const queue = new AlertQueue();
+  queue.owe([alert(1), alert(2), alert(3)]);
   const pauses: number[] = [];
   let nowMs = 0;
   for (let attempt = 0; attempt < 12; attempt++) {
@@ -59,45 +60,50 @@ test('a receiver that cannot be told is left alone for longer and longer, and to
 });
 
 test('a message that is refused holds up no other', () => {
-  const queue = new AlertQueue([]);
-  for (const seq of [1, 2]) queue.add(alert(seq), 0);
+  const queue = new AlertQueue();
+  queue.owe([alert(1), alert(2)]);
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
   expect(seqs(queue.due(1000))).toEqual([2]);
 });
 
-test('what is older than a day is no news, and a receiver that is gone is owed nothing', () => {
-  const queue = new AlertQueue([]);
-  queue.add(alert(1), 0);
-  queue.add(alert(2), DAY_MS);
-  queue.add(alert(3, 'mail'), DAY_MS);
-  queue.retain(new Set(['chat']));
+test('what is older than a day is no news', () => {
+  const queue = new AlertQueue();
+  queue.owe([alert(1), alert(2, 'chat', DAY_MS)]);
   expect(seqs(queue.due(DAY_MS + 1))).toEqual([2]);
-  expect(seqs(queue.kept())).toEqual([2]);
 });
 
-test('of too many the oldest give way, and a successor goes on with what was kept', () => {
-  const queue = new AlertQueue([]);
-  for (let seq = 1; seq <= 130; seq++) queue.add(alert(seq), seq);
-  expect(seqs(queue.kept())).toEqual(Array.from({ length: 100 }, (_, index) => index + 31));
-  expect(seqs(new AlertQueue(queue.kept()).due(200))).toEqual([31]);
+test('what is not owed any more is forgotten, and what still is keeps its turn', () => {
+  const queue = new AlertQueue();
+  queue.owe([alert(1), alert(2), alert(3, 'mail')]);
+  for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
+  queue.owe([alert(1), alert(2)]);
+  expect(queue.trouble()).toBe('2 alerts to chat: refused');
+  expect(seqs(queue.due(1000))).toEqual([2]);
+  queue.owe([]);
+  queue.delivered(alert(2));
+  expect([queue.trouble(), queue.nextAtMs(), queue.due(2000)]).toEqual([null, null, []]);
 });
 
 test('whatever happens, nothing is told twice that was delivered, and what waits comes due', () => {
   const step = fc.oneof(fc.constant('add'), fc.constant('delivered'), fc.constant('failed'));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-      const queue = new AlertQueue([]);
+      const queue = new AlertQueue();
       const delivered = new Set<number>();
+      let owed: readonly AlertEffect[] = [];
       let nowMs = 0;
       for (const [seq, what] of steps.entries()) {
         nowMs = Math.max(nowMs, queue.nextAtMs() ?? nowMs);
         const [next] = what === 'add' ? [] : queue.due(nowMs);
-        if (what === 'add') queue.add(alert(seq), nowMs);
-        else if (!next) expect(queue.kept()).toEqual([]);
+        if (what === 'add') {
+          owed = [...owed, alert(seq)];
+          queue.owe(owed);
+        } else if (!next) expect(owed).toEqual([]);
         else {
           expect(delivered).not.toContain(next.news.seq);
           if (what === 'delivered') {
             delivered.add(next.news.seq);
+            owed = owed.filter(({ news }) => news.seq !== next.news.seq);
             queue.delivered(next);
           } else queue.failed(next, 'refused', nowMs);
         }

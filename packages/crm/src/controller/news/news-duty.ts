@@ -1,0 +1,189 @@
+/**
+ * What the DC owes to people: it looks at the services with each plan, and decides with `troubles.ts` what they are told.
+ *
+ * What it notes and says is a message in the agreed order, so the next DC knows it. Ages are counted on this node's own clock from when
+ * it first saw something: the civil times of two nodes may differ.
+ */
+
+import type { ClusterModel, Schedule } from '@nyx/scheduler';
+import { placedPrimitives } from '../../configuration/index.ts';
+import type { TakeoverGap } from '../../contract/status-view.ts';
+import type { Effects } from '../effects.ts';
+import type { Environment } from '../replica/context.ts';
+import { plannedRevision } from '../state/cluster-state.ts';
+import type { Subject, Trouble } from '../state/troubles.ts';
+import type { News } from './news-messages.ts';
+import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './news-words.ts';
+import { type ServiceView, type Sight, seeServices } from './services.ts';
+import { holdersIn, takeoverGap } from './takeover.ts';
+import { PATIENCE_MS, reviewTroubles } from './troubles.ts';
+
+const REVIEW_TIMER = 'news/review';
+const TAKEOVER_TIMER = 'news/takeover';
+/** A plan for the time after a death is made this long after a change, one node at a time; for many resources less often, by so much for each. */
+const TAKEOVER_PAUSE_MS = 1000;
+const PAUSE_PER_RESOURCE_MS = 10;
+const PATIENCE_MAX_MS = Math.max(...Object.values(PATIENCE_MS));
+
+export interface NewsView extends ServiceView {
+  readonly epoch: string;
+  readonly nowMs: number;
+  readonly schedule: Environment['schedule'];
+}
+
+/** The nodes that were looked at since the state last changed, and those that are left. */
+interface Round {
+  readonly revision: number;
+  readonly gaps: readonly TakeoverGap[];
+  readonly left: readonly string[];
+}
+
+/** How many are remembered: more than a trouble has that comes and goes. */
+const SILENCES_MAX = 100;
+
+export class NewsDuty {
+  /** When clients got no answer, as this node has measured it, whoever was in charge. By civil time. */
+  #silences: readonly { readonly service: string; readonly untilMs: number; readonly silentMs: number }[] = [];
+  /** When this node first saw something that carries this civil time, on its own clock. */
+  #seen = new Map<number, number>();
+  #round: Round | null = null;
+  #isTakeoverDue = false;
+  #isArmed = false;
+  /** The first look since the members last changed. */
+  #firstLookMs: number | null = null;
+  /** What was noted last has not been delivered yet: until then the state says what was so before. */
+  #isInTransit = false;
+  /** There was no look for that reason. */
+  #isLookOwed = false;
+
+  reset(effects: Effects): void {
+    this.#seen.clear();
+    this.#round = null;
+    this.#isTakeoverDue = false;
+    this.#isArmed = false;
+    this.#isInTransit = false;
+    this.#isLookOwed = false;
+    this.#firstLookMs = null;
+    for (const id of [REVIEW_TIMER, TAKEOVER_TIMER]) effects.timers.push({ type: 'cancel', id });
+  }
+
+  noteClients({ service, silentMs }: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
+    this.#silences = [...this.#silences, { service, silentMs, untilMs: epochMs }].slice(-SILENCES_MAX);
+  }
+
+  /** For how long clients got no answer in the course of a trouble; `null` where this node has not measured it. */
+  #silenceIn({ subject, notedMs }: Trouble): number | null {
+    const found = this.#silences.filter(({ service, untilMs }) => service === subject && untilMs >= notedMs);
+    return found.length === 0 ? null : found.reduce((sum, { silentMs }) => sum + silentMs, 0);
+  }
+
+  /** Takes a timer; true where the next plan is to bring the next look. */
+  takeTimer(id: string): boolean {
+    if (id === TAKEOVER_TIMER) {
+      this.#isTakeoverDue = true;
+      this.#isArmed = false;
+    }
+    return id === TAKEOVER_TIMER || id === REVIEW_TIMER;
+  }
+
+  /** A message of this duty has been delivered. True where another look is owed. */
+  noteDelivery(): boolean {
+    const isLookOwed = this.#isLookOwed;
+    this.#isInTransit = false;
+    this.#isLookOwed = false;
+    return isLookOwed;
+  }
+
+  /** Looks at everything as it is now. `model` and `plan` are those of the state as it stands. */
+  look(view: NewsView, model: ClusterModel, plan: Schedule, effects: Effects): void {
+    const { state, epochMs, epoch } = view;
+    this.#firstLookMs ??= view.nowMs;
+    this.#isLookOwed = this.#isInTransit;
+    if (this.#isInTransit) return;
+    const found = this.#lookForTakeover(view, model, plan, effects);
+    const takeoverGaps = found === undefined ? state.takeoverGaps : found;
+    const sights = new Map<Subject, Sight>([...seeServices(view, model), [null, redundancyOf(takeoverGaps)]]);
+    const review = reviewTroubles(
+      state.troubles,
+      sights,
+      epochMs,
+      (notedMs) => this.#ageOf(notedMs, view),
+      view.nowMs - this.#firstLookMs,
+    );
+    if (review.againMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
+    else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.againMs });
+    const isNewsOfTakeover = JSON.stringify(takeoverGaps) !== JSON.stringify(state.takeoverGaps);
+    const { troubles, ended, begunToldOf, endToldOf } = review;
+    if (troubles.length + ended.length === 0 && !isNewsOfTakeover) return;
+    const isService = ({ subject }: { readonly subject: Subject }): boolean => subject !== null;
+    const entries: News['entries'] = [];
+    if (begunToldOf.some(isService)) entries.push(downEntry(begunToldOf.filter(isService), sights));
+    if (endToldOf.some(isService))
+      entries.push(backEntry(endToldOf.filter(isService), sights, (each) => this.#silenceIn(each)));
+    if (!begunToldOf.every(isService)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
+    if (!endToldOf.every(isService)) entries.push(redundancyBackEntry());
+    this.#isInTransit = true;
+    effects.send.push({
+      type: 'news',
+      epoch,
+      troubles: troubles.map(({ isToldApart: _, ...trouble }) => trouble),
+      ended: [...ended],
+      ...(isNewsOfTakeover ? { takeoverGaps: copied(takeoverGaps) } : {}),
+      entries,
+    });
+  }
+
+  #ageOf(notedMs: number, { nowMs, epochMs, state: { troubles } }: NewsView): number {
+    const known = new Set(troubles.flatMap((trouble) => [trouble.notedMs, trouble.overMs]));
+    for (const each of this.#seen.keys()) if (!known.has(each) && each !== notedMs) this.#seen.delete(each);
+    const seenMs = this.#seen.get(notedMs) ?? nowMs - Math.min(PATIENCE_MAX_MS, Math.max(0, epochMs - notedMs));
+    this.#seen.set(notedMs, seenMs);
+    return nowMs - seenMs;
+  }
+
+  /** `undefined` where nothing new is known; `null` where nothing runs that could be taken over. */
+  #lookForTakeover(
+    view: NewsView,
+    model: ClusterModel,
+    plan: Schedule,
+    effects: Effects,
+  ): readonly TakeoverGap[] | null | undefined {
+    const revision = plannedRevision(view.state);
+    let found: readonly TakeoverGap[] | null | undefined;
+    if (this.#isTakeoverDue) {
+      this.#isTakeoverDue = false;
+      const isBegun = this.#round !== null && this.#round.left.length > 0;
+      const round = isBegun && this.#round ? this.#round : { revision, gaps: [], left: holdersIn(view, plan) };
+      const [node, ...left] = round.left;
+      const gap = node === undefined ? null : takeoverGap(view, model, plan, node);
+      const gaps = gap === null ? round.gaps : [...round.gaps, gap];
+      this.#round = { ...round, gaps, left };
+      if (left.length === 0) found = node === undefined ? null : gaps;
+    }
+    const isUpToDate = this.#round?.revision === revision && this.#round.left.length === 0;
+    if (!isUpToDate && !this.#isArmed) {
+      const pauseMs = placedPrimitives(view.configuration).length * PAUSE_PER_RESOURCE_MS;
+      effects.timers.push({ type: 'arm', id: TAKEOVER_TIMER, delayMs: Math.max(TAKEOVER_PAUSE_MS, pauseMs) });
+      this.#isArmed = true;
+    }
+    return found;
+  }
+}
+
+const copied = (gaps: readonly TakeoverGap[] | null) =>
+  gaps?.map(({ node, resources, why }) => ({ node, resources: [...resources], why })) ?? null;
+
+const redundancyOf = (gaps: readonly TakeoverGap[] | null): Sight => {
+  if (gaps === null) return { is: 'unknown' };
+  const [first] = gaps;
+  if (!first) return { is: 'there', node: null };
+  return {
+    is: 'away',
+    node: first.node,
+    causeSeq: null,
+    isSudden: true,
+    isUncertain: false,
+    wellAgoMs: 0,
+    why: first.why,
+  };
+};

@@ -1,0 +1,47 @@
+/** The messages about what people are told. */
+import { type Static, Type } from 'typebox';
+import { TakeoverGap } from '../../contract/status-view.ts';
+import { Count, Epoch, Name, Nullable, OneOf } from '../message-parts.ts';
+
+const Subject = Nullable(Name);
+
+/** What is amiss with the services has changed, or people are told of it. Void unless `epoch` is the present one and the sender is the DC. */
+export const News = Type.Object({
+  type: Type.Literal('news'),
+  epoch: Epoch,
+  /** New, or as they are now. */
+  troubles: Type.Array(
+    Type.Object({
+      subject: Subject,
+      wellMs: Nullable(Type.Number()),
+      notedMs: Type.Number(),
+      node: Nullable(Name),
+      causeSeq: Nullable(Count),
+      isSudden: Type.Boolean(),
+      isUncertain: Type.Boolean(),
+      isTold: Type.Boolean(),
+      overMs: Nullable(Type.Number()),
+    }),
+  ),
+  ended: Type.Array(Subject),
+  /** The nodes without which something would run nowhere; null where nobody knows; not there where nothing has changed. */
+  takeoverGaps: Type.Optional(Nullable(Type.Array(TakeoverGap))),
+  /** What people are told, as entries of the journal. */
+  entries: Type.Array(
+    Type.Object({
+      kind: OneOf('service-down', 'service-back', 'redundancy-lost', 'redundancy-back'),
+      message: Type.String(),
+      node: Nullable(Name),
+      resource: Nullable(Name),
+      cause: Nullable(Count),
+      data: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number(), Type.Boolean(), Type.Null()])),
+    }),
+  ),
+});
+export type News = Static<typeof News>;
+
+/** The sender has delivered these alerts. */
+export const AlertsDelivered = Type.Object({
+  type: Type.Literal('alerts-delivered'),
+  deliveries: Type.Array(Type.Object({ alert: Name, seq: Count }), { minItems: 1 }),
+});

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import type { AlertConfiguration, ClusterConfiguration } from '../../configuration/index.ts';
+import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
+import { emptyState } from '../state/cluster-state.ts';
+import { newsOf, owedAfter } from './selection.ts';
+
+const mail = { to: 'mail', recipients: ['root'] } as const;
+const people: AlertConfiguration = { id: 'people', receiver: mail, events: ['service', 'redundancy'], timeoutMs: 1 };
+const curious: AlertConfiguration = {
+  id: 'curious',
+  receiver: mail,
+  events: ['failover', 'fencing', 'failure', 'node'],
+  timeoutMs: 1,
+};
+const agent: AlertConfiguration = {
+  id: 'agent',
+  receiver: { to: 'ocf', program: '/alert.sh', recipients: [], parameters: {}, user: null },
+  events: ['fencing', 'node', 'operation'],
+  timeoutMs: 1,
+};
+
+const entry = (seq: number, kind: JournalKind, rest: Partial<JournalEntry> = {}): JournalEntry => ({
+  seq,
+  at: '2030-01-31T18:00:00Z',
+  by: 'beta',
+  kind,
+  message: `${kind} ${seq}`,
+  node: null,
+  resource: null,
+  cause: null,
+  data: {},
+  ...rest,
+});
+
+/** Who is told after each entry, and of which. */
+const told = (...journal: readonly JournalEntry[]): readonly string[] =>
+  journal.flatMap((each) =>
+    [people, curious, agent]
+      .flatMap((alert) => owedAfter(journal, alert, each))
+      .map(({ alert, seq }) => `${alert} ${seq}`),
+  );
+
+test('people are told what it means for them, and whoever asks for it what Nyx does', () => {
+  expect(told(entry(1, 'service-down'), entry(2, 'redundancy-lost'), entry(3, 'fencing-delayed'))).toEqual([
+    'people 1',
+    'people 2',
+    'curious 3',
+  ]);
+  expect(told(entry(1, 'service-back'), entry(2, 'redundancy-back'))).toEqual(['people 1', 'people 2']);
+});
+
+test('alert agents are told how operations and isolations ended, and nobody of the same twice', () => {
+  expect(told(entry(1, 'operation-finished'))).toEqual(['agent 1']);
+  expect(told(entry(1, 'operation-finished', { data: { operation: 'monitor' } }))).toEqual([]);
+  expect(told(entry(1, 'operation-failed'), entry(2, 'failure'))).toEqual(['agent 1', 'curious 2']);
+  // The failure of a recurring monitor is all that the journal has of it.
+  expect(told(entry(1, 'failure', { data: { trigger: 'interval' } }))).toEqual(['curious 1', 'agent 1']);
+  expect(told(entry(1, 'fencing-started'), entry(2, 'fencing-succeeded'))).toEqual([
+    'curious 1',
+    'curious 2',
+    'agent 2',
+  ]);
+});
+
+test('a failover is told once all is settled, in one message', () => {
+  const moved = (seq: number, resource: string): JournalEntry =>
+    entry(seq, 'failover', { resource, node: 'beta', data: { from: 'alpha', to: 'beta' } });
+  const journal = [moved(1, 'old'), entry(2, 'settled'), moved(3, 'disk'), moved(4, 'web'), entry(5, 'settled')];
+  expect(told(...journal)).toEqual(['curious 1', 'curious 4']);
+  expect(told(entry(1, 'settled'), entry(2, 'settled'))).toEqual([]);
+  const configuration = { cluster: 'nyx' } as ClusterConfiguration;
+  const news = newsOf({ ...emptyState(), journal }, configuration, { seq: 4 });
+  expect(news).toMatchObject({ kind: 'failover', text: 'disk, web moved from alpha to beta', node: 'beta' });
+});

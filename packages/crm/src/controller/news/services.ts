@@ -1,0 +1,179 @@
+/**
+ * Which services there are, and whether each is there for its users now.
+ *
+ * A service is a top-level resource of the configuration that should run: a primitive, a group, a clone. It is there if all its
+ * members run on nodes that can be asked, and none has failed; of a clone one instance is enough, of what is to be promoted a promoted one.
+ */
+import type { ClusterModel } from '@nyx/scheduler';
+import {
+  type ClusterConfiguration,
+  namesOnRecord,
+  type PlacedPrimitive,
+  placedPrimitives,
+} from '../../configuration/index.ts';
+import type { JournalEntry } from '../../contract/journal.ts';
+import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
+import { makesRun, mayRunAt, recordsOf } from '../replica/records.ts';
+import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
+import { isoTime } from '../state/journal.ts';
+import { nodeWords } from './node-words.ts';
+
+/** How a service is seen. */
+export type Sight =
+  | { readonly is: 'there'; readonly node: string | null }
+  /** It should not run, or somebody else looks after it, or it may well run and nobody can be asked at the moment. */
+  | { readonly is: 'resting' | 'unknown' }
+  | {
+      readonly is: 'away';
+      /** Where it ran. */
+      readonly node: string | null;
+      /** The journal entry that tells of the cause. */
+      readonly causeSeq: number | null;
+      /** Nobody asked for it. */
+      readonly isSudden: boolean;
+      /** It may run on a node that does not answer and was not isolated. */
+      readonly isUncertain: boolean;
+      /** How long ago it was last known to be there; `null`: nobody knows. */
+      readonly wellAgoMs: number | null;
+      /** Sentences for people. */
+      readonly why: string;
+    };
+
+export interface ServiceView {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration;
+  readonly epochMs: number;
+}
+
+/** The id of the top-level resource that a primitive belongs to. */
+export const serviceOf = ({ primitive, group, clone }: PlacedPrimitive): string => clone?.id ?? group ?? primitive.id;
+
+/** Every service by its id, in the order of the configuration. `model`: what the scheduler is told now. */
+export function seeServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, Sight> {
+  const activities = activityIn(model, view.configuration);
+  const services = Map.groupBy(placedPrimitives(view.configuration), serviceOf);
+  return new Map([...services].map(([id, members]) => [id, seeService(view, members, activities)]));
+}
+
+function seeService(
+  view: ServiceView,
+  members: readonly PlacedPrimitive[],
+  activities: ReadonlyMap<string, PrimitiveActivity>,
+): Sight {
+  if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'resting' };
+  let last: Sight = { is: 'unknown' };
+  for (const member of members) {
+    // What may stop for the sake of others is no part of what people rely on.
+    if (!member.meta.critical) continue;
+    last = seeMember(view, member, activities.get(member.primitive.id));
+    if (last.is !== 'there') return last;
+  }
+  return last;
+}
+
+function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: PrimitiveActivity | undefined): Sight {
+  const { state, configuration } = view;
+  const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
+  const isHeard = (name: string): boolean => {
+    const node = findNode(state, name);
+    return node !== undefined && counts(node);
+  };
+  const isWell = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
+    (failure === null || failure.ignored) && (!mustBePromoted || role === 'Promoted');
+  const instance = activity?.instances.find((each) => isWell(each) && each.activeOn.some(isHeard));
+  const holds = effectiveHolds(state, configuration);
+  const [place = null] = activity?.activeOn ?? [];
+  if (maintenanceOf(holds, placed, place)) return { is: 'unknown' };
+  if (instance) return { is: 'there', node: instance.activeOn.find(isHeard) ?? null };
+  return seeAbsence(view, placed, activity, mustBePromoted);
+}
+
+/** A member that runs on no node which can be asked, or has failed. */
+function seeAbsence(
+  view: ServiceView,
+  placed: PlacedPrimitive,
+  activity: PrimitiveActivity | undefined,
+  mustBePromoted: boolean,
+): Sight {
+  const { state, configuration, epochMs } = view;
+  const names = namesOnRecord(configuration, placed);
+  const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
+  const silent = state.nodes.filter((node) => !counts(node) && mayRunThere(node));
+  const lost = silent.find(({ condition }) => condition === 'lost');
+  // Whoever has announced a restart runs on undisturbed, and so does what a manager leaves behind for a moment.
+  if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
+  const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
+  const isUnprobed = state.nodes.some(
+    (node) => counts(node) && names.every((name) => recordsOf(state, name, node.name).length === 0),
+  );
+  if (!lost && !isFailed && isUnprobed) return { is: 'unknown' };
+  const places = mustBePromoted ? state.lastPromoted : state.lastNode;
+  const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
+  const record = node === null ? undefined : findNode(state, node);
+  const isCut = record?.condition === 'lost' || record?.condition === 'fenced';
+  const ranBefore = names.some((name) => state.ranBefore.includes(name));
+  const failure = isFailed ? lastFailure(state, names) : undefined;
+  return {
+    is: 'away',
+    node,
+    causeSeq: isCut ? record.conditionSeq : (failure?.seq ?? null),
+    isSudden: isFailed || isCut || ranBefore,
+    isUncertain: lost !== undefined && configuration.fencing.enabled,
+    wellAgoMs: isCut ? silenceOf(state, record) : isFailed ? sinceLastLook(failure) : ranBefore ? null : 0,
+    why: whyAway(view, { placed, names, lost, record }),
+  };
+}
+
+/** How long a node had been silent when it was lost. */
+function silenceOf({ journal }: ClusterState, { conditionSeq }: NodeRecord): number | null {
+  const silentMs = journal.findLast(({ seq }) => seq === conditionSeq)?.data.silentMs;
+  return typeof silentMs === 'number' ? silentMs : null;
+}
+
+const lastFailure = ({ journal }: ClusterState, names: readonly string[]): JournalEntry | undefined =>
+  journal.findLast(({ kind, resource }) => kind === 'failure' && names.includes(resource ?? ''));
+
+/** The last look at a resource that was well is one interval of its monitor ago, unless the kernel told of its end. */
+function sinceLastLook(failure: JournalEntry | undefined): number {
+  const { trigger, intervalMs } = failure?.data ?? {};
+  return trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0;
+}
+
+interface Absence {
+  readonly placed: PlacedPrimitive;
+  readonly names: readonly string[];
+  readonly lost: NodeRecord | undefined;
+  /** Where it ran last. */
+  readonly record: NodeRecord | undefined;
+}
+
+const FRESH_MS = 3_600_000;
+
+function whyAway({ state, configuration, epochMs }: ServiceView, { placed, names, lost, record }: Absence): string {
+  if (lost) {
+    const isOpen = configuration.fencing.enabled
+      ? ` and could not be switched off yet. If ${lost.name} is off: nyxctl recover`
+      : '';
+    return `It ran on ${lost.name}, which does not answer${isOpen}.`;
+  }
+  const failure = state.failures.findLast(
+    ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),
+  );
+  if (failure) {
+    const what = failure.operation === 'monitor' ? 'failed' : `could not ${failure.operation}`;
+    return `${placed.primitive.id} ${what} on ${failure.node}: ${failure.reason}.`;
+  }
+  const others = state.nodes.flatMap((node) => nodeWords(state, node) ?? []);
+  if (others.length === state.nodes.length) return `No node can run it: ${others.join(', ')}.`;
+  const absence = record && nodeWords(state, record);
+  const last = record
+    ? `It ran on ${absence ? absence.replace(' ', ', which ') : record.name}.`
+    : 'It has not run yet.';
+  const start = state.operations.find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
+  if (start) return `${last} It is being started on ${start.node}.`;
+  const blocked = state.blocked.find(({ resource }) => resource === placed.primitive.id);
+  return blocked ? `${last} ${capital(blocked.why)}.` : last;
+}
+
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

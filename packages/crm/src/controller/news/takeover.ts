@@ -1,0 +1,76 @@
+/**
+ * Whether another node could take over now: what would end with a node if that died, by the scheduler's own plan for the rest.
+ *
+ * The one answer to that question. `status` shows it, people are told when it changes, and a rehearsal is refused by it.
+ */
+
+import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/scheduler';
+import { type ClusterConfiguration, devicesFor, primitiveOf } from '../../configuration/index.ts';
+import type { TakeoverGap } from '../../contract/status-view.ts';
+import { endedResources } from '../planning/ended-resources.ts';
+import type { Environment } from '../replica/context.ts';
+import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { isMajority, votersOf } from '../sync/primary-component.ts';
+import { nodeWords } from './node-words.ts';
+import { serviceOf } from './services.ts';
+
+export interface TakeoverView {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration;
+  readonly schedule: Environment['schedule'];
+}
+
+/** The members without which something would end, in their order. */
+export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule): readonly string[] =>
+  state.nodes
+    .filter(counts)
+    .map(({ name }) => name)
+    .filter((name) => heldBy(configuration, plan, name).length > 0);
+
+/** What would run nowhere if `node` died now, and why; `null` where others would take all of it over. `model` and `plan` are those of now. */
+export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): TakeoverGap | null {
+  const { configuration } = view;
+  const gap = (ids: readonly string[], why: string): TakeoverGap => ({
+    node,
+    resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(serviceOf))],
+    why,
+  });
+  const obstacle = obstacleTo(view, node);
+  if (obstacle !== null) return gap(heldBy(configuration, plan, node), obstacle);
+  const without = inject(model, [{ kind: 'node', node, state: 'down' }]);
+  const then = view.schedule(without);
+  const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
+  const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
+  const [first] = ended;
+  return first === undefined ? null : gap(ended, placementWords(without, then, first));
+}
+
+/** Primitives that run on the node and nowhere else, or are promoted there. */
+function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, node: string): readonly string[] {
+  const instances = Map.groupBy(
+    assignment.resources,
+    ({ resource }) => primitiveOf(configuration, resource)?.primitive.id,
+  );
+  return [...instances].flatMap(([id, all]) => {
+    const running = all.filter(({ currentNodes }) => currentNodes.length > 0);
+    const telling = running.filter(({ currentRole }) => currentRole === 'Promoted');
+    const places = (telling.length > 0 ? telling : running).flatMap(({ currentNodes }) => currentNodes);
+    return id !== undefined && places.length > 0 && places.every((place) => place === node) ? [id] : [];
+  });
+}
+
+/** What keeps everybody from taking over anything of the node, whatever it is. */
+function obstacleTo({ state, configuration }: TakeoverView, node: string): string | null {
+  const others = state.nodes.filter(({ name }) => name !== node);
+  const words = others.flatMap((other) => nodeWords(state, other) ?? []);
+  if (words.length === others.length) return words.length === 0 ? 'there is no other node' : words.join(', ');
+  const present = others.filter(counts).map(({ name }) => name);
+  if (!configuration.quorum.twoNode && !isMajority(votersOf(configuration), present))
+    return `only ${present.join(' and ')} would be left, too few to go on`;
+  if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
+  const devices = devicesFor(configuration, node).map(({ id }) => id as string);
+  if (devices.length === 0) return `nothing can switch ${node} off`;
+  const isBroken = (id: string): boolean =>
+    state.devices[id]?.state === 'failing' || state.devices[id]?.disproof != null;
+  return devices.every(isBroken) ? `${devices.join(' and ')} cannot switch ${node} off at present` : null;
+}

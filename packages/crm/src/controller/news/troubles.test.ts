@@ -1,0 +1,175 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Subject, Trouble } from '../state/troubles.ts';
+import type { Sight } from './services.ts';
+import { reviewTroubles } from './troubles.ts';
+
+const there: Sight = { is: 'there', node: 'alpha' };
+const away = (change: Partial<Extract<Sight, { is: 'away' }>> = {}): Sight => ({
+  is: 'away',
+  node: 'alpha',
+  causeSeq: null,
+  isSudden: true,
+  isUncertain: false,
+  wellAgoMs: 0,
+  why: 'It ran on alpha.',
+  ...change,
+});
+
+/** Looks whenever something is due, as the DC does, and writes down who is told what: `+8 web down`. */
+class Watch {
+  readonly told: string[] = [];
+  nowMs = 0;
+  #troubles: readonly Trouble[] = [];
+  #againMs: number | null = null;
+
+  see(sights: Readonly<Record<string, Sight>>, forMs: number): void {
+    const endMs = this.nowMs + forMs;
+    const all = new Map<Subject, Sight>(Object.entries(sights));
+    this.#look(all);
+    while (this.#againMs !== null && this.nowMs + this.#againMs <= endMs) {
+      this.nowMs += this.#againMs;
+      this.#look(all);
+    }
+    this.nowMs = endMs;
+  }
+
+  #look(sights: ReadonlyMap<Subject, Sight>): void {
+    const review = reviewTroubles(this.#troubles, sights, this.nowMs, (notedMs) => this.nowMs - notedMs);
+    const changed = new Set([...review.ended, ...review.troubles.map(({ subject }) => subject)]);
+    this.#troubles = [...this.#troubles.filter(({ subject }) => !changed.has(subject)), ...review.troubles];
+    this.#againMs = review.againMs;
+    const note = (troubles: readonly Trouble[], word: string): void => {
+      if (troubles.length > 0)
+        this.told.push(`+${this.nowMs / 1000} ${troubles.map(({ subject }) => subject).join(' ')} ${word}`);
+    };
+    note(review.begunToldOf, 'down');
+    note(review.endToldOf, 'back');
+  }
+}
+
+const SECOND_MS = 1000;
+const HOUR_MS = 3_600_000;
+
+test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
+  [
+    'an outage of a moment is told once it is over',
+    (watch) => {
+      watch.see({ web: away() }, 2 * SECOND_MS);
+      watch.see({ web: there }, HOUR_MS);
+    },
+    ['+12 web back'],
+  ],
+  [
+    'a long one is told before that too',
+    (watch) => {
+      watch.see({ web: away() }, HOUR_MS);
+      watch.see({ web: there }, HOUR_MS);
+    },
+    ['+10 web down', '+3610 web back'],
+  ],
+  [
+    'what somebody asked for is told only where it takes long',
+    (watch) => {
+      watch.see({ web: away({ isSudden: false }) }, 50 * SECOND_MS);
+      watch.see({ web: there }, HOUR_MS);
+      watch.see({ web: away({ isSudden: false }) }, HOUR_MS);
+    },
+    ['+3710 web down'],
+  ],
+  [
+    'a service that comes and goes is one outage',
+    (watch) => {
+      for (let turn = 0; turn < 20; turn++) {
+        watch.see({ web: away() }, 3 * SECOND_MS);
+        watch.see({ web: there }, 3 * SECOND_MS);
+      }
+      watch.see({ web: there }, HOUR_MS);
+    },
+    ['+12 web down', '+127 web back'],
+  ],
+  [
+    'services that go and come back together are told of together',
+    (watch) => {
+      watch.see({ disk: away(), web: there }, SECOND_MS);
+      watch.see({ disk: away(), web: away() }, 30 * SECOND_MS);
+      watch.see({ disk: there, web: away() }, 5 * SECOND_MS);
+      watch.see({ disk: there, web: there }, HOUR_MS);
+    },
+    ['+10 disk web down', '+46 disk web back'],
+  ],
+  [
+    'a node that is silent for a moment and runs on is no outage, and one that was isolated meanwhile is',
+    (watch) => {
+      watch.see({ web: away({ isUncertain: true }) }, 20 * SECOND_MS);
+      watch.see({ web: there }, HOUR_MS);
+      watch.see({ web: away({ isUncertain: true }) }, 2 * SECOND_MS);
+      watch.see({ web: away() }, SECOND_MS);
+      watch.see({ web: there }, HOUR_MS);
+    },
+    ['+3633 web back'],
+  ],
+  [
+    'one that somebody has stopped meanwhile is told to be back once it runs again',
+    (watch) => {
+      watch.see({ web: away() }, HOUR_MS);
+      watch.see({ web: { is: 'resting' } }, HOUR_MS);
+      watch.see({ web: there }, HOUR_MS);
+    },
+    ['+10 web down', '+7210 web back'],
+  ],
+])('%s', (_, story, told) => {
+  const watch = new Watch();
+  story(watch);
+  expect(watch.told).toEqual(told);
+});
+
+test('whatever happens, nothing is told twice in a row, and once all is quiet what was told last is so', () => {
+  const sight = fc.constantFrom<Sight>(
+    there,
+    away(),
+    away({ isSudden: false }),
+    away({ isUncertain: true }),
+    { is: 'unknown' },
+    { is: 'resting' },
+  );
+  const step = fc.tuple(sight, sight, fc.integer({ min: 1, max: 70_000 }));
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 30 }), fc.boolean(), (steps, isWellAtLast) => {
+      const watch = new Watch();
+      for (const [web, disk, forMs] of steps) watch.see({ web, disk }, forMs);
+      const last = isWellAtLast ? there : away();
+      watch.see({ web: last, disk: last }, HOUR_MS);
+      for (const subject of ['web', 'disk']) {
+        const words = watch.told.filter((line) => line.includes(subject)).map((line) => line.split(' ').at(-1));
+        for (const [index, word] of words.entries()) if (word === 'down') expect(words[index - 1]).not.toBe('down');
+        if (!isWellAtLast) expect(words.at(-1)).toBe('down');
+        else if (words.length > 0) expect(words.at(-1)).toBe('back');
+      }
+    }),
+  );
+});
+
+test('an outage has the cause that is written down after it was seen', () => {
+  const look = (troubles: readonly Trouble[], causeSeq: number | null): readonly Trouble[] =>
+    reviewTroubles(troubles, new Map([['web', away({ causeSeq })]]), 0, () => 0).troubles;
+  const [seen] = look([], null);
+  const [known] = look(seen ? [seen] : [], 7);
+  expect([seen?.causeSeq, known?.causeSeq]).toEqual([null, 7]);
+  expect(look(known ? [known] : [], 9)).toEqual([]);
+});
+
+test('an outage soon after a planned move has its own beginning', () => {
+  const look = (troubles: readonly Trouble[], sight: Sight, epochMs: number): readonly Trouble[] => {
+    const { troubles: changed } = reviewTroubles(
+      troubles,
+      new Map([['web', sight]]),
+      epochMs,
+      (notedMs) => epochMs - notedMs,
+    );
+    return changed.length > 0 ? changed : troubles;
+  };
+  const moved = look(look([], away({ isSudden: false }), 0), there, 1000);
+  const [outage] = look(moved, away({ wellAgoMs: 200 }), 5000);
+  expect(outage).toMatchObject({ wellMs: 4800, notedMs: 5000, isSudden: true });
+});

@@ -1,0 +1,69 @@
+/**
+ * What people are told by members that wait for others and may do nothing, not even write a journal: after a power cut one host is back, and
+ * everything is down until somebody helps. The first of them speaks, once.
+ */
+import { listed } from '@nyx/foundation';
+import { placedPrimitives } from '../../configuration/index.ts';
+import type { AlertEffect, Effects } from '../effects.ts';
+import type { Replica } from '../replica/replica.ts';
+import { isKeptStopped } from '../state/holds.ts';
+import { isoTime } from '../state/journal.ts';
+import type { Trouble } from '../state/troubles.ts';
+import { serviceOf } from './services.ts';
+
+const TIMER = 'news/waiting';
+/** Hosts that get their power back together differ by half a minute and more. */
+const PATIENCE_MS = 60_000;
+
+export class WaitingNews {
+  #sinceMs: number | null = null;
+  #isTold = false;
+
+  /** After each step. `epochMs` is civil time. */
+  follow(replica: Replica, epochMs: number, effects: Effects): void {
+    const { state, configuration, round } = replica;
+    const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null && configuration !== null;
+    if (!isWaiting) {
+      this.#sinceMs = null;
+      return;
+    }
+    if (this.#sinceMs === null) {
+      this.#sinceMs = epochMs;
+      effects.timers.push({ type: 'arm', id: TIMER, delayMs: PATIENCE_MS });
+    }
+    if (this.#isTold || epochMs - this.#sinceMs < PATIENCE_MS) return;
+    this.#isTold = true;
+    const present = replica.members.map(({ node }) => replica.nameOf(node));
+    const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
+    const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
+    const services = [...new Set(wanted.map(serviceOf))];
+    if (!replica.speaksFirst || services.length === 0 || absent.length === 0) return;
+    // Whoever it meets later learns of it, and takes it back.
+    state.troubles = services.map((subject): Trouble => {
+      const rest = { wellMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, overMs: null };
+      return { subject, ...rest, isUncertain: false, isTold: true, isToldApart: true };
+    });
+    const [is, waits] = [absent.length === 1 ? 'is' : 'are', present.length === 1 ? 'waits' : 'wait'];
+    const text = `${listed(services)} may be down. ${listed(present)} ${waits} for ${listed(absent)}. If ${listed(absent)} ${is} off: nyxctl recover.`;
+    effects.alerts = configuration.alerts
+      .filter(({ events }) => events.includes('service'))
+      .map(
+        ({ id }): AlertEffect => ({
+          alert: id,
+          atMs: epochMs,
+          news: {
+            cluster: configuration.cluster,
+            kind: 'service',
+            event: 'service-down',
+            seq: state.lastSeq + 1,
+            at: isoTime(epochMs),
+            text,
+            node: null,
+            nodeId: null,
+            resource: services[0] ?? null,
+            data: { services: services.join(', '), certain: false },
+          },
+        }),
+      );
+  }
+}

@@ -1,0 +1,72 @@
+/** `put-user`, `remove-user` and `end-sessions`: who may sign in, and which of their sessions are over. */
+import type { ClusterCommand } from '../../contract/commands.ts';
+import type { UserCredentials } from '../../contract/users.ts';
+import type { Summary } from '../messages.ts';
+import type { ClusterState, Proposal } from '../state/cluster-state.ts';
+import type { Refusal } from './context.ts';
+
+const ABOUT_USERS = ['put-user', 'remove-user', 'end-sessions'] as const;
+type UserCommand = Extract<ClusterCommand, { type: (typeof ABOUT_USERS)[number] }>;
+
+/** They are in each snapshot of the state, and in the memory of each proxy. */
+const USERS_MAX = 256;
+
+export const isAboutUsers = (type: string): boolean => (ABOUT_USERS as readonly string[]).includes(type);
+export const isUserCommand = (command: ClusterCommand): command is UserCommand => isAboutUsers(command.type);
+
+type Changed = Required<Pick<Proposal, 'users' | 'summary'>> | Refusal;
+
+/** The users once the command is in force, and everything that was proposed before it. */
+export function usersAfter({ users: inForce, proposals }: ClusterState, command: UserCommand): Changed {
+  const users = proposals.findLast((proposal) => proposal.users !== undefined)?.users ?? inForce;
+  if (command.type === 'put-user') return put(users, command);
+  const { name } = command;
+  const user = users.find((each) => each.name === name);
+  if (!user) return unknownUser(name, users);
+  if (command.type === 'remove-user') {
+    return { users: users.filter((each) => each !== user), summary: `${name} may not sign in any more` };
+  }
+  const { sessionSecret } = command;
+  return {
+    users: users.map((each) => (each === user ? { ...user, sessionSecret } : each)),
+    summary: `${name} was signed out everywhere`,
+  };
+}
+
+function put(
+  users: readonly UserCredentials[],
+  { user, replaces }: Extract<UserCommand, { type: 'put-user' }>,
+): Changed {
+  const { name, scope } = user;
+  const known = users.find((each) => each.name === name);
+  if (replaces !== null && known?.sessionSecret !== replaces) {
+    return { code: 'NYX_CLUSTER_USER_CHANGED', message: `somebody has changed the user ${name} at the same time` };
+  }
+  if (!known && users.length >= USERS_MAX) {
+    return {
+      code: 'NYX_CLUSTER_TOO_MANY_USERS',
+      message: `the cluster has ${USERS_MAX} users, which is the most it keeps`,
+    };
+  }
+  const may = scope === 'admin' ? 'and change things' : 'and look at everything';
+  return {
+    users: known ? users.map((each) => (each === known ? user : each)) : [...users, user],
+    summary: known ? `${name} has a new password, and may sign in ${may}` : `${name} may sign in ${may}`,
+  };
+}
+
+const unknownUser = (name: string, users: readonly UserCredentials[]): Refusal => ({
+  code: 'NYX_CLUSTER_UNKNOWN_USER',
+  message: `the cluster has no user ${name}; it has ${users.map((user) => user.name).join(', ') || 'none'}`,
+});
+
+/** Why a command cannot be given yet, or `null`: a member of a version that knows no users would miss it, and all would wait for that member. */
+export function olderMemberRefusal(summaries: Iterable<Summary>, command: ClusterCommand): Refusal | null {
+  if (!isUserCommand(command)) return null;
+  const older = [...summaries].find(({ knowsUsers }) => knowsUsers !== true);
+  if (!older) return null;
+  return {
+    code: 'NYX_CLUSTER_OLDER_MEMBER',
+    message: `${older.name} runs an earlier version of Nyx, which knows no users`,
+  };
+}

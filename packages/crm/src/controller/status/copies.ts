@@ -1,0 +1,53 @@
+/** What the status says of disks that are replicated: how good each copy is, and what a person has to settle. */
+import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
+import type { CopyStatus, Warning } from '../../contract/status-view.ts';
+import { hasLostDisk } from '../replica/observations.ts';
+import { counts } from '../state/cluster-state.ts';
+import type { StatusInput } from './view-input.ts';
+import { warning } from './warning.ts';
+
+const copiesOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): CopyStatus[] =>
+  state.nodes
+    .filter(counts)
+    .flatMap(({ name: node }) =>
+      (state.copies[node] ?? [])
+        .filter((copy) => copy.name === name)
+        .map(({ name: _, ...copy }) => ({ resource, node, ...copy })),
+    );
+
+const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
+  configuration === null ? [] : replicatedDisks(configuration);
+
+export const copyStatuses = (input: StatusInput): CopyStatus[] =>
+  disksOf(input).flatMap((disk) => copiesOf(input, disk));
+
+export const copyWarnings = (input: StatusInput): Warning[] =>
+  disksOf(input).flatMap((disk) => {
+    const copies = copiesOf(input, disk);
+    return [...partedWarnings(disk, copies), ...copies.flatMap((copy) => lostDiskWarnings(disk, copy))];
+  });
+
+/** The copies do not find together by themselves, because that would throw away what one of them has. */
+function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly CopyStatus[]): Warning[] {
+  if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
+  const changes = copies.map(({ node, differingKib }) => `${node} has changed ${differingKib} KiB alone`);
+  return [
+    warning(
+      'NYX_CLUSTER_DATA_PARTED',
+      `the copies of ${resource} have parted, and are not kept the same any more: ${changes.join(', ')}`,
+      `On the node whose changes are given up, which must not be promoted: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other one: drbdadm connect ${name}`,
+    ),
+  ];
+}
+
+function lostDiskWarnings({ name }: ReplicatedDisk, copy: CopyStatus): Warning[] {
+  if (!hasLostDisk(copy)) return [];
+  const { resource, node } = copy;
+  return [
+    warning(
+      'NYX_CLUSTER_DATA_DISK_LOST',
+      `${node} has lost its disk below ${resource}, and has no copy of the data`,
+      `Replace the disk, then on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
+    ),
+  ];
+}

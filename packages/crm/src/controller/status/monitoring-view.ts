@@ -1,0 +1,59 @@
+/** Builds what monitoring is told beside the status. A pure function of the same input. */
+import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
+import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
+import { seeServices } from '../news/services.ts';
+import { clusterModel } from '../planning/cluster-model.ts';
+import { findNode } from '../state/cluster-state.ts';
+import type { StatusInput } from './view-input.ts';
+
+export function monitoringView(input: StatusInput): MonitoringView {
+  const { state, configuration, membership } = input;
+  const ring = membership?.configuration.ring;
+  return {
+    configuredAt: state.edition?.at ?? null,
+    ring: ring ? `${ring.representative}/${ring.seq}` : null,
+    nodes: configuration ? configuration.nodes.map((node) => monitoredNode(input, node)) : [],
+    services: configuration ? services(input, configuration) : [],
+    thresholds: configuration
+      ? placedPrimitives(configuration).map(({ primitive, meta }) => ({
+          resource: primitive.id,
+          failures: meta.migrationThreshold,
+        }))
+      : [],
+    locations: configuration ? locations(configuration) : [],
+  };
+}
+
+function monitoredNode(
+  { state, membership }: StatusInput,
+  { name, id, votes, attributes }: ClusterConfiguration['nodes'][number],
+): MonitoredNode {
+  const written = state.agentAttributes.flatMap(({ scope, owner, name: key, value }) =>
+    owner === name && value !== null && (scope === 'permanent' || scope === 'transient') ? [[key, value]] : [],
+  );
+  return {
+    name,
+    id,
+    votes,
+    isMember: membership?.configuration.members.some((member) => member.name === name) ?? false,
+    isLeaving: findNode(state, name)?.leaving ?? false,
+    attributes: { ...attributes, ...Object.fromEntries(written) },
+  };
+}
+
+function services(input: StatusInput, configuration: ClusterConfiguration): MonitoringView['services'] {
+  const { state, epochMs, membership, isCurrent } = input;
+  const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
+  // Whoever is apart from the others does not know, and accuses nobody.
+  return [...seeServices({ state, configuration, epochMs }, model)].map(([id, sight]) => ({
+    id,
+    isAway: isCurrent && sight.is === 'away',
+  }));
+}
+
+const locations = ({ constraints }: ClusterConfiguration): readonly MonitoredLocation[] =>
+  constraints.flatMap((constraint): MonitoredLocation[] => {
+    if (constraint.kind !== 'location' || constraint.scoreAttribute !== null) return [];
+    const { id, resource, nodes, role, score } = constraint;
+    return typeof nodes === 'string' ? [{ constraint: id, resource, node: nodes, role, score }] : [];
+  });

@@ -1,0 +1,85 @@
+/** Takes a new node into the running cluster, and gives it what it needs to begin. */
+import { readFile } from 'node:fs/promises';
+import { type Log, NyxError } from '@nyx/foundation';
+import type { Advisor } from '../advice/index.ts';
+import type { ClusterConfiguration } from '../configuration/index.ts';
+import type { ClusterService } from '../contract/cluster-service.ts';
+import type { Asker } from '../contract/commands.ts';
+import type { Newcomer, NodeFiles } from '../contract/joining.ts';
+import { type ClusterState, counts } from '../controller/state/cluster-state.ts';
+import type { KeptDocument } from '../controller/state/editions.ts';
+import type { ResolveSecret } from '../ports.ts';
+
+export interface HostOfNewcomers {
+  readonly service: Pick<ClusterService, 'submit'>;
+  readonly advisor: Pick<Advisor, 'ask'>;
+  readonly resolveSecret: ResolveSecret;
+  readonly log: Log;
+  /** What is in force now; `null` where this node does not know it. */
+  configuration(): ClusterConfiguration | null;
+  /** The documents that were in force, the latest first. */
+  editions(): readonly KeptDocument[];
+  state(): Readonly<ClusterState>;
+  /** Settles once this node goes by what is in force. */
+  followed(): Promise<void>;
+}
+
+/** A node goes by its own file. Where a person has changed that, it would not know the newcomer. */
+function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterState>): void {
+  const present = nodes.filter(counts).map(({ name }) => name);
+  const changed = files.find(({ node, digest }) => present.includes(node) && digest !== documentDigest);
+  if (!changed) return;
+  const { node, path } = changed;
+  throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', `${path} of ${node} says something else than what is in force`, {
+    remedy: `To keep what is in force, on ${node}: nyxctl config show > ${path}. Then have the new host join again.`,
+  });
+}
+
+function refuseKnown({ name }: Newcomer, { nodes }: Readonly<ClusterState>): void {
+  const known = nodes.find((node) => node.name === name);
+  if (!known || known.condition === 'never-seen') return;
+  throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} is a node of this cluster already, and has been there`);
+}
+
+async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promise<Record<string, string>> {
+  const found: Record<string, string> = {};
+  for (const name of names) {
+    try {
+      found[name] = await host.resolveSecret(name);
+    } catch (error) {
+      // Its check names what it lacks; a secret that is missing here too is no reason to stay outside.
+      host.log.log('warn', 'a new node is not given a secret', { name, reason: String(error) });
+    }
+  }
+  return found;
+}
+
+/** See `ClusterMembers.admit`. */
+export async function admitNode(host: HostOfNewcomers, newcomer: Newcomer, asker: Asker): Promise<NodeFiles> {
+  const { name } = newcomer;
+  refuseKnown(newcomer, host.state());
+  refuseChangedFiles(host.state());
+  const editions = host.editions();
+  const [inForce] = editions;
+  if (!inForce) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not know the cluster yet');
+  const documents = editions.map(({ document }) => document);
+  const document = await host.advisor.ask(asker.by, 'withNewcomer', () => [documents, newcomer]);
+  if (document !== inForce.document) {
+    const { version: base } = inForce.edition;
+    await host.service.submit({ type: 'configure', document, origin: `the arrival of ${name}`, base }, asker);
+  }
+  await host.followed();
+  const configuration = host.configuration();
+  if (!configuration?.nodes.some((node) => node.name === name)) {
+    throw new NyxError('NYX_CLUSTER_OVERTAKEN', `somebody has taken ${name} out of the configuration again`);
+  }
+  const now = host.editions()[0]?.document ?? document;
+  const secrets = await host.advisor.ask(asker.by, 'secretsNamed', () => [now]);
+  return {
+    cluster: configuration.cluster,
+    document: now,
+    keyFile: configuration.keyFile,
+    key: await readFile(configuration.keyFile, 'utf8'),
+    secrets: await secretsOf(host, secrets),
+  };
+}

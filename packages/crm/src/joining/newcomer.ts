@@ -1,0 +1,123 @@
+/**
+ * Makes a place for a new node in a configuration: its id, its links, and what only a smaller cluster may say.
+ *
+ * A link joins all nodes, so the newcomer takes its address in the network of each. Where there was one node alone, nothing hangs on
+ * its links yet: those stay that both can use.
+ */
+import { isNodeName, NODE_ID_MAX, NyxError } from '@nyx/foundation';
+import { type DocumentEdit, editDocument, readValue } from '../configuration/edit-document.ts';
+import { isInNetwork, parseAddress } from '../configuration/ip-address.ts';
+import type { Newcomer } from '../contract/joining.ts';
+
+interface WrittenNode {
+  readonly id?: unknown;
+  readonly links?: unknown;
+}
+
+const isTree = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const nodesIn = (document: string): Readonly<Record<string, WrittenNode>> => {
+  const root = readValue(document);
+  return isTree(root) && isTree(root.nodes) ? (root.nodes as Readonly<Record<string, WrittenNode>>) : {};
+};
+const linksOf = ({ links }: WrittenNode): readonly string[] => (Array.isArray(links) ? links.map(String) : []);
+
+/** Room for a node: what only two nodes may say goes, where there are other than two from then on. */
+export function roomFor(document: string, node: string): readonly DocumentEdit[] {
+  const root = readValue(document);
+  const isPair = new Set([...Object.keys(nodesIn(document)), node]).size === 2;
+  const isSaid = isTree(root) && isTree(root.quorum) && 'two-node' in root.quorum;
+  return [
+    ...(isSaid && !isPair ? [{ type: 'remove', path: ['quorum', 'two-node'] } as const] : []),
+    { type: 'set', path: ['nodes', node], text: '{}' },
+  ];
+}
+
+/** An id that no document of the cluster has ever given to a node, as far as they are kept. */
+function freshId(documents: readonly string[]): number {
+  const used = documents.flatMap((document) => Object.values(nodesIn(document)).map(({ id }) => Number(id)));
+  const next = Math.max(0, ...used) + 1;
+  if (next <= NODE_ID_MAX) return next;
+  return [...used.keys(), used.length].map((index) => index + 1).find((id) => !used.includes(id)) ?? next;
+}
+
+/** The newcomer's address in the network of link `link`, which it shares with all `others`. */
+function addressOn(link: number, others: readonly (readonly string[])[], { addresses }: Newcomer): string | null {
+  const found = addresses.find((text) => {
+    const [address = '', bits = ''] = text.split('/');
+    const prefix = Number(bits);
+    return prefix >= 1 && others.every((links) => isInNetwork(links[link] ?? '', { address, prefix }));
+  });
+  return found?.split('/', 1)[0] ?? null;
+}
+
+const refuse = (message: string, remedy?: string): NyxError =>
+  new NyxError('NYX_CLUSTER_NO_COMMON_NETWORK', message, remedy === undefined ? {} : { remedy });
+
+const listText = (addresses: readonly string[]): string =>
+  `[${addresses.map((address) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}]`;
+
+/** The links of the newcomer, and the numbers of those that stay. */
+function commonLinks(
+  others: readonly (readonly [name: string, links: readonly string[]])[],
+  newcomer: Newcomer,
+): { readonly own: readonly string[]; readonly staying: readonly number[] } {
+  const [first] = others;
+  const all = [...(first?.[1] ?? []).keys()];
+  const where = (link: number): string => others.map(([name, links]) => `${name}: ${links[link]}`).join(', ');
+  if (newcomer.links) {
+    const own = newcomer.links;
+    if (own.length === all.length && own.every((address) => parseAddress(address)?.usable))
+      return { own, staying: all };
+    throw refuse(`${newcomer.name} names ${own.length} addresses for ${all.length} links`, 'Name one for each link.');
+  }
+  const found = all.map((link) =>
+    addressOn(
+      link,
+      others.map(([, links]) => links),
+      newcomer,
+    ),
+  );
+  const missing = all.filter((link) => found[link] === null);
+  const staying = all.filter((link) => found[link] !== null);
+  if (staying.length === 0 || (others.length > 1 && missing.length > 0)) {
+    throw refuse(
+      `${newcomer.name} has no address in the network of ${missing.map((link) => `link ${link} (${where(link)})`).join(' or ')}`,
+    );
+  }
+  return { own: staying.map((link) => found[link] ?? ''), staying };
+}
+
+/**
+ * The document with the newcomer among its nodes. `documents`: the one in force, then the earlier ones. A newcomer that is among them
+ * already has not been there yet, and is given its place anew. Throws `NYX_CLUSTER_NO_COMMON_NETWORK`.
+ */
+export function withNewcomer(documents: readonly string[], newcomer: Newcomer): string {
+  const [document = ''] = documents;
+  const { name } = newcomer;
+  if (!isNodeName(name)) {
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `${name} cannot be the name of a node`, {
+      remedy: 'Give the host a name of letters, digits and hyphens: hostnamectl hostname NAME',
+    });
+  }
+  const nodes = nodesIn(document);
+  const others = Object.entries(nodes)
+    .filter(([other]) => other !== name)
+    .map(([other, node]) => [other, linksOf(node)] as const);
+  const { own, staying } = commonLinks(others, newcomer);
+  const known = nodes[name];
+  const id = known === undefined ? freshId(documents) : Number(known.id);
+  const changed = others.filter(([, links]) => links.length > staying.length);
+  if (known && changed.length === 0 && linksOf(known).join() === own.join()) return document;
+  return editDocument(document, [
+    ...(known ? [] : roomFor(document, name)),
+    { type: 'set', path: ['nodes', name], text: `{ id: ${id}, links: ${listText(own)} }` },
+    ...changed.map(
+      ([other, links]): DocumentEdit => ({
+        type: 'set',
+        path: ['nodes', other, 'links'],
+        text: listText(staying.map((link) => links[link] ?? '')),
+      }),
+    ),
+  ]);
+}

@@ -1,9 +1,0 @@
-# A device that cuts nodes off and leaves them running.
-cluster: nyx
-nodes:
-  nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
-  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
-fencing:
-  disk: { agent: fence_scsi, targets: [nyx-primary, nyx-secondary], parameters: { devices: /dev/sdc }, unfence: true }
-resources:
-  web: { agent: ocf:heartbeat:nginx }

@@ -1,0 +1,75 @@
+/** What monitoring is told: what is configured and written down, and which services are away. */
+import { assert } from '@nyx/foundation';
+import { recordResult } from '@nyx/scheduler';
+import { expect, test } from 'vitest';
+import { withChange } from '../../src/controller/state/agent-attributes.ts';
+import { monitoringView } from '../../src/controller/status/monitoring-view.ts';
+import type { StatusInput } from '../../src/controller/status/view-input.ts';
+import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { document, GROUP, settledState } from './two-nodes.ts';
+
+const CONSTRAINTS = `constraints:
+  - { locate: service, prefer: alpha }
+  - { locate: service, avoid: beta, score: must }
+  - { locate: service, avoid: hours 8-17 }
+defaults: { migration-threshold: 3 }
+`;
+
+function inputWith(change: Partial<StatusInput> = {}): StatusInput {
+  const reading = rememberingEnvironment().readDocument(document(CONSTRAINTS), 'test');
+  assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+  const members = [{ name: 'alpha', id: 1 }];
+  const membership = { configuration: { ring: { seq: 64, representative: 1 }, members }, quorum: { quorate: true } };
+  return {
+    state: settledState(),
+    configuration: reading.configuration,
+    epochMs: 1_700_000_000_000,
+    isCurrent: true,
+    membership,
+    ...change,
+  } as unknown as StatusInput;
+}
+
+test('scores and thresholds are those of the document, without what a condition decides', () => {
+  const { locations, thresholds, ring } = monitoringView(inputWith());
+  expect(locations.map(({ node, score }) => [node, score])).toEqual([
+    ['alpha', 50],
+    ['beta', -1_000_000],
+  ]);
+  expect(thresholds).toEqual(GROUP.map((resource) => ({ resource, failures: 3 })));
+  expect(ring).toBe('1/64');
+});
+
+test('of the attributes that agents write, private ones and those of others than nodes are not told', () => {
+  const state = settledState();
+  for (const [scope, owner] of [
+    ['permanent', 'alpha'],
+    ['transient', 'beta'],
+    ['private', 'alpha'],
+    ['cluster', 'alpha'],
+  ] as const) {
+    const change = { scope, owner, name: scope, value: 'here', delayMs: 0 };
+    state.agentAttributes = withChange(state.agentAttributes, change);
+  }
+  const { nodes } = monitoringView(inputWith({ state }));
+  expect(nodes.map(({ name, isMember, attributes }) => [name, isMember, attributes])).toEqual([
+    ['alpha', true, { permanent: 'here' }],
+    ['beta', false, { transient: 'here' }],
+  ]);
+});
+
+test('a service that runs nowhere is away, unless this node does not know or a person has stopped it', () => {
+  const state = settledState();
+  for (const resource of GROUP) {
+    for (const node of ['alpha', 'beta']) {
+      const probe = { node, resource, agent: null, operation: 'monitor', intervalMs: 0, status: 'done' } as const;
+      const rules = { nowMs: 1_699_999_999_000, callId: 1, startFailureIsFatal: true, managed: true };
+      Object.assign(state, recordResult(state, { ...probe, exitCode: 7, expectedExitCode: 7 }, rules));
+    }
+  }
+  const servicesOf = (change: Partial<StatusInput>) => monitoringView(inputWith({ state, ...change })).services;
+  expect(servicesOf({})).toEqual([{ id: 'service', isAway: true }]);
+  expect(servicesOf({ isCurrent: false })).toEqual([{ id: 'service', isAway: false }]);
+  const stop = { kind: 'stop', node: null, resource: 'service', by: 'root', reason: '', at: '' } as const;
+  expect(servicesOf({ state: { ...state, holds: [stop] } })).toEqual([{ id: 'service', isAway: false }]);
+});

@@ -1,0 +1,38 @@
+/** What failed while the networks of a node were broken does not bar it once they are in order. */
+import { assert } from '@nyx/foundation';
+import { expect, it } from 'vitest';
+import type { Observed } from '../../src/controller/messages.ts';
+import { applyObserved } from '../../src/controller/replica/observations.ts';
+import { Replica } from '../../src/controller/replica/replica.ts';
+import { isoTime } from '../../src/controller/state/journal.ts';
+import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { document, settledState, TWO_NODES } from './two-nodes.ts';
+
+const BROKEN_MS = 1_700_000_000_000;
+
+it.each([
+  ['is forgotten where it was then', 'alpha', BROKEN_MS + 100, []],
+  ['is forgotten where the kernel told of it first', 'alpha', BROKEN_MS - 100, []],
+  ['stays where it was long before', 'alpha', BROKEN_MS - 60_000, ['web']],
+  ['stays where it was on another node', 'beta', BROKEN_MS + 100, ['web']],
+])('a failure %s', (_, node, failedMs, left) => {
+  const environment = rememberingEnvironment();
+  const reading = environment.readDocument(document(), 'nyx.yaml');
+  assert(reading.ok, 'the document is without a mistake');
+  const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
+  const file = { path: 'nyx.yaml', digest: null, document: null };
+  const self = { ...TWO_NODES[0], roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const replica = new Replica(self, environment, settledState());
+  replica.configuration = reading.configuration;
+  const tells = (impairment: string | null, epochMs: number): void => {
+    const observed: Observed = { type: 'observed', links: [], quorum: null, absent: [], silentMs: {}, impairment };
+    applyObserved(replica.context({ name: 'alpha', epochMs }), observed);
+  };
+  tells('enp2s0 is switched off', BROKEN_MS);
+  const start = { operation: 'start', intervalMs: 0, exitCode: 1, reason: '' };
+  replica.state.failures = [{ resource: 'web', node, ...start, at: isoTime(failedMs) }];
+  replica.state.failCounts = [{ resource: 'web', node, operation: 'start', intervalMs: 0, count: 1, lastFailureMs: 0 }];
+  tells(null, BROKEN_MS + 10_000);
+  expect(replica.state.failures.map(({ resource }) => resource)).toEqual(left);
+  expect(replica.state.failCounts.map(({ resource }) => resource)).toEqual(left);
+});

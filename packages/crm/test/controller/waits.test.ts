@@ -1,0 +1,24 @@
+/** What is said of a node that others wait for, while its isolation is under way and nothing has gone wrong with it. */
+import { expect, it } from 'vitest';
+import type { FencingOperation } from '../../src/controller/state/cluster-state.ts';
+import type { StatusInput } from '../../src/controller/status/view-input.ts';
+import { awaitedOf } from '../../src/controller/status/waits.ts';
+import { settledState } from './two-nodes.ts';
+
+const REASON = 'the peer holds the service, so it may go first';
+
+function awaitedWhile(change: Partial<FencingOperation>): string | null {
+  const state = settledState();
+  const operation = { target: 'beta', phase: 'delayed', device: null, delayMs: 8700, lastError: null, reason: REASON };
+  state.fencing = [{ ...operation, ...change } as FencingOperation];
+  return awaitedOf({ state, self: { name: 'alpha', id: 1 } } as unknown as StatusInput, 'beta', undefined);
+}
+
+it('is how far it has come, and not why it is delayed', () => {
+  expect(awaitedWhile({})).toBe('it is isolated by itself, after a delay of 9s at most');
+  expect(awaitedWhile({ phase: 'running', device: 'power-beta' })).toBe('it is being isolated through power-beta');
+});
+
+it('is what has gone wrong, once something has', () => {
+  expect(awaitedWhile({ phase: 'retrying', lastError: 'no answer' })).toContain('that fails: no answer');
+});

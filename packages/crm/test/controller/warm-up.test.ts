@@ -1,0 +1,42 @@
+import { type ClusterModel, schedule } from '@nyx/scheduler';
+import { expect, test } from 'vitest';
+import type { ControllerView } from '../../src/controller/planning/controller.ts';
+import { planForNothing } from '../../src/controller/planning/warm-up.ts';
+import { readDocument } from '../../src/io/environment.ts';
+import { document, settledState } from './two-nodes.ts';
+
+test('a member that is not in charge plans for the time when all others are gone, and nothing comes of it', () => {
+  const reading = readDocument(document(), 'nyx.yaml');
+  if (!reading.ok) throw new Error(reading.refusal.message);
+  const state = settledState();
+  for (const agent of ['Filesystem', 'IPaddr2', 'nginx']) state.agents[`ocf:heartbeat:${agent}`] = null;
+  const models: ClusterModel[] = [];
+  const view: ControllerView = {
+    self: { name: 'beta', id: 2 },
+    epoch: 'epoch',
+    state,
+    configuration: reading.configuration,
+    standing: 'apart',
+    nowMs: 0,
+    epochMs: 0,
+    quorate: false,
+    detectionSkewMs: 100,
+    silentMs: () => 0,
+    selfImpaired: null,
+    idPrefix: 'beta',
+    schedule(model) {
+      models.push(model);
+      return schedule(model);
+    },
+  };
+  const before = structuredClone(state);
+  planForNothing(view);
+  expect(state).toEqual(before);
+  const [alone] = models;
+  expect(alone && schedule(alone).graph.actions.map(({ node }) => node)).not.toContain('alpha');
+  expect(alone && schedule(alone).assignment.resources.map(({ nextNode }) => nextNode)).toEqual([
+    'beta',
+    'beta',
+    'beta',
+  ]);
+});

@@ -1,0 +1,69 @@
+/** Users are known to every member, outlive what a configuration outlives, and are shown to nobody. */
+import { afterEach, expect, it } from 'vitest';
+import { document } from '../controller/two-nodes.ts';
+import { ManagerBed, reached } from './managers-on-rings.ts';
+
+const bed = new ManagerBed(['alpha', 'beta'], document());
+afterEach(() => bed.close());
+
+const NAMES = ['alpha', 'beta'] as const;
+const secretOf = (letter: string): string => letter.repeat(43);
+const user = (name: string, letter: string, scope: 'read' | 'admin' = 'admin') => ({
+  name,
+  scope,
+  passwordDigest: `$argon2id$${letter}-digest-of-${name}`,
+  sessionSecret: secretOf(letter),
+});
+
+const areMembers = (): boolean =>
+  NAMES.every((name) => {
+    const { nodes, settled } = bed.manager(name).status();
+    return settled && nodes.every(({ state }) => state === 'online');
+  });
+const untilMembers = (): Promise<void> => reached(areMembers, () => bed.describe());
+
+it('users are the same on every node, over restarts of managers and a power cut of all, and are shown nowhere', async () => {
+  await Promise.all(NAMES.map((name) => bed.boot(name)));
+  await untilMembers();
+  const alice = user('alice', 'a');
+  const bob = user('bob', 'b', 'read');
+  const [alpha, beta] = NAMES.map((name) => bed.manager(name));
+  const told: string[][] = [];
+  beta?.users.onChange(() => told.push((beta?.users.known() ?? []).map(({ name }) => name)));
+  await alpha?.submit({ type: 'put-user', user: alice, replaces: null }, { by: 'root', reason: '' });
+  await beta?.submit({ type: 'put-user', user: bob, replaces: null });
+  await reached(
+    () => alpha?.users.known().length === 2,
+    () => bed.describe(),
+  );
+  expect(alpha?.users.known()).toEqual([alice, bob]);
+  expect(beta?.users.known()).toEqual([alice, bob]);
+  expect(told).toEqual([['alice'], ['alice', 'bob']]);
+
+  await bed.killManager('beta');
+  const renewed = { ...alice, sessionSecret: secretOf('c') };
+  await alpha?.submit({ type: 'end-sessions', name: 'alice', sessionSecret: renewed.sessionSecret });
+  await alpha?.submit({ type: 'remove-user', name: 'bob' });
+  await expect(alpha?.submit({ type: 'remove-user', name: 'bob' })).rejects.toMatchObject({
+    code: 'NYX_CLUSTER_UNKNOWN_USER',
+  });
+  const late = { type: 'put-user', user: user('alice', 'd'), replaces: alice.sessionSecret } as const;
+  await expect(alpha?.submit(late)).rejects.toMatchObject({ code: 'NYX_CLUSTER_USER_CHANGED' });
+  await bed.startManager('beta');
+  await untilMembers();
+  expect(bed.manager('beta').users.known()).toEqual([renewed]);
+
+  const said = NAMES.map((name) => {
+    const manager = bed.manager(name);
+    const documents = manager.configurationHistory().map(({ version }) => manager.configurationAt(version));
+    const shown = [manager.status(), manager.eventsAfter(0), manager.configurationDocument(), documents];
+    return JSON.stringify([shown, bed.node(name).log.lines]);
+  }).join('\n');
+  expect(said).toContain('alice may sign in and change things (version 2, by root)');
+  expect(said).not.toMatch(/digest-of|a{43}|b{43}|c{43}|d{43}/);
+
+  await Promise.all(NAMES.map((name) => bed.kill(name)));
+  await Promise.all(NAMES.map((name) => bed.boot(name)));
+  await untilMembers();
+  for (const name of NAMES) expect(bed.manager(name).users.known()).toEqual([renewed]);
+}, 60_000);

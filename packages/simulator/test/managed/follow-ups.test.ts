@@ -1,0 +1,115 @@
+/** What follows what has succeeded begins with the word of that, and nothing follows that somebody has decided against meanwhile. */
+import type { ClusterCommand, Effects, InputBody } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import type { ManagedChecker } from '../../src/managed/checkers/checker.ts';
+import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
+import { GROUP } from './documents.ts';
+import { Scene } from './scene.ts';
+
+/** Notes by which input each start and stop was begun. */
+class Reasons implements ManagedChecker {
+  readonly property = 'nothing: it writes down';
+  evaluations = 0;
+  readonly lines: string[] = [];
+
+  onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
+    for (const work of effects.agents) {
+      if (work.type !== 'execute' || work.operation.operation === 'monitor') continue;
+      const { operation, resource } = work.operation;
+      this.lines.push(
+        `${operation} ${resource} ${host.name}: ${input.type === 'message' ? input.body.type : input.type}`,
+      );
+    }
+  }
+}
+
+const observed = (cluster: Scene): Reasons => {
+  const reasons = new Reasons();
+  cluster.cluster.addChecker(reasons);
+  return reasons;
+};
+
+const [first = '', second = '', last = ''] = GROUP;
+
+describe('what follows in a plan', () => {
+  it('begins with the result before it: a group stops on one node and starts on the other', () => {
+    const cluster = Scene.started();
+    const reasons = observed(cluster);
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
+    cluster.settle();
+    expect(reasons.lines).toEqual([
+      `stop ${last} node-1: dispatch`,
+      `stop ${second} node-1: result`,
+      `stop ${first} node-1: result`,
+      `start ${first} node-2: result`,
+      `start ${second} node-2: result`,
+      `start ${last} node-2: result`,
+    ]);
+  });
+
+  it('is on record as all that is done: who ran it, and which plan led to it', () => {
+    const cluster = Scene.started();
+    cluster.lose('node-1');
+    const { journal } = cluster.core('node-2').state;
+    const plan = journal.findLast(({ kind }) => kind === 'transition-started');
+    const begun = journal.filter(({ kind, cause, data }) => {
+      return kind === 'operation-started' && cause === plan?.seq && data.operation === 'start';
+    });
+    expect(begun.map(({ resource, node }) => `${resource} ${node}`)).toEqual(GROUP.map((id) => `${id} node-2`));
+  });
+
+  it('does not begin after a failure', () => {
+    const cluster = Scene.started({
+      agent: ({ operation, resource }, node) =>
+        node === 'node-2' && operation === 'start' && resource === second ? { exitCode: 1, takesEffect: false } : null,
+    });
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
+    cluster.settle();
+    expect(cluster.log).toContain(`start ${second} node-2`);
+    expect(cluster.log).not.toContain(`start ${last} node-2`);
+  });
+
+  it('is continued by another DC where the one that decided it dies in the middle', () => {
+    const cluster = Scene.started({ nodeCount: 3 });
+    const dc = cluster.core('node-1').state.dc ?? '';
+    const place = cluster.placeOf(last) ?? '';
+    const target = cluster.cluster.hosts.find(({ name }) => name !== dc && name !== place)?.name ?? '';
+    cluster.ask(target, { type: 'move', resource: 'service', node: target });
+    cluster.runUntil(() => cluster.log.includes(`start ${first} ${target}`));
+    cluster.kill(dc);
+    cluster.settle();
+    cluster.expectService(target);
+  });
+});
+
+describe('a change of mind', () => {
+  const commands: readonly (readonly [string, ClusterCommand])[] = [
+    ['to have it stopped', { type: 'stop', resource: last }],
+    ['to have nothing run there', { type: 'standby', nodes: ['node-2'], stopServices: true }],
+    ['to have it left alone', { type: 'maintenance', begins: true, nodes: [], resources: [] }],
+  ];
+  /** The word of the person comes at any time while the member before is being started, and just then ends that. */
+  const momentsMs = Array.from({ length: 8 }, (_, index) => 28 + 2 * index);
+
+  it.each(commands)('%s holds from the moment on at which it is accepted', (_, command) => {
+    for (const durationMs of momentsMs) {
+      const cluster = Scene.started({
+        agent: ({ operation, resource }, node) =>
+          node === 'node-2' && operation === 'start' && resource === second ? { durationMs } : null,
+      });
+      cluster.kill('node-1');
+      cluster.runUntil(() => cluster.log.includes(`start ${second} node-2`));
+      cluster.runFor(20);
+      cluster.submit('node-2', command);
+      cluster.runFor(1000);
+      const { journal } = cluster.core('node-2').state;
+      const accepted = journal.findLast(({ kind }) => kind === 'command' || kind === 'configuration');
+      const after = journal.filter(
+        ({ kind, seq, resource, data }) =>
+          kind === 'operation-started' && resource === last && data.operation === 'start' && seq > (accepted?.seq ?? 0),
+      );
+      expect(accepted, cluster.story()).toBeDefined();
+      expect(after, `${durationMs} ms\n${cluster.story()}`).toEqual([]);
+    }
+  });
+});

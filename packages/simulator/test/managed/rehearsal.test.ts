@@ -1,0 +1,32 @@
+/** A failover on request: the node comes back by itself, and nothing is risked for it. */
+import { describe, expect, it } from 'vitest';
+import { Scene } from './scene.ts';
+
+const rehearse = { type: 'rehearse', node: 'node-1' } as const;
+
+describe('a rehearsal', () => {
+  it('has the others take over, switches the node on again, and is remembered', () => {
+    const cluster = Scene.started();
+    cluster.runFor(5000);
+    expect(cluster.ask('node-2', rehearse).acceptance?.summary).toContain('node-1 is switched off and on again');
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 30_000, 'the takeover');
+    expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
+    cluster.runUntil(() => cluster.host('node-1').isPowered, 30_000, 'the node that is switched on again');
+    cluster.settle();
+    cluster.expectService('node-2');
+    cluster.ask('node-2', { type: 'report-rehearsal', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
+    expect(cluster.core('node-1').status().lastRehearsal).toMatchObject({ node: 'node-1', awayMs: 1200, isBack: true });
+  });
+
+  it('is refused where a service would run nowhere, and by the node that would be switched off', () => {
+    const cluster = Scene.started();
+    cluster.runFor(5000);
+    expect(cluster.ask('node-1', rehearse).refusal?.message).toContain('this command with it');
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
+    cluster.runFor(5000);
+    expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
+    cluster.runFor(5000);
+    cluster.expectService('node-1');
+    expect(cluster.fenced).toEqual([]);
+  });
+});
