@@ -2,7 +2,15 @@
  * What the API says beside the resource manager's own documents: answers to changes, lists, tokens,
  * problems. Each is a schema once; its type, its validation and its place in the OpenAPI document follow from it.
  */
-import type { CommandAcceptance, CommandOutcome, JournalEntry } from '@nyx/crm/contract';
+
+import type { StatusView } from '@nyx/crm/contract';
+import {
+  type CommandAcceptance,
+  type CommandOutcome,
+  type JournalEntry,
+  TokenScope,
+  UserName,
+} from '@nyx/crm/contract';
 import { type Static, Type } from 'typebox';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
@@ -43,6 +51,17 @@ export interface CommandAnswer {
   readonly outcome: CommandOutcome | null;
 }
 
+/** What came of a rehearsal, as whoever watched it saw it. */
+export const RehearsalReport = Type.Object(
+  {
+    awayMs: Nullable(Type.Integer({ minimum: 0, description: 'For how long clients were without the services.' })),
+    slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
+    isBack: Type.Boolean({ description: 'Whether the node takes part again.' }),
+  },
+  { additionalProperties: false },
+);
+export type RehearsalReport = Static<typeof RehearsalReport>;
+
 export const EventList = Type.Object(
   {
     oldest: Type.Integer({ description: 'The seq of the oldest entry that is still kept; 0 where there is none.' }),
@@ -67,11 +86,7 @@ export const ConfigurationInForce = Type.Object(
 );
 export type ConfigurationInForce = Static<typeof ConfigurationInForce>;
 
-export const TokenScope = Type.Union([
-  Type.Literal('read', { description: 'May ask.' }),
-  Type.Literal('admin', { description: 'May ask and change.' }),
-]);
-export type TokenScope = Static<typeof TokenScope>;
+export { TokenScope, UserName };
 
 export const TokenName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
 
@@ -92,11 +107,66 @@ export const CreatedToken = Type.Object(
 );
 export type CreatedToken = Static<typeof CreatedToken>;
 
+export const CreatedInvitation = Type.Object(
+  {
+    invitation: Type.String({ description: 'For `nyxctl join`. It is shown this once and kept nowhere.' }),
+    expires: Type.String({ format: 'date-time' }),
+  },
+  { $id: 'CreatedInvitation', additionalProperties: false },
+);
+export type CreatedInvitation = Static<typeof CreatedInvitation>;
+
+/** A password that is to be kept. */
+export const NewPassword = Type.String({ minLength: 10, maxLength: 1024 });
+/** One that somebody shows. */
+export const TakenPassword = Type.String({ maxLength: 1024 });
+
+export const CreatedSession = Type.Object(
+  {
+    token: Type.String({ description: 'For `Authorization: Bearer TOKEN`, at every node.' }),
+    name: UserName,
+    scope: TokenScope,
+    expires: Type.String({ format: 'date-time' }),
+  },
+  { $id: 'CreatedSession', additionalProperties: false },
+);
+export type CreatedSession = Static<typeof CreatedSession>;
+
+export const SessionView = Type.Object(
+  {
+    name: Type.String({ description: 'Of the user, or of the token; on the socket of the node by their own word.' }),
+    scope: TokenScope,
+    expires: Nullable(
+      Type.String({
+        format: 'date-time',
+        description: 'When the session ends; null for what is no session of a user.',
+      }),
+    ),
+  },
+  { $id: 'SessionView', additionalProperties: false },
+);
+export type SessionView = Static<typeof SessionView>;
+
+export const SignInCode = Type.Object(
+  { code: Type.String(), expires: Type.String({ format: 'date-time' }) },
+  { $id: 'SignInCode', additionalProperties: false },
+);
+export type SignInCode = Static<typeof SignInCode>;
+
 export const CertificateView = Type.Object(
   {
     fingerprint: Nullable(
       Type.String({
-        description: 'SHA-256 of the certificate, in hexadecimal with colons; null without a TLS listener.',
+        description:
+          "By which clients know this node: SHA-256 of the certificate of the cluster's authority, or of a certificate that people have " +
+          'put there, in hexadecimal with colons; null without a TLS listener.',
+      }),
+    ),
+    expires: Nullable(Type.String({ format: 'date-time', description: 'When the certificate of this node ends.' })),
+    authority: Nullable(
+      Type.String({
+        description:
+          "The certificate of the cluster's authority as PEM; null where people have put a certificate there.",
       }),
     ),
     address: Nullable(Type.String({ description: 'Where the TLS listener is, such as `0.0.0.0:2224`.' })),
@@ -104,5 +174,32 @@ export const CertificateView = Type.Object(
   { $id: 'CertificateView', additionalProperties: false },
 );
 export type CertificateView = Static<typeof CertificateView>;
+
+/** What another node says of the cluster, or why that is not known. */
+export const PeerView = Type.Object(
+  {
+    node: Type.String(),
+    status: Type.Union([Type.Ref('StatusView'), Type.Null()]),
+    reason: Nullable(Type.String({ description: 'Why there is no status, in words.' })),
+  },
+  { $id: 'PeerView', additionalProperties: false },
+);
+export interface PeerView {
+  node: string;
+  status: StatusView | null;
+  reason: string | null;
+}
+
+export const LinkTrend = Type.Object(
+  {
+    peer: Type.String(),
+    link: Type.Integer({ minimum: 0 }),
+    roundTripUs: Type.Array(Nullable(Type.Number()), {
+      description: 'Every ten seconds of the last hour, the oldest first; null where the link was down.',
+    }),
+  },
+  { $id: 'LinkTrend', additionalProperties: false },
+);
+export type LinkTrend = Static<typeof LinkTrend>;
 
 export const Health = Type.Object({ status: Type.Literal('ok') }, { $id: 'Health', additionalProperties: false });

@@ -1,6 +1,6 @@
 /** The journal as a stream: nothing is lost or told twice, from wherever a reader goes on. */
 import { get, type IncomingMessage } from 'node:http';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ApiClient, createApiClient, type FollowedEvent } from '../src/client/index.ts';
 import type { StartedApi } from '../src/index.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
@@ -111,5 +111,22 @@ describe('following the status', () => {
     let version = 0;
     while (version < 50) version = (await following.next()).value.configuration.version;
     expect(version).toBe(50);
+  });
+});
+
+describe('looking on', () => {
+  it('has the status made anew for nobody while nothing happens', async () => {
+    append(1);
+    const made = vi.spyOn(bed.service, 'status');
+    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+      get({ socketPath: bed.socketPath, path: '/api/v1/live?after=0' }, resolve).once('error', reject);
+    });
+    answer.setEncoding('utf8');
+    const countBySign: number[] = [];
+    for await (const part of answer) {
+      if (String(part).includes('event: alive\n')) countBySign.push(made.mock.calls.length);
+      if (countBySign.length === 3) break;
+    }
+    expect(new Set(countBySign).size).toBe(1);
   });
 });

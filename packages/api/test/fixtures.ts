@@ -3,8 +3,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { ReplicatedVolume } from '@nyx/crm/contract';
 import { type Random, silentLog } from '@nyx/foundation';
 import { createApi, type StartApiOptions, type StartedApi, startApi, type TokenStore } from '../src/index.ts';
+import type { InvitationStore } from '../src/io/invitation-store.ts';
+import { Sessions } from '../src/io/sessions.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
 const systemRandom: Random = {
@@ -19,14 +22,24 @@ export const systemPorts = {
   random: systemRandom,
 };
 
-/** What a node's own program for the proxy does. */
+/** What a node's own programs for its threads do. */
 export const PROXY_PROGRAM = new URL('./proxy-program.ts', import.meta.url);
+export const ISSUER_PROGRAM = new URL('./issuer-program.ts', import.meta.url);
+
+/** What the certificates of the tests' node follow from. */
+export const CERTIFICATE_SOURCE = {
+  cluster: 'nyx',
+  clusterKey: new Uint8Array(32).fill(7),
+  names: ['nyx-primary', 'localhost', '127.0.0.1', '::1'],
+};
 
 /** A directory that is removed by `remove`. */
 export function temporaryDirectory(): { readonly path: string; remove(): void } {
   const path = mkdtempSync(join(tmpdir(), 'nyx-api-'));
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
 }
+
+const FINGERPRINT = Array.from({ length: 32 }, () => 'A7').join(':');
 
 /** A store for tests that use no tokens. */
 const emptyTokens = (): TokenStore => ({
@@ -37,13 +50,30 @@ const emptyTokens = (): TokenStore => ({
   onChange: () => {},
 });
 
+/** The same for invitations. */
+const emptyInvitations = (): InvitationStore => ({
+  stored: () => [],
+  create: async () => ({ secret: Buffer.alloc(16).toString('base64url'), expires: new Date(0).toISOString() }),
+  use: async () => 'nobody',
+  onChange: () => {},
+});
+
 /** The routes of the local socket, to be asked by `inject()`. */
-export const localApi = (service: ScriptedCluster) =>
+export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedVolume[] = []) =>
   createApi({
     service,
+    doctor: service,
+    volumes: async () => volumes,
     tokens: emptyTokens(),
+    invitations: emptyInvitations(),
+    sessions: new Sessions({ service, ...systemPorts }),
     log: silentLog,
-    certificate: () => ({ fingerprint: null, address: null }),
+    certificate: async () => ({
+      fingerprint: FINGERPRINT,
+      expires: '2027-01-01T00:00:00.000Z',
+      authority: null,
+      address: '0.0.0.0:2224',
+    }),
     warnings: () => [],
   });
 
@@ -68,13 +98,17 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
     async start(change = {}) {
       const api = await startApi({
         service,
-        nodeName: 'nyx-primary',
+        doctor: service,
+        volumes: async () => [],
+        certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,
         ...systemPorts,
         socketPath,
         directory: join(directory.path, 'lib'),
         tls: { host: '127.0.0.1', port: 0 },
         proxyProgram: PROXY_PROGRAM,
+        consoleDirectory: join(directory.path, 'console'),
+        issuerProgram: ISSUER_PROGRAM,
         ...change,
       });
       started.push(api);

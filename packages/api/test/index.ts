@@ -1,5 +1,5 @@
 /** For the tests of the API's clients. */
-export { PROXY_PROGRAM } from './fixtures.ts';
+export { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM } from './fixtures.ts';
 export * as recoveries from './recoveries.ts';
 export { ScriptedCluster } from './scripted-cluster.ts';
 export * as statuses from './statuses.ts';

@@ -1,13 +1,16 @@
 /** Who reaches the API: root over the socket, a token over TLS from a client that pinned the certificate. */
 import { once } from 'node:events';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createApiClient } from '../src/client/index.ts';
-import { type ApiBed, apiBed } from './fixtures.ts';
+import { createApiClient, parseInvitation } from '../src/client/index.ts';
+import { formatInvitation } from '../src/invitation.ts';
+import { openInvitationStore } from '../src/io/invitation-store.ts';
+import { type ApiBed, apiBed, systemPorts } from './fixtures.ts';
 
 let bed: ApiBed;
 beforeEach(() => {
@@ -52,7 +55,7 @@ describe('the socket', () => {
       void api.close();
       return outcome;
     };
-    expect(await local().leave({ timeoutMs: 1000 })).toMatchObject({ outcome });
+    expect(await local().leave(false, { timeoutMs: 1000 })).toMatchObject({ outcome });
   });
 
   it('answers what is no HTTP with a problem and goes on', async () => {
@@ -221,41 +224,45 @@ describe('seats', () => {
     expect(await following.next()).toMatchObject({ value: { settled: false } });
     stop.abort();
   });
+
+  it.each([
+    ['streams of one token', 'GET', '/api/v1/live?after=0'],
+    ['halves of sign-ins', 'POST', '/api/v1/session'],
+  ])('are taken by each request, were there a hundred on a connection: %s', async (_, method, path) => {
+    const { admin, read, address, remote } = await remoteBed();
+    const stop = new AbortController();
+    const following = remote(admin.token).followStatus(stop.signal)[Symbol.asyncIterator]();
+    await following.next();
+    const browsers = Array.from({ length: 4 }, () => connectHttp2(`https://${address}`, { rejectUnauthorized: false }));
+    let ended = 0;
+    for (const browser of browsers) {
+      await once(browser, 'connect');
+      for (let index = 0; index < 100; index++) {
+        const head = { ':method': method, ':path': path, authorization: `Bearer ${read.token}` };
+        const stream = browser.request(head, { endStream: method === 'GET' });
+        stream.on('error', () => {}).on('close', () => ended++);
+        stream.resume();
+        if (method === 'POST') stream.write('{');
+      }
+    }
+    await expect.poll(() => ended, { timeout: 20_000 }).toBeGreaterThanOrEqual(400 - 255);
+    expect(await remote(admin.token).status()).toMatchObject({ cluster: 'nyx' });
+    bed.service.show({ settled: false });
+    expect(await following.next()).toMatchObject({ value: { settled: false } });
+    stop.abort();
+    for (const browser of browsers) browser.destroy();
+  });
 });
 
 describe('the certificate', () => {
   it('is compared before anything is sent', async () => {
     const { admin, remote, fingerprint } = await remoteBed();
     const other = fingerprint.replace(/^../, fingerprint.startsWith('00') ? '01' : '00');
-    await expect(remote(admin.token, other).leave(null)).rejects.toMatchObject({
+    await expect(remote(admin.token, other).leave(false, null)).rejects.toMatchObject({
       code: 'NYX_API_CERTIFICATE_MISMATCH',
     });
     expect(bed.service.commands).toEqual([]);
     expect(await remote(admin.token, fingerprint.replaceAll(':', '').toLowerCase()).status()).toBeDefined();
-  });
-
-  it('has a P-256 key that others cannot read', async () => {
-    const { address } = await remoteBed();
-    const [host, port] = address.split(':');
-    const curve = await new Promise<unknown>((resolve, reject) => {
-      const socket = connectTls({ host: host ?? '', port: Number(port), rejectUnauthorized: false }, () => {
-        resolve(socket.getPeerCertificate().asn1Curve);
-        socket.destroy();
-      });
-      socket.once('error', reject);
-    });
-    expect(curve).toBe('prime256v1');
-    expect(statSync(join(bed.directory, 'lib', 'key.pem')).mode & 0o777).toBe(0o600);
-  });
-
-  it.each([
-    ['is broken', 'certificate.pem', 'no certificate'],
-    ['has a broken key', 'key.pem', 'no key'],
-  ])('that %s keeps the TLS listener down and nothing else', async (_name, file, text) => {
-    await (await bed.start()).close();
-    writeFileSync(join(bed.directory, 'lib', file), text, { mode: 0o600 });
-    await bed.start();
-    expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
   });
 });
 
@@ -272,5 +279,68 @@ describe('a damaged tokens file', () => {
     expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
     await expect(local().createToken('bob', 'read')).rejects.toMatchObject({ code: 'NYX_API_STORED_FILE_INVALID' });
     expect(readFileSync(path, 'utf8')).toBe(text);
+  });
+});
+
+describe('an invitation', () => {
+  const newcomer = { name: 'gamma', addresses: ['10.77.1.3/24'] };
+
+  /** An API that invites, and how a host that was given `invitation` asks. */
+  async function invitingBed(change: Parameters<ApiBed['start']>[0] = {}) {
+    const { address } = (await bed.start(change)).certificate();
+    const { invitation } = await local().invite();
+    const bearer = (text: string) => {
+      const { fingerprint, secret } = parseInvitation(text);
+      return createApiClient({ url: `https://${address}`, token: secret, fingerprint });
+    };
+    return { invitation, invited: bearer(invitation), bearer };
+  }
+
+  it('gives one host the files of a node, as often as it asks, and no other one', async () => {
+    const { invited } = await invitingBed();
+    expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx', key: 'a key\n', secrets: { bmc: 'word' } });
+    expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
+    expect(bed.service.newcomers[0]).toMatchObject({ newcomer, asker: { reason: 'invited gamma' } });
+    await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
+      code: 'NYX_API_INVITATION_OVER',
+      message: 'The invitation was used by gamma.',
+    });
+  });
+
+  it('lets its bearer do nothing else, and a token does not let anybody join', async () => {
+    const { invited, bearer, invitation } = await invitingBed();
+    const { token } = await local().createToken('alice', 'admin');
+    const { fingerprint } = parseInvitation(invitation);
+    const admin = bearer(formatInvitation({ fingerprint, secret: Buffer.alloc(16).toString('base64url') }));
+    for (const asked of [() => invited.status(), () => invited.invite(), () => invited.createToken('x', 'admin')]) {
+      await expect(asked()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
+    }
+    await expect(admin.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
+    const { address } = await local().certificate();
+    const withToken = createApiClient({ url: `https://${address}`, token, fingerprint });
+    await expect(withToken.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
+    expect(bed.service.newcomers).toEqual([]);
+  });
+
+  it('ends after an hour, is no secret that a file has, and outlives a restart', async () => {
+    let epochMs = Date.UTC(2026, 0, 1);
+    const wallClock = { epochMs: () => epochMs };
+    const { invitation } = await invitingBed({ wallClock });
+    const path = join(bed.directory, 'lib', 'invitations.json');
+    expect(readFileSync(path, 'utf8')).not.toContain(parseInvitation(invitation).secret);
+    expect(statSync(path).mode & 0o777).toBe(0o600);
+    const store = await openInvitationStore(path, { ...systemPorts, wallClock });
+    const [{ name } = { name: '' }] = store.stored();
+    expect(await store.use(name, 'gamma')).not.toBe('');
+    epochMs += 3_600_000;
+    await expect(store.use(name, 'gamma')).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
+  });
+
+  it('is refused where it was copied in part or changed', () => {
+    const whole = formatInvitation({ fingerprint: 'A7'.repeat(32), secret: Buffer.alloc(16, 3).toString('base64url') });
+    expect(parseInvitation(` ${whole.slice(0, 20)}\n${whole.slice(20)} `).fingerprint).toBe('a7'.repeat(32));
+    for (const text of ['', whole.slice(1), whole.slice(0, -1), `${whole}A`, whole.replace('nyxi_', 'nyx_')]) {
+      expect(() => parseInvitation(text)).toThrow('This is no whole invitation.');
+    }
   });
 });

@@ -2,8 +2,21 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { localApi } from './fixtures.ts';
+import { hasPromtool, NEEDS_PROMTOOL, promtool } from './promtool.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
-import { failedResourceStatus, failoverStatus, linkDownStatus, unfencedStatus } from './statuses.ts';
+import {
+  failedResourceStatus,
+  failoverStatus,
+  healthyStatus,
+  linkDownStatus,
+  managerDownStatus,
+  unfencedStatus,
+} from './statuses.ts';
+
+const soleNodeStatus = () =>
+  healthyStatus({
+    takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'nyx-secondary was isolated' }],
+  });
 
 let service: ScriptedCluster;
 let app: FastifyInstance;
@@ -12,6 +25,9 @@ beforeEach(async () => {
   app = await localApi(service);
 });
 afterEach(() => app.close());
+
+/** Nyx's own series; of the others the labels tell what there is. */
+const ownNames = async (): Promise<string[]> => [...(await samples()).keys()].filter((name) => name.startsWith('nyx_'));
 
 /** The samples, as `name{labels}` to value. */
 async function samples(): Promise<Map<string, string>> {
@@ -22,10 +38,10 @@ async function samples(): Promise<Map<string, string>> {
 
 describe('the metrics', () => {
   it('have the same series whatever happens to the cluster', async () => {
-    const names = [...(await samples()).keys()];
+    const names = await ownNames();
     for (const status of [failedResourceStatus(), linkDownStatus()]) {
       service.show(status);
-      expect([...(await samples()).keys()]).toEqual(names);
+      expect(await ownNames()).toEqual(names);
     }
   });
 
@@ -37,13 +53,26 @@ describe('the metrics', () => {
       const name = help.split(' ')[2] ?? '';
       expect(type).toMatch(new RegExp(`^# TYPE ${name} (gauge|counter)$`));
       for (const line of lines)
-        expect(line).toMatch(new RegExp(`^${name}(\\{[a-z]+="[^"]*"(,[a-z]+="[^"]*")*\\})? (NaN|-?[0-9.e-]+)$`));
+        expect(line).toMatch(
+          new RegExp(`^${name}(\\{[a-z_]+="[^"]*"(,[a-z_]+="[^"]*")*\\})? (NaN|[+-]Inf|-?[0-9.e-]+)$`),
+        );
+    }
+  });
+
+  it.skipIf(!hasPromtool)(`please Prometheus' own checks${NEEDS_PROMTOOL}`, async () => {
+    for (const status of [healthyStatus(), failedResourceStatus(), failoverStatus(), managerDownStatus()]) {
+      service.show(status);
+      const { body } = await app.inject('/metrics');
+      // A name that others have given is kept as it is.
+      const given = /^(status 3|ha_cluster_pacemaker_fail_count .* "_count" suffix)$/;
+      const complaints = promtool(['check', 'metrics'], body).split('\n');
+      expect(complaints.filter((line) => line !== '' && !given.test(line))).toEqual([]);
     }
   });
 
   it.each([
     [failedResourceStatus, 'nyx_resources{state="failed"}', '1'],
-    [failedResourceStatus, 'nyx_resource_fail_count{resource="res_nginx",node="nyx-primary"}', '2'],
+    [failedResourceStatus, 'nyx_resource_failures{resource="res_nginx",node="nyx-primary"}', '2'],
     [failedResourceStatus, 'nyx_failures', '2'],
     [linkDownStatus, 'nyx_link_up{peer="nyx-secondary",link="0"}', '0'],
     [linkDownStatus, 'nyx_link_up{peer="nyx-secondary",link="1"}', '1'],
@@ -52,7 +81,14 @@ describe('the metrics', () => {
     [failoverStatus, 'nyx_nodes{state="fencing"}', '1'],
     [failoverStatus, 'nyx_fencing_pending_attempt{target="nyx-primary"}', '2'],
     [failoverStatus, 'nyx_fencing_delay_seconds', '2.15'],
+    [failoverStatus, 'nyx_node_state{node="nyx-primary",state="fencing"}', '1'],
+    [failoverStatus, 'nyx_node_state{node="nyx-primary",state="online"}', '0'],
     [unfencedStatus, 'nyx_fencing_enabled', '0'],
+    [unfencedStatus, 'nyx_takeover_missing{node="nyx-primary"}', '0'],
+    [soleNodeStatus, 'nyx_takeover_missing{node="nyx-primary"}', '1'],
+    [failedResourceStatus, 'nyx_service_down{service="nyx-service"}', '1'],
+    [unfencedStatus, 'nyx_service_down{service="nyx-service"}', '0'],
+    [unfencedStatus, 'nyx_certificate_expiry_timestamp_seconds', String(Date.parse('2027-01-01T00:00:00Z') / 1000)],
   ] as const)('%o: %s is %s', async (make, series, value) => {
     service.show(make());
     expect((await samples()).get(series)).toBe(value);
@@ -73,6 +109,6 @@ describe('the metrics', () => {
     const [first] = service.status().resources;
     if (first === undefined) throw new Error('the status has resources');
     service.show({ resources: [{ ...first, id: 'a"b\\c\nd' }] });
-    expect((await samples()).get('nyx_resource_active_nodes{resource="a\\"b\\\\c\\nd"}')).toBe('1');
+    expect((await samples()).get('nyx_resource_active{resource="a\\"b\\\\c\\nd",node="nyx-primary"}')).toBe('1');
   });
 });

@@ -54,9 +54,14 @@ function expectDescribed(
   expect(validate.errors ?? []).toEqual([]);
 }
 
+/** What the proxy says of a user who has signed in. */
+const OF_ALICE = { 'nyx-caller': 'alice', 'nyx-scope': 'read', 'nyx-session-expires': '2026-01-01T12:00:00.000Z' };
+
 const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE'; url: string })[] = [
   { method: 'GET', url: '/api/v1/status' },
   { method: 'GET', url: '/api/v1/nodes' },
+  { method: 'GET', url: '/api/v1/views' },
+  { method: 'GET', url: '/api/v1/ring/trends' },
   { method: 'GET', url: '/api/v1/resources' },
   { method: 'GET', url: '/api/v1/events?format=json' },
   { method: 'GET', url: '/api/v1/configuration' },
@@ -77,6 +82,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
       run: true,
     },
   },
+  { method: 'POST', url: '/api/v1/invitations' },
+  { method: 'POST', url: '/api/v1/join', payload: { name: 'gamma', addresses: ['10.77.1.3/24'] } },
   { method: 'GET', url: '/api/v1/resources/res_ip/why' },
   { method: 'GET', url: '/api/v1/resources/res_ip/why-not?node=nyx-secondary' },
   { method: 'POST', url: '/api/v1/what-if', payload: { assume: ['node nyx-primary lost'] } },
@@ -85,7 +92,14 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/nodes/standby', payload: { nodes: 'all', stopServices: true } },
   { method: 'POST', url: '/api/v1/nodes/unstandby', payload: { nodes: ['nyx-primary'] } },
   { method: 'POST', url: '/api/v1/nodes/nyx-secondary/fence', payload: { confirm: 'nyx-secondary' } },
+  { method: 'POST', url: '/api/v1/nodes/nyx-secondary/rehearse' },
+  {
+    method: 'PUT',
+    url: '/api/v1/nodes/nyx-secondary/rehearsal',
+    payload: { awayMs: 5300, slowest: 'the start of res_nginx, 2.1 s', isBack: true },
+  },
   { method: 'GET', url: '/api/v1/recovery' },
+  { method: 'POST', url: '/api/v1/doctor' },
   { method: 'POST', url: '/api/v1/recovery', payload: { confirm: ['nyx-secondary'] } },
   { method: 'POST', url: '/api/v1/resources/nyx-service/move', payload: { node: 'nyx-secondary' } },
   { method: 'POST', url: '/api/v1/resources/res_ip/cleanup' },
@@ -105,6 +119,20 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/api/v1/tokens' },
   { method: 'POST', url: '/api/v1/tokens', payload: { name: 'monitoring', scope: 'read' } },
   { method: 'DELETE', url: '/api/v1/tokens/monitoring' },
+  { method: 'PUT', url: '/api/v1/users/alice', payload: { password: 'correct horse', scope: 'read' } },
+  { method: 'GET', url: '/api/v1/users' },
+  { method: 'POST', url: '/api/v1/session', payload: { name: 'alice', password: 'correct horse' } },
+  { method: 'POST', url: '/api/v1/session/codes', payload: { name: 'alice' } },
+  { method: 'GET', url: '/api/v1/session', headers: OF_ALICE },
+  {
+    method: 'PUT',
+    url: '/api/v1/session/password',
+    headers: OF_ALICE,
+    payload: { old: 'correct horse', new: 'battery staple' },
+  },
+  { method: 'DELETE', url: '/api/v1/session', headers: OF_ALICE },
+  { method: 'DELETE', url: '/api/v1/users/alice/sessions' },
+  { method: 'DELETE', url: '/api/v1/users/alice' },
   { method: 'GET', url: '/healthz' },
   { method: 'GET', url: '/metrics' },
 ];
@@ -165,8 +193,9 @@ describe('answers', () => {
 
   it('cover every operation of the document', () => {
     const asked = new Set(GOOD.map(({ method, url }) => operationAt(method, url).operationId));
+    // `followCluster` never ends its answer.
     const all = Object.values(document.paths).flatMap((path) => Object.values(path).map((one) => one.operationId));
-    expect([...asked].sort()).toEqual([...new Set(all)].sort());
+    expect([...asked, 'followCluster'].sort()).toEqual([...new Set(all)].sort());
   });
 
   it.each(Object.entries(statuses))('the status %s is as described', async (_name, make) => {

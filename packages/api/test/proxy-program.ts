@@ -1,4 +1,4 @@
 /** The proxy of an API that a test starts. */
 import { serveProxy } from '../src/proxy/index.ts';
 
-await serveProxy({ nowMs: () => performance.now() });
+await serveProxy({ nowMs: () => performance.now() }, { epochMs: () => Date.now() });

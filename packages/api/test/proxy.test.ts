@@ -6,11 +6,11 @@ import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { openCertificate } from '../src/io/certificate.ts';
+import { currentCertificate } from '../src/io/certificate.ts';
 import type { Listener } from '../src/io/listener.ts';
 import { startProxy } from '../src/io/proxy-thread.ts';
 import { openTokenStore, type TokenStore } from '../src/io/token-store.ts';
-import { PROXY_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
+import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
 
 let directory: ReturnType<typeof temporaryDirectory>;
 let tokens: TokenStore;
@@ -38,10 +38,12 @@ afterEach(async () => {
 });
 
 async function start(program: URL): Promise<Listener> {
+  const place = { ...systemPorts, directory: directory.path, issuerProgram: ISSUER_PROGRAM };
   const task = {
     bind: { host: '127.0.0.1', port: 0 },
-    certificate: await openCertificate(directory.path, 'nyx-primary', systemPorts.wallClock),
+    certificate: await currentCertificate(place, CERTIFICATE_SOURCE, false),
     socketPath: join(directory.path, 'api.sock'),
+    consoleDirectory: '',
   };
   proxy = await startProxy(program, task, tokens, silentLog);
   return proxy;

@@ -50,7 +50,8 @@ describe('a change', () => {
     [post('/resources/res_ip/restart'), { type: 'restart', resource: 'res_ip' }],
     [post('/tickets/berlin', { state: 'standby' }), { type: 'ticket', ticket: 'berlin', state: 'standby' }],
     [post('/cleanup'), { type: 'cleanup', resource: null, node: null }],
-    [post('/leave'), { type: 'leave' }],
+    [post('/leave', { stopServices: true }), { type: 'leave', stopServices: true }],
+    [post('/leave'), { type: 'leave', stopServices: false }],
     [post('/announce-restart', { withinMs: 15_000 }), { type: 'announce-restart', withinMs: 15_000 }],
     [
       {

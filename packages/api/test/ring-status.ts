@@ -34,6 +34,7 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
       sinceMs: 60_000,
       roundTripUs: 310.5,
       flaps: 0,
+      heardMsAgo: 40,
     },
   ],
   timing: {

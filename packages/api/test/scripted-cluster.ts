@@ -12,22 +12,30 @@ import type {
   ConfigurationCheck,
   ConfigurationEdition,
   ConfigurationPlan,
+  Doctor,
   EditionWithDocument,
+  Examination,
   ExpectedVotesReport,
   JournalEntry,
   JournalKind,
+  MonitoringView,
+  Newcomer,
+  NodeFiles,
   Recovery,
   RingOperations,
   RingReport,
   Simulation,
   SimulationRequest,
   StatusView,
+  UserCredentials,
+  UserDirectory,
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
 } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import { monitoringOf } from './monitoring.ts';
 import { nothingAwaited } from './recoveries.ts';
 import { ringStatus } from './ring-status.ts';
 import { smallModel } from './small-model.ts';
@@ -35,7 +43,7 @@ import { healthyStatus } from './statuses.ts';
 
 const AT = '2026-01-01T12:00:00.000Z';
 
-export class ScriptedCluster implements ClusterService {
+export class ScriptedCluster implements ClusterService, Doctor {
   /** What was asked of the ring, in order. */
   readonly askedOfRing: string[] = [];
   readonly ring: RingOperations = {
@@ -43,6 +51,15 @@ export class ScriptedCluster implements ClusterService {
     rotateKey: () => this.#report('rotate-key'),
     reload: () => this.#report('reload'),
     expectVotes: (votes) => this.#expectVotes(votes),
+  };
+  #users: readonly UserCredentials[] = [];
+  readonly #userListeners = new Set<() => void>();
+  readonly users: UserDirectory = {
+    known: () => this.#users,
+    onChange: (listener) => {
+      this.#userListeners.add(listener);
+      return () => this.#userListeners.delete(listener);
+    },
   };
   /** Whether the disks of all members are quick enough. */
   durable = true;
@@ -55,12 +72,15 @@ export class ScriptedCluster implements ClusterService {
     { version: 4, at: AT, by: 'alice', reason: 'less noise', origin: 'nyx.yaml', document: 'cluster: nyx\n' },
     { version: 1, at: AT, by: 'nyx-primary', reason: '', origin: 'the founding file', document: 'cluster: old\n' },
   ];
+  /** Who was taken in, and by whom. */
+  readonly newcomers: { readonly newcomer: Newcomer; readonly asker: Asker }[] = [];
   /** Refuses every command with this error, where it is set. */
   refusal: NyxError | null = null;
   outcome: CommandOutcome = { settled: true, moved: [], restarted: [], blocked: [] };
   /** What happens when a command is accepted. */
   onCommand: (command: ClusterCommand) => void = () => {};
   evidence: Recovery = nothingAwaited();
+  examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], fine: [] };
   check: ConfigurationCheck = { valid: true, problems: [] };
   /** What every document would lead to. */
   consequences: NonNullable<ConfigurationPlan['consequences']> = { changes: [], blocked: [] };
@@ -106,6 +126,10 @@ export class ScriptedCluster implements ClusterService {
 
   status(): StatusView {
     return this.#status;
+  }
+
+  monitoring(): MonitoringView {
+    return monitoringOf(this.#status);
   }
 
   onStatus(listener: (status: StatusView) => void): () => void {
@@ -173,6 +197,10 @@ export class ScriptedCluster implements ClusterService {
     return whatIf(smallModel(), assumptions);
   }
 
+  async examine(): Promise<Examination> {
+    return this.examination;
+  }
+
   async recovery(): Promise<Recovery> {
     return this.evidence;
   }
@@ -194,8 +222,29 @@ export class ScriptedCluster implements ClusterService {
     this.commands.push(command);
     this.askers.push(asker);
     const { seq } = this.append('command', `Asked for: ${command.type}.`);
+    this.#changeUsers(command);
     this.onCommand(command);
     return { seq, version: 5, summary: `Asked for: ${command.type}.` };
+  }
+
+  /** Users are kept as a cluster keeps them: who signs in with them is what these tests are about. */
+  #changeUsers(command: ClusterCommand): void {
+    const others = (name: string) => this.#users.filter((user) => user.name !== name);
+    const { type } = command;
+    if (type === 'put-user') this.#users = [...others(command.user.name), command.user];
+    else if (type === 'remove-user') this.#users = others(command.name);
+    else if (type === 'end-sessions') {
+      const { name, sessionSecret } = command;
+      this.#users = this.#users.map((user) => (user.name === name ? { ...user, sessionSecret } : user));
+    } else return;
+    for (const listener of this.#userListeners) listener();
+  }
+
+  async admit(newcomer: Newcomer, asker: Asker): Promise<NodeFiles> {
+    if (this.refusal !== null) throw this.refusal;
+    this.newcomers.push({ newcomer, asker });
+    const document = this.configurationDocument().document;
+    return { cluster: 'nyx', document, keyFile: '/etc/nyx/cluster.key', key: 'a key\n', secrets: { bmc: 'word' } };
   }
 
   async settle(): Promise<CommandOutcome> {

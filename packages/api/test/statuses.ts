@@ -10,6 +10,7 @@ const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
   sinceMs: 7_380_000,
   roundTripUs: index === 0 ? 182 : 240,
   flaps: 0,
+  heardMsAgo: 40,
   ...change,
 });
 
@@ -36,25 +37,27 @@ const secondary = (change: Partial<NodeStatus> = {}): NodeStatus => ({
 });
 
 const AGENTS = [
-  ['res_filesystem', 'ocf:heartbeat:Filesystem', 'monitor every 20s'],
-  ['res_ip', 'ocf:heartbeat:IPaddr2', 'monitor every 10s'],
-  ['res_nginx', 'ocf:heartbeat:nginx', 'kernel event'],
-  ['res_mattermost', 'ocf:nyx:Mattermost', null],
+  ['res_filesystem', 'ocf:heartbeat:Filesystem', 'kernel event', 'script (fstype)'],
+  ['res_ip', 'ocf:heartbeat:IPaddr2', 'kernel event', 'built-in'],
+  ['res_nginx', 'ocf:heartbeat:nginx', 'kernel event', 'built-in'],
+  ['res_mattermost', 'ocf:nyx:Mattermost', null, null],
 ] as const;
 
 const service = (change: Partial<ResourceStatus> = {}): ResourceStatus[] =>
-  AGENTS.map(([id, agent, detection]) => ({
+  AGENTS.map(([id, agent, detection, implementation]) => ({
     id,
     agent,
     group: 'nyx-service',
     state: 'started',
     managed: true,
     node: 'nyx-primary',
+    since: '2026-12-03T14:02:11.000Z',
     activeOn: ['nyx-primary'],
     instances: null,
     operation: null,
     failCounts: {},
     detection,
+    implementation,
     why: 'It runs on nyx-primary, where it was started first and stays by stickiness.',
     ...change,
   }));
@@ -94,6 +97,9 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
     },
     nodes: [primary(), secondary()],
     resources: service(),
+    copies: [],
+    takeoverGaps: [],
+    lastRehearsal: null,
     failures: [],
     warnings: [],
     lastEvent: 41,
@@ -144,6 +150,7 @@ export const lostUnfencedStatus = (): StatusView =>
       activeOn: ['nyx-secondary'],
       why: 'It may still run on nyx-secondary, which is lost and not fenced.',
     }),
+    takeoverGaps: null,
     warnings: [
       {
         code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
@@ -212,6 +219,7 @@ export const managerDownStatus = (): StatusView =>
     },
     nodes: [primary({ dc: false }), secondary()],
     resources: [],
+    takeoverGaps: null,
     lastEvent: 0,
   });
 
@@ -296,4 +304,21 @@ export const failoverStatus = (): StatusView =>
       state: 'unknown',
       why: 'It was last seen on nyx-primary, which is being fenced; then it starts on nyx-secondary.',
     }),
+    takeoverGaps: null,
   });
+
+/** One copy of the replicated disk is brought up to date, and those of another one have parted. */
+export const copiesDifferStatus = (): StatusView => {
+  const copy = (resource: string, node: string, change: object) => ({
+    ...{ resource, node, disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 },
+    ...change,
+  });
+  return healthyStatus({
+    copies: [
+      copy('nyx-data', 'nyx-primary', {}),
+      copy('nyx-data', 'nyx-secondary', { disk: 'Inconsistent', donePercent: 43, differingKib: 51_200 }),
+      copy('mails', 'nyx-primary', { connection: 'StandAlone', differingKib: 12 }),
+      copy('mails', 'nyx-secondary', { connection: 'StandAlone', differingKib: 4 }),
+    ],
+  });
+};

@@ -10,8 +10,11 @@ import type {
   ConfigurationEdition,
   ConfigurationPlan,
   EditionWithDocument,
+  Examination,
   ExpectedVotesReport,
   JournalEntry,
+  Newcomer,
+  NodeFiles,
   NodeStatus,
   Recovery,
   ResourceStatus,
@@ -21,6 +24,7 @@ import type {
   SimulationRequest,
   StatusView,
   TicketState,
+  User,
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
@@ -29,8 +33,13 @@ import type {
   CertificateView,
   CommandAnswer,
   ConfigurationInForce,
+  CreatedInvitation,
+  CreatedSession,
   CreatedToken,
   EventList,
+  RehearsalReport,
+  SessionView,
+  SignInCode,
   TokenScope,
   TokenSummary,
 } from '../schemas.ts';
@@ -77,8 +86,13 @@ export interface ApiClient {
   standby(nodes: readonly string[] | 'all', stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
+  /** Switches the node off and on again, to see that others take over. */
+  rehearse(node: string, wait: Wait | null): Promise<CommandAnswer>;
+  reportRehearsal(node: string, report: RehearsalReport): Promise<CommandAnswer>;
   /** What to know before {@link recover}; absent nodes are looked for on the network. */
   recovery(): Promise<Recovery>;
+  /** Has every host of the cluster looked at. */
+  examine(): Promise<Examination>;
   /** Says that these absent nodes are off. */
   recover(confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
   /** Leaves nodes and resources alone, or the cluster where none is named; or ends that. */
@@ -92,19 +106,39 @@ export interface ApiClient {
   /** `ticket` is one that a constraint is about. */
   ticket(ticket: string, state: TicketState, wait: Wait | null): Promise<CommandAnswer>;
   cleanup(resource: string | null, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
-  leave(wait: Wait | null): Promise<CommandAnswer>;
+  leave(stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   announceRestart(withinMs: number): Promise<CommandAnswer>;
   /** The ring of the node that is asked. */
   ring(): ReturnType<RingOperations['status']>;
   /** Replaces the cluster key on all nodes; takes as long as a minute. */
   rotateKey(): Promise<RingReport>;
-  /** Has the node that is asked take over changed links and keys from its files. */
+  /** Has the node that is asked take over changed keys, nodes and links from its files. */
   reload(): Promise<RingReport>;
   expectVotes(votes: number): Promise<ExpectedVotesReport>;
+  /** An invitation for `nyxctl join` on another host, valid for an hour. */
+  invite(): Promise<CreatedInvitation>;
+  /** Has the cluster take this host in. The token of the endpoint is the secret of an invitation. */
+  join(newcomer: Newcomer): Promise<NodeFiles>;
   certificate(): Promise<CertificateView>;
   tokens(): Promise<TokenSummary[]>;
   createToken(name: string, scope: TokenScope): Promise<CreatedToken>;
   revokeToken(name: string): Promise<void>;
+  /** The users of the cluster. */
+  users(): Promise<User[]>;
+  /** Lets somebody sign in with this password from now on, and ends their sessions. */
+  putUser(name: string, password: string, scope: TokenScope): Promise<CommandAnswer>;
+  removeUser(name: string): Promise<CommandAnswer>;
+  endSessions(name: string): Promise<CommandAnswer>;
+  /** A code by which somebody signs in as that user at the node that is asked, once and within five minutes. */
+  createSignInCode(name: string): Promise<SignInCode>;
+  /** Signs in; the endpoint needs no token for that. */
+  signIn(by: { readonly name: string; readonly password: string } | { readonly code: string }): Promise<CreatedSession>;
+  /** Who the endpoint's token belongs to. */
+  session(): Promise<SessionView>;
+  /** Ends all sessions of the user whose session the endpoint's token is. */
+  signOut(): Promise<void>;
+  /** Changes that user's password; the answer has the only session that they have then. */
+  changePassword(passwords: { readonly old: string; readonly new: string }): Promise<CreatedSession>;
 }
 
 const waitQuery = (wait: Wait | null): Record<string, string> =>
@@ -138,6 +172,62 @@ function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' |
   };
 }
 
+type AccessCalls = Pick<ApiClient, 'invite' | 'join' | 'tokens' | 'createToken' | 'revokeToken'>;
+
+/** Who is let in: hosts by invitations, clients by tokens. */
+function accessCalls(transport: Transport): AccessCalls {
+  const post = <Answer>(path: string, body?: unknown): Promise<Answer> =>
+    transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
+  return {
+    invite: () => post('/api/v1/invitations'),
+    join: (newcomer) => post('/api/v1/join', newcomer),
+    tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
+    createToken: (name, scope) => post('/api/v1/tokens', { name, scope }),
+    revokeToken: async (name) => {
+      await transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, {});
+    },
+  };
+}
+
+type UserCalls = Pick<
+  ApiClient,
+  | 'users'
+  | 'putUser'
+  | 'removeUser'
+  | 'endSessions'
+  | 'createSignInCode'
+  | 'signIn'
+  | 'session'
+  | 'signOut'
+  | 'changePassword'
+>;
+
+function userCalls(transport: Transport, change: Change): UserCalls {
+  const call = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
+    transport.request(method, path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
+  const pathOf = (name: string): string => `/api/v1/users/${segment(name)}`;
+  return {
+    users: () => call('GET', '/api/v1/users'),
+    putUser: (name, password, scope) => change(pathOf(name), { password, scope }, null, 'PUT'),
+    removeUser: (name) => change(pathOf(name), undefined, null, 'DELETE'),
+    endSessions: (name) => change(`${pathOf(name)}/sessions`, undefined, null, 'DELETE'),
+    createSignInCode: (name) => call('POST', '/api/v1/session/codes', { name }),
+    signIn: (by) => call('POST', '/api/v1/session', by),
+    session: () => call('GET', '/api/v1/session'),
+    signOut: async () => {
+      await call('DELETE', '/api/v1/session');
+    },
+    changePassword: (passwords) => call('PUT', '/api/v1/session/password', passwords),
+  };
+}
+
+type Change = (path: string, body: unknown, wait: Wait | null, method?: string) => Promise<CommandAnswer>;
+
+const rehearsalCalls = (change: Change): Pick<ApiClient, 'rehearse' | 'reportRehearsal'> => ({
+  rehearse: (node, wait) => change(`/api/v1/nodes/${segment(node)}/rehearse`, undefined, wait),
+  reportRehearsal: (node, report) => change(`/api/v1/nodes/${segment(node)}/rehearsal`, report, null, 'PUT'),
+});
+
 /** A client of one node's API; `reason` is why it changes what it changes, for the journal. Nothing is connected until the first call; there is nothing to close. */
 export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   const transport = createTransport(endpoint);
@@ -155,6 +245,8 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     followStream(transport, path, query, signal);
   return {
     ...ringCalls(transport),
+    ...accessCalls(transport),
+    ...userCalls(transport, change),
     status: () => ask('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }),
     async *followStatus(signal) {
       for await (const message of follow('/api/v1/status', {}, signal)) yield JSON.parse(message.data) as StatusView;
@@ -185,7 +277,9 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     standby: (nodes, stopServices, wait) => change('/api/v1/nodes/standby', { nodes, stopServices }, wait),
     unstandby: (nodes, wait) => change('/api/v1/nodes/unstandby', { nodes }, wait),
     fence: (node, confirm, wait) => change(`/api/v1/nodes/${segment(node)}/fence`, { confirm }, wait),
+    ...rehearsalCalls(change),
     recovery: () => ask('/api/v1/recovery'),
+    examine: () => question('POST', '/api/v1/doctor'),
     recover: (confirm, wait) => change('/api/v1/recovery', { confirm }, wait),
     maintenance: (body, wait) => change('/api/v1/maintenance', body, wait),
     hold: (verb, resource, wait) => change(`/api/v1/resources/${segment(resource)}/${verb}`, undefined, wait),
@@ -193,18 +287,12 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     ticket: (ticket, state, wait) => change(`/api/v1/tickets/${segment(ticket)}`, { state }, wait),
     cleanup: (resource, node, wait) =>
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
-    leave: (wait) => change('/api/v1/leave', {}, wait),
+    leave: (stopServices, wait) => change('/api/v1/leave', { stopServices }, wait),
     announceRestart: (withinMs) =>
       transport.request('POST', '/api/v1/announce-restart', {
         body: { withinMs },
         timeoutMs: ANNOUNCEMENT_TIMEOUT_MS,
       }) as Promise<CommandAnswer>,
     certificate: () => ask('/api/v1/certificate'),
-    tokens: () => ask('/api/v1/tokens'),
-    createToken: (name, scope) =>
-      transport.request('POST', '/api/v1/tokens', { body: { name, scope } }) as Promise<CreatedToken>,
-    revokeToken: async (name) => {
-      await transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, {});
-    },
   };
 }

@@ -1,9 +1,15 @@
+export { type Invitation, parseInvitation } from '../invitation.ts';
 export type {
   CertificateView,
   CommandAnswer,
   ConfigurationInForce,
+  CreatedInvitation,
+  CreatedSession,
   CreatedToken,
   EventList,
+  LinkTrend,
+  PeerView,
+  SessionView,
   TokenScope,
   TokenSummary,
 } from '../schemas.ts';

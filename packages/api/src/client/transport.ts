@@ -1,17 +1,18 @@
 /**
  * One HTTP exchange with the API, over the unix socket or over TLS.
  *
- * Over TLS the server is known by the fingerprint of its certificate alone: no authority signs it, so
- * nothing but the pinned fingerprint is trusted, and nothing is sent before it was compared.
+ * Over TLS the server is known by a pinned fingerprint: that of the authority of its cluster, or that of its own certificate. Nothing
+ * else is trusted, no time of validity is looked at, and nothing is sent before it was compared.
  */
-import { type IncomingMessage, request as sendRequest } from 'node:http';
+import type { X509Certificate } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { request as sendRequest } from '../node-http.ts';
 import { CALLER_HEADER } from '../proxy/messages.ts';
 import type { Problem } from '../schemas.ts';
 
-/** Where the API is. `user`: who asks over the socket, for the journal. `fingerprint` is SHA-256 of the certificate in hexadecimal, with or without colons. */
+/** Where the API is. `user`: who asks over the socket, for the journal. `fingerprint` is SHA-256 of a certificate in hexadecimal, with or without colons: the node's, or that of the authority that has issued it. */
 export type Endpoint =
   | { readonly socketPath: string; readonly user?: string }
   | { readonly url: string; readonly token: string; readonly fingerprint: string };
@@ -44,6 +45,12 @@ const normalizeFingerprint = (text: string): string =>
     .replaceAll(':', '')
     .toUpperCase();
 
+/** The authority that vouches for the certificate, where it came with it. */
+function authorityOf(certificate: X509Certificate): X509Certificate | null {
+  const issuer = certificate.issuerCertificate;
+  return issuer && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey) ? issuer : null;
+}
+
 const whereIs = (endpoint: Endpoint): string => ('socketPath' in endpoint ? endpoint.socketPath : endpoint.url);
 
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
@@ -54,6 +61,16 @@ const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   ECONNRESET: 'the connection was closed before the answer',
 };
 
+/** What helps better than the remedy of every unreachable API. */
+function remedyOf(errno: string): { readonly remedy?: string } {
+  if (errno === 'EACCES' || errno === 'EPERM') return { remedy: 'Run the command as root, or use --url with a token.' };
+  if (errno !== 'ENOENT') return {};
+  return {
+    remedy:
+      'See whether the service runs: systemctl status nyxd. A host that is in no cluster yet founds one with nyxctl setup, or joins one with nyxctl join.',
+  };
+}
+
 function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   if (cause instanceof NyxError) return cause;
   const errno = (cause as NodeJS.ErrnoException).code ?? '';
@@ -61,9 +78,7 @@ function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   return new NyxError('NYX_API_UNREACHABLE', `The API does not answer at ${whereIs(endpoint)}: ${because}.`, {
     cause,
     data: { errno },
-    ...(errno === 'EACCES' || errno === 'EPERM'
-      ? { remedy: 'Run the command as root, or use --url with a token.' }
-      : {}),
+    ...remedyOf(errno),
   });
 }
 
@@ -77,7 +92,7 @@ function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
       }
       const { hostname, port } = new URL(endpoint.url);
       const host = hostname.replace(/^\[|\]$/g, '');
-      const socket = connectTls({
+      const socket = process.getBuiltinModule('node:tls').connect({
         host,
         port: port === '' ? DEFAULT_PORT : Number(port),
         ...(isIP(host) === 0 ? { servername: host } : {}),
@@ -85,8 +100,12 @@ function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
         minVersion: 'TLSv1.2',
       });
       socket.once('secureConnect', () => {
-        const shown = socket.getPeerCertificate().fingerprint256 ?? '';
-        if (normalizeFingerprint(shown) === normalizeFingerprint(endpoint.fingerprint)) return resolve(socket);
+        const certificate = socket.getPeerX509Certificate();
+        const known = certificate ? [certificate, authorityOf(certificate) ?? certificate] : [];
+        const fingerprints = known.map(({ fingerprint256 }) => fingerprint256);
+        const pinned = normalizeFingerprint(endpoint.fingerprint);
+        if (fingerprints.some((each) => normalizeFingerprint(each) === pinned)) return resolve(socket);
+        const shown = fingerprints.at(-1) ?? '';
         const message = `${endpoint.url} shows the certificate ${shown}, not ${endpoint.fingerprint}.`;
         socket.destroy(
           new NyxError('NYX_API_CERTIFICATE_MISMATCH', message, { data: { shown, expected: endpoint.fingerprint } }),

@@ -3,14 +3,15 @@
  */
 
 import { mkdir, unlink } from 'node:fs/promises';
-import { createServer as createPlainServer, type RequestListener, type Server } from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
-import { type AddressInfo, connect, isIPv6, type Socket } from 'node:net';
+import type { RequestListener } from 'node:http';
+import { createSecureServer, type ServerHttp2Session } from 'node:http2';
+import { type AddressInfo, connect, isIPv6, type Server as NetServer, type Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { createServer as createPlainServer } from '../node-http.ts';
 import type { Seats } from '../proxy/seats.ts';
 import { problemOf } from '../server/problem.ts';
-import type { ServerCertificate } from './certificate.ts';
+import type { ShownCertificate } from './certificate.ts';
 import { isMissing } from './stored-file.ts';
 
 export interface Listener {
@@ -20,23 +21,31 @@ export interface Listener {
   close(): Promise<void>;
 }
 
+/** The listener for everybody else. */
+export interface TlsListener extends Listener {
+  /** Shows another certificate to whoever connects from now on. */
+  renew(certificate: ShownCertificate): void;
+}
+
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** How long an answer to a slow client may hold up the end of the manager. */
 const CLOSE_GRACE_MS = 500;
 /** A connection that says nothing for so long is closed. */
 const HEADERS_TIMEOUT_MS = 10_000;
 /** How long a whole request may take to arrive. */
-const REQUEST_TIMEOUT_MS = 60_000;
+export const REQUEST_TIMEOUT_MS = 60_000;
 const PATIENCE = {
   headersTimeout: HEADERS_TIMEOUT_MS,
   requestTimeout: REQUEST_TIMEOUT_MS,
   connectionsCheckingInterval: 1000,
 } as const;
 
-type AnyServer = Pick<
-  Server,
-  'listen' | 'once' | 'off' | 'on' | 'close' | 'closeAllConnections' | 'closeIdleConnections' | 'address'
->;
+/** Of HTTP/2: so many requests may be under way on one connection. A browser shares one among its tabs, and each has a stream open. */
+const STREAMS_MAX = 100;
+/** A connection of HTTP/2 on which nothing has passed for so long is closed. */
+const SESSION_TIMEOUT_MS = 30_000;
+
+type AnyServer = Pick<NetServer, 'listen' | 'once' | 'off' | 'on' | 'close' | 'address'>;
 
 /** Answers what is no HTTP at all with a problem too, and ends the connection. */
 function answerGarbage(server: AnyServer): void {
@@ -63,14 +72,14 @@ const listening = (server: AnyServer, begin: () => void): Promise<void> =>
   });
 
 /** Stops listening at once, and lets answers that are on their way arrive before it ends every connection. */
-const closing = (server: AnyServer): Promise<void> =>
+const closing = (server: AnyServer, endIdle: () => void, endAll: () => void): Promise<void> =>
   new Promise((resolve) => {
-    const impatience = setTimeout(() => server.closeAllConnections(), CLOSE_GRACE_MS);
+    const impatience = setTimeout(endAll, CLOSE_GRACE_MS);
     server.close(() => {
       clearTimeout(impatience);
       resolve();
     });
-    server.closeIdleConnections();
+    endIdle();
   });
 
 /** Whether somebody accepts connections at a socket's path. */
@@ -113,7 +122,13 @@ export async function listenOnSocket(path: string, handle: RequestListener): Pro
       process.umask(before);
     }
   });
-  return { address: path, close: () => closing(server) };
+  const close = () =>
+    closing(
+      server,
+      () => server.closeIdleConnections(),
+      () => server.closeAllConnections(),
+    );
+  return { address: path, close };
 }
 
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
@@ -122,26 +137,46 @@ const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   EACCES: 'this user may not use that port',
 };
 
-/** Listens with TLS, where each connection takes one of the seats. Throws `NYX_API_LISTENER_DOWN` where the address cannot be used. */
+const secureContext = ({ keyPem, certificatePem }: ShownCertificate) =>
+  ({ key: keyPem, cert: certificatePem, minVersion: 'TLSv1.2' }) as const;
+
+/**
+ * Listens with TLS for HTTP/2 and HTTP/1.1, where each connection takes one of the seats. Throws `NYX_API_LISTENER_DOWN` where the address
+ * cannot be used.
+ *
+ * A browser opens six connections of HTTP/1.1 at most, and each page of the console keeps one: the seventh would not load.
+ */
 export async function listenWithTls(
   bind: { readonly host: string; readonly port: number },
-  certificate: Pick<ServerCertificate, 'keyPem' | 'certificatePem'>,
-  seats: Pick<Seats, 'take' | 'leave'>,
+  certificate: ShownCertificate,
+  seats: Pick<Seats<Socket>, 'take' | 'leave'>,
   handle: RequestListener,
-): Promise<Listener> {
-  const server = createTlsServer(
-    {
-      key: certificate.keyPem,
-      cert: certificate.certificatePem,
-      minVersion: 'TLSv1.2',
-      handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
-      ...PATIENCE,
-    },
-    handle,
-  );
+): Promise<TlsListener> {
+  const server = createSecureServer({
+    ...secureContext(certificate),
+    handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
+    allowHTTP1: true,
+    settings: { maxConcurrentStreams: STREAMS_MAX },
+  });
+  Object.assign(server, PATIENCE);
+  // Requests and answers of HTTP/2 are used as those of HTTP/1.1 are, which is what they are made for.
+  server.on('request', (request, response) => handle(request as never, response as never));
+  const connections = new Set<Socket>();
+  const sessions = new Set<ServerHttp2Session>();
   server.on('connection', (connection: Socket) => {
-    seats.take(connection);
-    connection.once('close', () => seats.leave(connection));
+    seats.take(connection, connection.remoteAddress);
+    connections.add(connection);
+    connection.once('close', () => {
+      seats.leave(connection);
+      connections.delete(connection);
+    });
+  });
+  server.on('session', (session) => {
+    sessions.add(session);
+    session.once('close', () => sessions.delete(session));
+    session.setTimeout(SESSION_TIMEOUT_MS, () => session.close());
+    // What is wrong with a session ends it, and is the business of its client.
+    session.on('error', () => {});
   });
   // A handshake that fails is the business of whoever tried it.
   server.on('tlsClientError', (_error, socket) => socket.destroy());
@@ -156,5 +191,15 @@ export async function listenWithTls(
     throw new NyxError(code, `The API cannot listen on ${shown(bind.port)}: ${because}.`, { cause, data: { errno } });
   }
   const { port } = server.address() as AddressInfo;
-  return { address: shown(port), close: () => closing(server) };
+  const endIdle = (): void => {
+    for (const session of sessions) session.close();
+  };
+  const endAll = (): void => {
+    for (const connection of connections) connection.destroy();
+  };
+  return {
+    address: shown(port),
+    close: () => closing(server, endIdle, endAll),
+    renew: (other) => server.setSecureContext(secureContext(other)),
+  };
 }

@@ -5,26 +5,33 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { type Log, NyxError } from '@nyx/foundation';
-import type { MessageFromProxy, MessageToProxy, ProxyTask } from '../proxy/messages.ts';
-import type { Listener } from './listener.ts';
-import type { TokenStore } from './token-store.ts';
+import type { KnownCaller, MessageFromProxy, MessageToProxy, ProxyTask } from '../proxy/messages.ts';
+import type { ShownCertificate } from './certificate.ts';
+import type { TlsListener } from './listener.ts';
+
+/** Who is let in. `onChange` calls its listener after each change, which is done once all listeners are. */
+export interface KnownCallers {
+  stored(): readonly KnownCaller[];
+  onChange(listener: () => Promise<void>): void;
+}
 
 /** For what describes the connections; the bytes on their way lie outside of the heap. */
 const HEAP_MEGABYTES = 256;
 const RESTART_AFTER_MS = 1000;
 
 /** The thread as the manager has it: kept up, and told of every change of the tokens. */
-class ProxyThread implements Listener {
+class ProxyThread implements TlsListener {
   readonly #program: URL;
-  readonly #task: Omit<ProxyTask, 'tokens'>;
-  readonly #tokens: TokenStore;
+  #task: Omit<ProxyTask, 'tokens'>;
+  readonly #tokens: KnownCallers;
   readonly #log: Log;
   #thread: Worker | null = null;
-  #taken: (() => void) | null = null;
+  /** Who waits until the thread goes by what it was told, in the order of the telling. */
+  #telling: (() => void)[] = [];
   #isClosed = false;
   address = '';
 
-  constructor(program: URL, task: Omit<ProxyTask, 'tokens'>, tokens: TokenStore, log: Log) {
+  constructor(program: URL, task: Omit<ProxyTask, 'tokens'>, tokens: KnownCallers, log: Log) {
     this.#program = program;
     this.#task = task;
     this.#tokens = tokens;
@@ -46,7 +53,7 @@ class ProxyThread implements Listener {
     let isListening = false;
     let reason = 'its thread ended';
     thread.on('message', (message: MessageFromProxy) => {
-      if (message.type === 'tokens-taken') this.#taken?.();
+      if (message.type === 'tokens-taken') this.#telling.shift()?.();
       else if (message.type === 'not-listening') reject(new NyxError('NYX_API_LISTENER_DOWN', message.reason));
       else {
         isListening = true;
@@ -59,7 +66,7 @@ class ProxyThread implements Listener {
     });
     thread.once('exit', () => {
       this.#thread = null;
-      this.#taken?.();
+      for (const told of this.#telling.splice(0)) told();
       reject(new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable from elsewhere: ${reason}.`));
       if (isListening && !this.#isClosed) void this.#restart(reason);
     });
@@ -77,10 +84,14 @@ class ProxyThread implements Listener {
   async #tellTokens(): Promise<void> {
     if (this.#thread === null) return;
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.#taken = resolve;
+    this.#telling.push(resolve);
     this.#thread.postMessage({ type: 'tokens', tokens: this.#tokens.stored() } satisfies MessageToProxy);
     await promise;
-    this.#taken = null;
+  }
+
+  renew(certificate: ShownCertificate): void {
+    this.#task = { ...this.#task, certificate };
+    this.#thread?.postMessage({ type: 'certificate', certificate } satisfies MessageToProxy);
   }
 
   async close(): Promise<void> {
@@ -97,9 +108,9 @@ class ProxyThread implements Listener {
 export async function startProxy(
   program: URL,
   task: Omit<ProxyTask, 'tokens'>,
-  tokens: TokenStore,
+  tokens: KnownCallers,
   log: Log,
-): Promise<Listener> {
+): Promise<TlsListener> {
   const proxy = new ProxyThread(program, task, tokens, log);
   await proxy.begin();
   return proxy;

@@ -7,18 +7,24 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ClusterService, Warning } from '@nyx/crm/contract';
+import type { ClusterService, Doctor, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { CertificateView } from '../schemas.ts';
 import { createApi } from '../server/create-api.ts';
-import { openCertificate } from './certificate.ts';
-import { type Listener, listenOnSocket } from './listener.ts';
-import { startProxy } from './proxy-thread.ts';
+import { type CertificateSource, currentCertificate, type ServerCertificate } from './certificate.ts';
+import { type InvitationStore, openInvitationStore } from './invitation-store.ts';
+import { listenOnSocket, type TlsListener } from './listener.ts';
+import { type KnownCallers, startProxy } from './proxy-thread.ts';
+import { Sessions } from './sessions.ts';
 import { openTokenStore, type TokenStore } from './token-store.ts';
 
 export interface StartApiOptions {
   readonly service: ClusterService;
-  readonly nodeName: string;
+  readonly doctor: Doctor;
+  /** The replicated disks of this host, for its metrics. */
+  readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
+  /** What the certificate of the TLS listener follows from, as it is at the moment. */
+  readonly certificateSource: () => Promise<CertificateSource>;
   readonly log: Log;
   readonly wallClock: WallClock;
   readonly random: Random;
@@ -30,11 +36,20 @@ export interface StartApiOptions {
   readonly tls?: { readonly host: string; readonly port: number } | null;
   /** The program of the thread that takes what comes over TLS; it calls `serveProxy`. */
   readonly proxyProgram: URL;
+  /** Where the files of the console are; without them there is none, and the API answers all the same. */
+  readonly consoleDirectory?: string;
+  /** The program of the thread that issues the certificate of this node; it calls `serveIssue`. */
+  readonly issuerProgram: URL;
 }
 
 export interface StartedApi {
   readonly socketPath: string;
   certificate(): CertificateView;
+  /**
+   * Looks whether another certificate has to be shown, and shows it to whoever connects from now on: a month before its end, where the node has
+   * another name or address, or the cluster another key, and where people have put one there. To be called every now and then. Never rejects.
+   */
+  renewCertificate(): Promise<void>;
   /** What is wrong with the API itself; the status has it too. */
   warnings(): readonly Warning[];
   /** Ends every request and stream, stops listening and removes the socket. */
@@ -45,17 +60,25 @@ export const API_SOCKET_PATH = '/run/nyx/api.sock';
 export const API_DIRECTORY = '/var/lib/nyx/api';
 export const API_PORT = 2224;
 
-/** Stands in for tokens that cannot be read: knows none, and says why when it is to change. */
-function unusableTokens(reason: NyxError): TokenStore {
+/** Stands in for what cannot be read: knows nobody, and says why when that is to change. */
+function unusable(reason: NyxError): TokenStore & InvitationStore {
   const refuse = async (): Promise<never> => {
     throw reason;
   };
-  return { list: () => [], stored: () => [], create: refuse, revoke: refuse, onChange: () => {} };
+  return { list: () => [], stored: () => [], create: refuse, revoke: refuse, use: refuse, onChange: () => {} };
 }
+
+/** All who are let in, whichever file they are kept in. */
+const knownCallers = (...stores: readonly KnownCallers[]): KnownCallers => ({
+  stored: () => stores.flatMap((store) => store.stored()),
+  onChange: (listener) => {
+    for (const store of stores) store.onChange(listener);
+  },
+});
 
 class ApiParts {
   readonly #warnings: Warning[] = [];
-  certificate: CertificateView = { fingerprint: null, address: null };
+  certificate: CertificateView = { fingerprint: null, expires: null, authority: null, address: null };
 
   get warnings(): readonly Warning[] {
     return this.#warnings;
@@ -73,60 +96,129 @@ class ApiParts {
   }
 }
 
-/** Listens with TLS, where that is wanted and can be. */
-async function startTls(
-  options: StartApiOptions,
-  paths: { readonly directory: string; readonly socketPath: string },
-  tokens: TokenStore,
-  parts: ApiParts,
-): Promise<Listener | null> {
-  const bind = options.tls === undefined ? { host: '0.0.0.0', port: API_PORT } : options.tls;
-  if (bind === null) return null;
-  try {
-    const certificate = await openCertificate(paths.directory, options.nodeName, options.wallClock);
-    const task = { bind, certificate, socketPath: paths.socketPath };
-    const proxy = await startProxy(options.proxyProgram, task, tokens, options.log);
-    parts.certificate = { fingerprint: certificate.fingerprint, address: proxy.address };
-    options.log.log('info', 'The API listens', { address: proxy.address, fingerprint: certificate.fingerprint });
-    return proxy;
-  } catch (error) {
-    parts.warn(error, options.log);
-    return null;
+/** The TLS listener with the certificate that it shows. */
+class TlsPart {
+  readonly #look: () => Promise<ServerCertificate>;
+  readonly #parts: ApiParts;
+  readonly #log: Log;
+  #shown: ServerCertificate | null = null;
+  #listener: TlsListener | null = null;
+  #trouble: string | null = null;
+  #renewal: Promise<void> | null = null;
+
+  constructor(look: () => Promise<ServerCertificate>, parts: ApiParts, log: Log) {
+    this.#look = look;
+    this.#parts = parts;
+    this.#log = log;
+  }
+
+  /** Listens where it can; else the status says why not. */
+  async start(listen: (certificate: ServerCertificate) => Promise<TlsListener>): Promise<void> {
+    try {
+      const certificate = await this.#look();
+      this.#listener = await listen(certificate);
+      this.#tell(certificate, this.#listener.address);
+    } catch (error) {
+      this.#parts.warn(error, this.#log);
+    }
+  }
+
+  /** Whoever asks while it looks is told with the others. */
+  renew(): Promise<void> {
+    this.#renewal ??= this.#renew().finally(() => {
+      this.#renewal = null;
+    });
+    return this.#renewal;
+  }
+
+  async #renew(): Promise<void> {
+    if (this.#listener === null) return;
+    try {
+      const certificate = await this.#look();
+      this.#trouble = null;
+      if (certificate.certificatePem === this.#shown?.certificatePem) return;
+      this.#listener.renew(certificate);
+      this.#tell(certificate, this.#listener.address);
+    } catch (error) {
+      const reason = (error as Error).message;
+      if (reason !== this.#trouble) this.#log.log('warn', 'The API goes on with its former certificate', { reason });
+      this.#trouble = reason;
+    }
+  }
+
+  #tell(certificate: ServerCertificate, address: string): void {
+    const { fingerprint, expires, authorityPem: authority } = certificate;
+    this.#shown = certificate;
+    this.#parts.certificate = { fingerprint, expires, authority, address };
+    this.#log.log('info', 'The API listens', { address, fingerprint, expires });
+  }
+
+  async close(): Promise<void> {
+    await this.#listener?.close();
   }
 }
 
 /** Resolves once the socket listens, and TLS too where it could. Rejects with `NYX_API_SOCKET_IN_USE` among others. */
 export async function startApi(options: StartApiOptions): Promise<StartedApi> {
-  const { service, log } = options;
+  const { service, doctor, volumes, log } = options;
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
-  let tokens: TokenStore;
-  try {
-    await mkdir(directory, { recursive: true, mode: 0o700 });
-    tokens = await openTokenStore(join(directory, 'tokens.json'), options);
-  } catch (error) {
-    tokens = unusableTokens(parts.warn(error, log));
-  }
+  /** A file that cannot be used costs what is in it, and nothing else. */
+  const opened = async <Store>(open: () => Promise<Store>): Promise<Store | ReturnType<typeof unusable>> => {
+    try {
+      await mkdir(directory, { recursive: true, mode: 0o700 });
+      return await open();
+    } catch (error) {
+      return unusable(parts.warn(error, log));
+    }
+  };
+  const tokens = await opened(() => openTokenStore(join(directory, 'tokens.json'), options));
+  const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
+  const sessions = new Sessions(options);
+  // A store that cannot be read may have tokens, whose bearers know this node by its certificate.
+  const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
+  const look = async (): Promise<ServerCertificate> =>
+    currentCertificate({ ...options, directory }, await options.certificateSource(), isPinned());
+  const tls = new TlsPart(look, parts, log);
+  const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
     service,
+    doctor,
+    volumes,
     tokens,
+    invitations,
+    sessions,
     log,
-    certificate: () => parts.certificate,
+    // The socket answers a moment before anybody knows whether TLS does.
+    certificate: async () => {
+      await tlsTried.promise;
+      await tls.renew();
+      return parts.certificate;
+    },
     warnings: () => parts.warnings,
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API listens', { address: socketPath });
-  const proxy = await startTls(options, { directory, socketPath }, tokens, parts);
+  const bind = options.tls === undefined ? { host: '0.0.0.0', port: API_PORT } : options.tls;
+  if (bind !== null) {
+    const callers = knownCallers(tokens, invitations, sessions);
+    const { consoleDirectory = '' } = options;
+    await tls.start((certificate) =>
+      startProxy(options.proxyProgram, { bind, certificate, socketPath, consoleDirectory }, callers, log),
+    );
+  }
+  tlsTried.resolve();
   const close = async (): Promise<void> => {
     // The application first: it ends the streams in order, so that their readers know.
     await app.close();
-    await Promise.all([socket.close(), proxy?.close()]);
+    await Promise.all([socket.close(), tls.close()]);
   };
   let closed: Promise<void> | null = null;
   return {
     socketPath,
     certificate: () => parts.certificate,
+    renewCertificate: () => tls.renew(),
     warnings: () => parts.warnings,
     close: () => {
       closed ??= close();

@@ -4,33 +4,50 @@
  * The manager gets a request once it has arrived whole, framed anew and with nothing of the client's headers but what
  * the API reads: so nobody's slow body keeps it waiting, and nobody but the proxy says who asks.
  */
-import { type IncomingMessage, type ServerResponse, request as sendRequest } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Http2ServerRequest } from 'node:http2';
 import type { Socket } from 'node:net';
-import { pipeline } from 'node:stream';
+import { type Duplex, pipeline } from 'node:stream';
 import { isNyxError, NyxError } from '@nyx/foundation';
-import type { StoredToken } from '../io/token-store.ts';
+import { REQUEST_TIMEOUT_MS } from '../io/listener.ts';
+import { request as sendRequest } from '../node-http.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
-import { CALLER_HEADER, CONFIGURATION_BYTES_MAX, SCOPE_HEADER } from './messages.ts';
-import type { Seats } from './seats.ts';
-import type { TokenGuard } from './token-guard.ts';
+import { CALLER_HEADER, CONFIGURATION_BYTES_MAX, SCOPE_HEADER, SESSION_HEADER } from './messages.ts';
+import type { Pages } from './pages.ts';
+import { Seats } from './seats.ts';
+import type { AdmittedCaller, TokenGuard } from './token-guard.ts';
+
+/** So many requests are under way in all, streams included. */
+const REQUESTS = 256;
 
 /** What the API reads of a client's headers, besides the token. */
 const HEADERS_READ = ['accept', 'content-type', 'last-event-id'] as const;
+
+type Carrier = Pick<Duplex, 'destroyed' | 'destroy'>;
+
+/** What a request ends with: its stream of HTTP/2, or its connection. */
+const carrierOf = (request: IncomingMessage | Http2ServerRequest): Carrier =>
+  'stream' in request ? request.stream : request.socket;
 
 interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   /** By which it was let in; `null` where it needs none. */
-  readonly token: StoredToken | null;
+  readonly token: AdmittedCaller | null;
 }
 
 async function bodyOf(request: IncomingMessage): Promise<Buffer> {
   const parts: Buffer[] = [];
   let size = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    size += part.length;
-    if (size > CONFIGURATION_BYTES_MAX) throw new NyxError('NYX_API_BODY_TOO_LARGE', 'The body has more than 1 MiB.');
-    parts.push(part);
+  const impatience = setTimeout(() => carrierOf(request).destroy(), REQUEST_TIMEOUT_MS);
+  try {
+    for await (const part of request as AsyncIterable<Buffer>) {
+      size += part.length;
+      if (size > CONFIGURATION_BYTES_MAX) throw new NyxError('NYX_API_BODY_TOO_LARGE', 'The body has more than 1 MiB.');
+      parts.push(part);
+    }
+  } finally {
+    clearTimeout(impatience);
   }
   return Buffer.concat(parts);
 }
@@ -41,54 +58,64 @@ function answerProblem({ request, response }: Pick<Exchange, 'request' | 'respon
     return;
   }
   const problem = problemOf(error, pathOf(request.url ?? ''));
-  // Whoever is refused here pays for each try with a connection of its own, and keeps no seat.
-  response.writeHead(problem.status, { ...problemHeaders(problem), connection: 'close' });
+  // Whoever is refused here pays for each try with a connection of its own, and keeps no seat. With HTTP/2 others may be served over the same one.
+  const ending = request.httpVersionMajor >= 2 ? {} : { connection: 'close' };
+  response.writeHead(problem.status, { ...problemHeaders(problem), ...ending });
   response.end(JSON.stringify(problem));
 }
 
 export class Exchanges {
   readonly #socketPath: string;
   readonly #guard: TokenGuard;
-  readonly #seats: Pick<Seats, 'identify'>;
+  readonly #pages: Pages;
+  readonly #connections: Pick<Seats<Socket>, 'identify'>;
+  /** One connection of HTTP/2 carries many requests, so that seats for connections do not bound what the manager is asked at once. */
+  readonly #seats = new Seats<Carrier>(REQUESTS, (carrier) => carrier);
   readonly #underWay = new Set<Exchange>();
-  /** Connections whose request has no whole answer yet. */
-  readonly #busy = new WeakSet<Socket>();
+  /** What carries a request that has no whole answer yet. */
+  readonly #busy = new WeakSet<Carrier>();
 
-  constructor(socketPath: string, guard: TokenGuard, seats: Pick<Seats, 'identify'>) {
+  constructor(socketPath: string, guard: TokenGuard, pages: Pages, connections: Pick<Seats<Socket>, 'identify'>) {
     this.#socketPath = socketPath;
     this.#guard = guard;
-    this.#seats = seats;
+    this.#pages = pages;
+    this.#connections = connections;
   }
 
-  /** Answers a request, with what the manager says or with why it is not asked. */
+  /** Answers a request: with a page, with what the manager says, or with why it is not asked. */
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { socket } = request;
+    const carrier = carrierOf(request);
+    if (carrier.destroyed) return;
     // Whoever asks on without awaiting the answer could ask without bound.
-    if (this.#busy.has(socket)) {
-      socket.destroy();
+    if (this.#busy.has(carrier)) {
+      carrier.destroy();
       return;
     }
-    this.#busy.add(socket);
-    response.once('close', () => this.#busy.delete(socket));
+    this.#busy.add(carrier);
+    this.#seats.take(carrier, request.socket.remoteAddress);
+    response.once('close', () => {
+      this.#busy.delete(carrier);
+      this.#seats.leave(carrier);
+    });
+    if (this.#pages.answer(request, response)) return;
     try {
       const exchange = this.#begin(request, response);
       const body = await bodyOf(request);
-      if (socket.destroyed) return;
+      if (carrier.destroyed) return;
       // A body may take its time, and its token may be revoked meanwhile.
       this.#guard.admit(request);
       await this.#handOn(exchange, body);
     } catch (error) {
-      if (socket.destroyed) return;
+      if (carrier.destroyed) return;
       const unreachable = () => new NyxError('NYX_API_UNREACHABLE', 'The manager does not answer.', { cause: error });
       answerProblem({ request, response }, isNyxError(error) ? error : unreachable());
     }
   }
 
-  /** Ends what revoked tokens read, streams above all. A change that was asked for is answered, were it the revocation. */
+  /** Ends what revoked tokens and sessions that are over read, streams above all. A change that was asked for is answered, were it the revocation. */
   endRevoked(): void {
-    for (const { request, token } of this.#underWay) {
-      const isKnown = token === null || this.#guard.tokens.some(({ sha256 }) => sha256 === token.sha256);
-      if (!isKnown && request.method === 'GET') request.socket.destroy();
+    for (const { request } of this.#underWay) {
+      if (request.method === 'GET' && !this.#guard.isStillAdmitted(request)) carrierOf(request).destroy();
     }
   }
 
@@ -97,7 +124,10 @@ export class Exchanges {
     if (/[^\x21-\x7e]/.test(url))
       throw new NyxError('NYX_API_INVALID_REQUEST', 'The path has characters that no URL has.');
     const token = this.#guard.admit(request);
-    if (token !== null) this.#seats.identify(socket, token);
+    if (token !== null) {
+      this.#connections.identify(socket, token);
+      this.#seats.identify(carrierOf(request), token);
+    }
     const exchange = { request, response, token };
     this.#underWay.add(exchange);
     response.once('close', () => this.#underWay.delete(exchange));
@@ -110,6 +140,7 @@ export class Exchanges {
       const value = request.headers[name];
       return value === undefined ? [] : [[name, value] as const];
     });
+    const noteStatus = this.#guard.awaitVerdict(request);
     return new Promise((resolve, reject) => {
       const onward = sendRequest({
         socketPath: this.#socketPath,
@@ -123,11 +154,13 @@ export class Exchanges {
           'content-length': String(body.length),
           [CALLER_HEADER]: token?.name ?? 'nobody',
           [SCOPE_HEADER]: token?.scope ?? 'open',
+          ...(token?.expires ? { [SESSION_HEADER]: token.expires } : {}),
         },
       });
       onward.on('error', reject);
       response.once('close', () => onward.destroy());
       onward.once('response', (answer) => {
+        noteStatus(answer.statusCode ?? 500);
         const { connection: _, 'keep-alive': __, 'transfer-encoding': ___, ...headers } = answer.headers;
         response.writeHead(answer.statusCode ?? 500, headers);
         pipeline(answer, response, () => {});

@@ -4,19 +4,16 @@ import { describe, expect, it } from 'vitest';
 import { neighbourhoodOf, Seats } from './seats.ts';
 
 const COUNT = 8;
-const created = new Date(0).toISOString();
 
 /** Seats with whoever was sent away, in order. */
 function room() {
-  const seats = new Seats(COUNT);
+  const seats = new Seats<{ destroy(): unknown }>(COUNT, (guest) => guest);
   const left: string[] = [];
-  let port = 0;
   const arrive = (remoteAddress: string, token: string | null = null) => {
-    port += 1;
-    const connection = { remoteAddress, remotePort: port, destroy: () => left.push(token ?? remoteAddress) };
-    seats.take(connection);
+    const connection = { destroy: () => left.push(token ?? remoteAddress) };
+    seats.take(connection, remoteAddress);
     if (token !== null) {
-      seats.identify(connection, { name: token, scope: token.startsWith('admin') ? 'admin' : 'read', created });
+      seats.identify(connection, { name: token, scope: token.startsWith('admin') ? 'admin' : 'read' });
     }
     return connection;
   };

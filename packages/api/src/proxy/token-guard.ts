@@ -1,14 +1,16 @@
 /**
- * Who is let in from elsewhere: whoever shows a token of this node. What needs none is named here.
+ * Who is let in from elsewhere: whoever shows a token of this node, or of a session that a user has at any node. What needs none is named
+ * here.
  *
  * Addresses that keep sending wrong tokens are held off for a while; a right one is let in from there all the same, and
- * a request without any guesses nothing.
+ * a request without any guesses nothing. Passwords can be guessed, so an address that keeps sending wrong ones is held off with right ones too.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { type MonotonicClock, NyxError } from '@nyx/foundation';
-import type { StoredToken } from '../io/token-store.ts';
+import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import { pathOf } from '../server/problem.ts';
+import { isSessionToken, readSessionToken } from '../session-token.ts';
+import type { KnownCaller, TokenBearer } from './messages.ts';
 import { neighbourhoodOf } from './seats.ts';
 
 const FAILURES_MAX = 10;
@@ -16,7 +18,7 @@ const HOLD_OFF_MS = 60_000;
 /** Bounds the memory that strangers can make this hold; the oldest address is forgotten first. */
 const ADDRESSES_MAX = 1024;
 
-/** Counts wrong tokens by address. After ten within a minute the address waits for the rest of that minute. */
+/** Counts wrong tokens, or passwords, by address. After ten within a minute the address waits for the rest of that minute. */
 export class FailureLimit {
   readonly #clock: MonotonicClock;
   readonly #failures = new Map<string, { count: number; untilMs: number }>();
@@ -44,49 +46,112 @@ export class FailureLimit {
     const [oldest] = this.#failures.keys();
     if (this.#failures.size > ADDRESSES_MAX && oldest !== undefined) this.#failures.delete(oldest);
   }
+
+  /** What was counted last was none. */
+  takeBack(address: string): void {
+    const entry = this.#failures.get(address);
+    if (entry !== undefined && entry.count > 0) entry.count -= 1;
+  }
 }
 
 /** What is answered without a token: whether the node answers, and how to ask it. */
 export const OPEN_PATHS: readonly string[] = ['/healthz', '/openapi.json'];
+const SIGN_IN = 'POST /api/v1/session';
+/** Whoever asks for these shows a password. */
+const WITH_PASSWORD: readonly string[] = [SIGN_IN, 'PUT /api/v1/session/password'];
+const routeOf = ({ method, url = '' }: IncomingMessage): string => `${method} ${pathOf(url)}`;
+
+/** Who asks, as the manager is told. */
+export interface AdmittedCaller extends Pick<KnownCaller, 'name' | 'scope'> {
+  /** When the session ends, where it is one. */
+  readonly expires: string | null;
+}
 
 /** The token that `presented` is. Takes as long for a wrong one as for a right one. */
-export function tokenOf(presented: string, tokens: readonly StoredToken[]): StoredToken | null {
+export function tokenOf(presented: string, callers: readonly KnownCaller[]): TokenBearer | null {
   const digest = createHash('sha256').update(presented).digest();
-  let found: StoredToken | null = null;
-  for (const token of tokens) if (timingSafeEqual(Buffer.from(token.sha256, 'hex'), digest)) found = token;
+  let found: TokenBearer | null = null;
+  for (const caller of callers)
+    if ('sha256' in caller && timingSafeEqual(Buffer.from(caller.sha256, 'hex'), digest)) found = caller;
   return found;
 }
 
+const presentedBy = ({ headers }: IncomingMessage): string | undefined =>
+  /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '')?.[1];
+
 /** Says of each request from elsewhere whether it is let in, and by which token. */
 export class TokenGuard {
-  /** The tokens of the node as they are now. */
-  tokens: readonly StoredToken[];
-  readonly #limit: FailureLimit;
+  /** The tokens of the node and the users of the cluster as they are now. */
+  tokens: readonly KnownCaller[];
+  readonly #wallClock: WallClock;
+  readonly #wrongTokens: FailureLimit;
+  readonly #wrongPasswords: FailureLimit;
 
-  constructor(tokens: readonly StoredToken[], clock: MonotonicClock) {
+  constructor(tokens: readonly KnownCaller[], clock: MonotonicClock, wallClock: WallClock) {
     this.tokens = tokens;
-    this.#limit = new FailureLimit(clock);
+    this.#wallClock = wallClock;
+    this.#wrongTokens = new FailureLimit(clock);
+    this.#wrongPasswords = new FailureLimit(clock);
   }
 
-  /** The token that lets the request in; `null` where it needs none. Throws for any other. */
-  admit({ headers, method, url = '', socket }: IncomingMessage): StoredToken | null {
-    if (method === 'GET' && OPEN_PATHS.includes(pathOf(url))) return null;
-    const presented = /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '')?.[1];
-    if (presented !== undefined) {
-      return tokenOf(presented, this.tokens) ?? this.#refuse(neighbourhoodOf(socket.remoteAddress ?? ''));
+  /** Who is let in with the request; `null` where it needs no token. Throws for any other. */
+  admit(request: IncomingMessage): AdmittedCaller | null {
+    const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
+    if (WITH_PASSWORD.includes(routeOf(request))) refuseGuesser(this.#wrongPasswords, address, 'passwords');
+    if (isOpen(request)) return null;
+    const presented = presentedBy(request);
+    if (presented === undefined)
+      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The request has no header "Authorization: Bearer TOKEN".');
+    const caller = this.#callerBy(presented);
+    if (caller) return caller;
+    if (isSessionToken(presented)) {
+      // Its signature cannot be guessed, and a page that was left open may show it many times.
+      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session is over.', { remedy: 'Sign in again.' });
     }
-    throw new NyxError('NYX_API_UNAUTHENTICATED', 'The request has no header "Authorization: Bearer TOKEN".');
-  }
-
-  #refuse(address: string): never {
-    const waitMs = this.#limit.waitMs(address);
-    if (waitMs > 0) {
-      const retryAfterS = Math.ceil(waitMs / 1000);
-      const detail = `Too many wrong tokens came from ${address}; it may try another one in ${retryAfterS} s.`;
-      throw new NyxError('NYX_API_TOO_MANY_FAILURES', detail, { data: { retryAfterS } });
-    }
-    this.#limit.countFailure(address);
+    refuseGuesser(this.#wrongTokens, address, 'tokens');
+    this.#wrongTokens.countFailure(address);
     const detail = 'The token of the request is not known here; tokens are valid on the node that made them.';
     throw new NyxError('NYX_API_UNAUTHENTICATED', detail);
   }
+
+  /** Whether a request that was let in would be let in now too. */
+  isStillAdmitted(request: IncomingMessage): boolean {
+    return isOpen(request) || this.#callerBy(presentedBy(request) ?? '') !== null;
+  }
+
+  #callerBy(presented: string): AdmittedCaller | null {
+    if (!isSessionToken(presented)) {
+      const token = tokenOf(presented, this.tokens);
+      return token && { name: token.name, scope: token.scope, expires: null };
+    }
+    const owners = this.tokens.filter((caller) => 'sessionSecret' in caller);
+    const session = readSessionToken(presented, owners, this.#wallClock.epochMs());
+    if (session === null) return null;
+    const { name, scope } = session.user;
+    return { name, scope, expires: new Date(session.endMs).toISOString() };
+  }
+
+  /**
+   * Notes that a request is handed on. Its password counts as wrong until the status of the answer, which the returned function takes, says
+   * otherwise: so many at once are no more guesses than one after the other.
+   */
+  awaitVerdict(request: IncomingMessage): (status: number) => void {
+    if (!WITH_PASSWORD.includes(routeOf(request))) return () => {};
+    const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
+    this.#wrongPasswords.countFailure(address);
+    return (status) => {
+      if (status !== 401 && status !== 403) this.#wrongPasswords.takeBack(address);
+    };
+  }
+}
+
+const isOpen = (request: IncomingMessage): boolean =>
+  routeOf(request) === SIGN_IN || (request.method === 'GET' && OPEN_PATHS.includes(pathOf(request.url ?? '')));
+
+function refuseGuesser(limit: FailureLimit, address: string, what: 'tokens' | 'passwords'): void {
+  const waitMs = limit.waitMs(address);
+  if (waitMs === 0) return;
+  const retryAfterS = Math.ceil(waitMs / 1000);
+  const detail = `Too many wrong ${what} came from ${address}; it may try another one in ${retryAfterS} s.`;
+  throw new NyxError('NYX_API_TOO_MANY_FAILURES', detail, { data: { retryAfterS } });
 }

@@ -25,13 +25,14 @@ function resumeAfter(request: FastifyRequest, after: number): number {
 const PAGE = 100;
 
 /** What is told after `after`, page by page: first that entries are missing, where they are no longer kept. */
-function pagesAfter(service: ClusterService, after: number): () => string | null {
+export function pagesAfter(service: ClusterService, after: number): () => string | null {
   let last = after;
   return () => {
+    // Many look on while nothing happens, and each asks often.
+    if (service.eventsAfter(last).length === 0) return null;
     const { oldest, missed, events } = listAfter(service, last);
     const page = events.slice(0, PAGE);
     last = page.at(-1)?.seq ?? last;
-    if (page.length === 0) return null;
     const texts = page.map((entry) => eventText({ id: entry.seq, data: entry }));
     return [...(missed ? [eventText({ event: 'missed', data: { oldest } })] : []), ...texts].join('');
   };

@@ -1,7 +1,13 @@
 /** What concerns the answering node itself: leaving the cluster, announcing a restart, and the certificate of its TLS listener. */
 import { RESTART_WITHIN_MAX_MS, RESTART_WITHIN_MIN_MS } from '@nyx/crm/contract';
 import { Type } from 'typebox';
-import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand } from '../server/command-route.ts';
+import {
+  ChangeQuery,
+  COMMAND_RESPONSES,
+  carryOutCommand,
+  optionalBody,
+  StopServices,
+} from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }) => {
@@ -11,13 +17,17 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
       schema: {
         operationId: 'leaveCluster',
         summary: 'Move everything off this node and leave the cluster',
-        description: 'The service on this node ends afterwards; its peers know that it left and do not fence it.',
+        description:
+          'The service on this node ends afterwards; its peers know that it left and do not fence it. Refused where a service ' +
+          'would then run nowhere, unless `stopServices` is true.',
         tags: ['this node'],
         querystring: ChangeQuery,
+        body: optionalBody(Type.Object({ stopServices: StopServices }, { additionalProperties: false })),
         response: COMMAND_RESPONSES,
       },
     },
-    async ({ query }, reply) => carryOutCommand(service, { type: 'leave' }, query, reply),
+    async ({ body, query }, reply) =>
+      carryOutCommand(service, { type: 'leave', stopServices: body?.stopServices ?? false }, query, reply),
   );
 
   app.post(

@@ -1,20 +1,20 @@
 /** `nodes`: who is there, and sending nodes to standby, back, or into the dark. */
 import type { ClusterService } from '@nyx/crm/contract';
 import { Type } from 'typebox';
-import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand, requireKnownNode } from '../server/command-route.ts';
+import {
+  ChangeQuery,
+  COMMAND_RESPONSES,
+  carryOutCommand,
+  optionalBody,
+  requireKnownNode,
+  StopServices,
+} from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
-const NodeParams = Type.Object({ name: Type.String() });
-const StopServices = Type.Optional(
-  Type.Boolean({ default: false, description: 'Go on although a service would then run nowhere.' }),
-);
+export const NodeParams = Type.Object({ name: Type.String() });
 const Nodes = Type.Union([Type.Array(Type.String(), { minItems: 1 }), Type.Literal('all')], {
   description: 'Names of nodes, or `all`.',
 });
-
-/** Bodies that may be left out: fastify then gives null, which stands for an empty object. */
-const optionalBody = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
-  Type.Union([schema, Type.Null()]);
 
 type App = Parameters<RoutePlugin>[0];
 

@@ -7,7 +7,7 @@ import type { RoutePlugin } from '../server/route-options.ts';
 const literals = (union: { anyOf: readonly { const: string }[] }): readonly string[] =>
   union.anyOf.map((member) => member.const);
 
-export const rootRoutes: RoutePlugin = async (app, { service }) => {
+export const rootRoutes: RoutePlugin = async (app, { service, certificate, volumes }) => {
   const counts = new EventCounts();
   app.addHook(
     'onClose',
@@ -40,7 +40,15 @@ export const rootRoutes: RoutePlugin = async (app, { service }) => {
     },
     async (_request, reply) => {
       reply.type('text/plain; version=0.0.4; charset=utf-8').serializer((text: unknown) => String(text));
-      return formatMetrics(service.status(), counts, states);
+      const [{ expires }, replicated] = await Promise.all([certificate(), volumes()]);
+      return formatMetrics({
+        status: service.status(),
+        monitoring: service.monitoring(),
+        volumes: replicated,
+        counts,
+        certificateExpires: expires,
+        states,
+      });
     },
   );
 

@@ -1,10 +1,14 @@
-/** `GET status`: the whole status once, or as a stream of every change. */
+/** `GET status`: the whole status once, or as a stream of every change; and `GET live`, which has the journal too. */
 import { Type } from 'typebox';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import { type RouteOptions, type RoutePlugin, statusOf } from '../server/route-options.ts';
+import { pagesAfter } from './event-routes.ts';
 
 /** A stream of the status is for people's eyes: more often than this is noise. */
 const STATUS_INTERVAL_MS = 100;
+
+/** So often a stream for people says that this node still answers: a host without power closes no connection. */
+const ALIVE_INTERVAL_MS = 1000;
 
 /** The status as an event, made once for all who look on: it may be large, and they may be many. */
 class StatusFeed {
@@ -51,8 +55,86 @@ class StatusFeed {
   }
 }
 
+/** The signs of life, given to all who look on at once: so the node wakes once a second, however many they are. */
+class Signs {
+  readonly #readers = new Set<() => void>();
+  #timer: NodeJS.Timeout | null = null;
+
+  follow(reader: () => void): () => void {
+    this.#readers.add(reader);
+    this.#timer ??= setInterval(() => this.#give(), ALIVE_INTERVAL_MS);
+    return () => {
+      this.#readers.delete(reader);
+      if (this.#readers.size > 0 || this.#timer === null) return;
+      clearInterval(this.#timer);
+      this.#timer = null;
+    };
+  }
+
+  #give(): void {
+    for (const reader of this.#readers) reader();
+  }
+}
+
+/** What there is to tell of the status, once for each change. */
+function changesOf(feed: StatusFeed): () => string | null {
+  let told: string | null = null;
+  return () => {
+    const text = feed.text();
+    if (text === told) return null;
+    told = text;
+    return text;
+  };
+}
+
 export const statusRoutes: RoutePlugin = async (app, options) => {
   const feed = new StatusFeed(options);
+  const signs = new Signs();
+  app.get(
+    '/live',
+    {
+      schema: {
+        operationId: 'followCluster',
+        summary: 'The cluster as it changes: status, journal, and signs of life',
+        description:
+          'A stream of server-sent events. `status` has a `StatusView`, now and after each change, at most ten a second. Events ' +
+          'without a name are entries of the journal after `after`, as in `GET events`. `alive` comes every second and has the time ' +
+          'of this node: whoever misses three of them looks at old news.',
+        tags: ['status'],
+        querystring: Type.Object(
+          { after: Type.Integer({ minimum: 0, description: 'Only entries with a higher seq.' }) },
+          { additionalProperties: false },
+        ),
+        response: { 200: Type.String() },
+      },
+    },
+    async ({ query }, reply) => {
+      const status = changesOf(feed);
+      const entries = pagesAfter(options.service, query.after);
+      let isDue = true;
+      const alive = (): string | null => {
+        if (!isDue) return null;
+        isDue = false;
+        return eventText({ event: 'alive', data: { at: new Date().toISOString() } });
+      };
+      const next = (): string | null => {
+        const changed = status();
+        return changed === null ? (entries() ?? alive()) : `event: status\n${changed}`;
+      };
+      streamEvents(reply, options.streams, next, (wake) => {
+        const giveSign = (): void => {
+          isDue = true;
+          wake();
+        };
+        const stops = [feed.follow(wake), options.service.onEvent(wake), signs.follow(giveSign)];
+        return () => {
+          for (const stop of stops) stop();
+        };
+      });
+      return reply;
+    },
+  );
+
   app.get(
     '/status',
     {
@@ -66,14 +148,7 @@ export const statusRoutes: RoutePlugin = async (app, options) => {
     },
     async (request, reply) => {
       if (!acceptsEventStream(request)) return statusOf(options);
-      let told: string | null = null;
-      const next = (): string | null => {
-        const text = feed.text();
-        if (text === told) return null;
-        told = text;
-        return text;
-      };
-      streamEvents(reply, options.streams, next, (wake) => feed.follow(wake));
+      streamEvents(reply, options.streams, changesOf(feed), (wake) => feed.follow(wake));
       return reply;
     },
   );

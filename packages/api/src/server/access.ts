@@ -6,17 +6,17 @@
  */
 import { type Log, NyxError, printable } from '@nyx/foundation';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { CALLER_HEADER, SCOPE_HEADER } from '../proxy/messages.ts';
-import type { TokenScope } from '../schemas.ts';
+import { CALLER_HEADER, type KnownCaller, SCOPE_HEADER, SESSION_HEADER } from '../proxy/messages.ts';
+import type { SessionView } from '../schemas.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** What a token needs to ask for the route. Without it: `read` for GET, `admin` for the rest. */
-    scope?: TokenScope;
+    /** What whoever asks for the route needs. Without it: `read` for GET, `admin` for the rest. `join`: an invitation, and no token. */
+    scope?: KnownCaller['scope'];
   }
   interface FastifyRequest {
     /**
-     * By whom: the name of a token; on the local socket that of a user, by their own word, or `the local socket`; or `nobody` on routes that are
+     * By whom: the name of a token or a user of the cluster; on the local socket that of a user of the node, by their own word, or `the local socket`; or `nobody` on routes that are
      * open to everybody.
      */
     caller: string;
@@ -26,18 +26,34 @@ declare module 'fastify' {
 const LOCAL_CALLER = 'the local socket';
 const CALLER_MAX = 64;
 
-const scopeNeeded = ({ method, routeOptions }: FastifyRequest): TokenScope =>
+const scopeNeeded = ({ method, routeOptions }: FastifyRequest): KnownCaller['scope'] =>
   routeOptions.config?.scope ?? (method === 'GET' ? 'read' : 'admin');
 
 /** Whether the request comes from elsewhere. */
 export const isHandedOn = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean =>
   headers[SCOPE_HEADER] !== undefined;
 
+/** Who asks, what they may do, and until when where they have signed in. */
+export function sessionOf({ headers, caller }: Pick<FastifyRequest, 'headers' | 'caller'>): SessionView {
+  const expires = headers[SESSION_HEADER];
+  return {
+    name: caller,
+    scope: headers[SCOPE_HEADER] === 'read' ? 'read' : 'admin',
+    expires: expires === undefined ? null : String(expires),
+  };
+}
+
 function checkScope(request: FastifyRequest): void {
   const given = request.headers[SCOPE_HEADER];
-  if (given === 'open' || given === 'admin' || given === scopeNeeded(request)) return;
+  const needed = scopeNeeded(request);
+  if (given === needed || (needed !== 'join' && (given === 'open' || given === 'admin'))) return;
   const { caller } = request;
-  throw new NyxError('NYX_API_FORBIDDEN', `The token ${caller} may read only, and this request changes things.`, {
+  if (given === 'join' || needed === 'join') {
+    const detail =
+      given === 'join' ? 'An invitation lets a host join, and do nothing else.' : 'This takes an invitation.';
+    throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: 'Join with: nyxctl join ADDRESS' });
+  }
+  throw new NyxError('NYX_API_FORBIDDEN', `${caller} may read only, and this request changes things.`, {
     data: { token: caller },
   });
 }

@@ -5,15 +5,15 @@
 import { printable } from '@nyx/foundation';
 import type { FastifyInstance } from 'fastify';
 
-/** A document is read, not shown; its reader refuses control characters with their place. */
-const DOCUMENT_KEY = 'document';
+/** A document is read, not shown; its reader refuses control characters with their place. Passwords are nowhere shown. */
+const KEPT_AS_GIVEN: readonly string[] = ['document', 'password', 'old', 'new'];
 
 function cleaned(value: unknown): unknown {
   if (typeof value === 'string') return printable(value);
   if (Array.isArray(value)) return value.map(cleaned);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, content]) => [key, key === DOCUMENT_KEY ? content : cleaned(content)]),
+    Object.entries(value).map(([key, content]) => [key, KEPT_AS_GIVEN.includes(key) ? content : cleaned(content)]),
   );
 }
 

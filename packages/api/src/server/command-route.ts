@@ -25,6 +25,15 @@ export const ChangeQuery = Type.Object(
 );
 export type ChangeQuery = Static<typeof ChangeQuery>;
 
+/** What a body says that asks to empty nodes. */
+export const StopServices = Type.Optional(
+  Type.Boolean({ default: false, description: 'Go on although a service would then run nowhere.' }),
+);
+
+/** Bodies that may be left out: fastify then gives null, which stands for an empty object. */
+export const optionalBody = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
+  Type.Union([schema, Type.Null()]);
+
 /** The responses of a route that changes something, for the OpenAPI document. */
 export const COMMAND_RESPONSES = {
   200: Type.Ref('CommandAnswer', { description: 'Done: the cluster has settled.' }),

@@ -8,19 +8,25 @@ import * as contract from '@nyx/crm/contract';
 import { type Log, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
+import { doctorRoutes } from '../routes/doctor-routes.ts';
 import { eventRoutes } from '../routes/event-routes.ts';
 import { explanationRoutes } from '../routes/explanation-routes.ts';
+import { joiningRoutes } from '../routes/joining-routes.ts';
 import { localNodeRoutes } from '../routes/local-node-routes.ts';
 import { maintenanceRoutes } from '../routes/maintenance-routes.ts';
 import { nodeRoutes } from '../routes/node-routes.ts';
 import { recoveryRoutes } from '../routes/recovery-routes.ts';
+import { rehearsalRoutes } from '../routes/rehearsal-routes.ts';
 import { resourceRoutes } from '../routes/resource-routes.ts';
-import { ringRoutes } from '../routes/ring-routes.ts';
+import { ringRoutes, trendRoutes } from '../routes/ring-routes.ts';
 import { rootRoutes } from '../routes/root-routes.ts';
+import { sessionRoutes } from '../routes/session-routes.ts';
 import { simulationRoutes } from '../routes/simulation-routes.ts';
 import { statusRoutes } from '../routes/status-routes.ts';
 import { ticketRoutes } from '../routes/ticket-routes.ts';
 import { tokenRoutes } from '../routes/token-routes.ts';
+import { userRoutes } from '../routes/user-routes.ts';
+import { viewRoutes } from '../routes/view-routes.ts';
 import * as schemas from '../schemas.ts';
 import { guardAccess, isHandedOn } from './access.ts';
 import { cleanCallerTexts } from './caller-texts.ts';
@@ -43,8 +49,11 @@ const SHARED_SCHEMAS = [
   contract.NodeStatus,
   contract.LinkStatus,
   contract.InstanceStatus,
+  contract.RehearsalResult,
   contract.ResourceStatus,
+  contract.TakeoverGap,
   contract.FencingStatus,
+  contract.CopyStatus,
   contract.FailureStatus,
   contract.Warning,
   contract.Hold,
@@ -55,6 +64,8 @@ const SHARED_SCHEMAS = [
   contract.JournalEntry,
   contract.AwaitedNode,
   contract.Recovery,
+  contract.HostFinding,
+  contract.Examination,
   contract.CommandAcceptance,
   contract.CommandOutcome,
   contract.ConfigurationCheck,
@@ -74,7 +85,15 @@ const SHARED_SCHEMAS = [
   schemas.ConfigurationInForce,
   schemas.TokenSummary,
   schemas.CreatedToken,
+  schemas.CreatedInvitation,
+  contract.User,
+  schemas.CreatedSession,
+  schemas.SessionView,
+  schemas.SignInCode,
+  contract.NodeFiles,
   schemas.CertificateView,
+  schemas.PeerView,
+  schemas.LinkTrend,
   schemas.Health,
   schemas.Problem,
 ];
@@ -177,8 +196,11 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   await app.register(rootRoutes, routeOptions);
   const plugins = [
     statusRoutes,
+    viewRoutes,
     nodeRoutes,
     recoveryRoutes,
+    doctorRoutes,
+    rehearsalRoutes,
     maintenanceRoutes,
     resourceRoutes,
     eventRoutes,
@@ -188,7 +210,11 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
     explanationRoutes,
     localNodeRoutes,
     ringRoutes,
+    trendRoutes,
     tokenRoutes,
+    sessionRoutes,
+    userRoutes,
+    joiningRoutes,
   ];
   for (const plugin of plugins) await app.register(plugin, { ...routeOptions, prefix: '/api/v1' });
   await app.ready();

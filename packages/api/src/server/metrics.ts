@@ -1,10 +1,13 @@
 /**
- * The metrics of a node, in the text format of Prometheus.
+ * The metrics of a node: under Nyx's own names first, then under those that dashboards for Pacemaker know.
  *
  * Every series is there from the start, zeroes included: an alert on a series that appears only with
  * the trouble would miss its beginning. Units are base units (seconds).
  */
-import { JournalKind, type StatusView } from '@nyx/crm/contract';
+import { JournalKind, type MonitoringView, type ReplicatedVolume, type StatusView } from '@nyx/crm/contract';
+import { drbdMetrics } from './drbd-metrics.ts';
+import { haClusterMetrics } from './ha-cluster-metrics.ts';
+import { family, gauge, type Sample } from './metrics-text.ts';
 
 const KINDS = JournalKind.anyOf.map((member) => member.const);
 
@@ -24,25 +27,6 @@ export class EventCounts {
     return [...this.#counts];
   }
 }
-
-type Labels = Readonly<Record<string, string | number>>;
-type Sample = readonly [Labels, number];
-
-const escapeLabel = (value: string): string =>
-  value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
-
-const formatLabels = (labels: Labels): string => {
-  const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escapeLabel(String(value))}"`);
-  return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
-};
-
-function family(name: string, type: 'gauge' | 'counter', help: string, samples: readonly Sample[]): string {
-  const lines = samples.map(([labels, value]) => `${name}${formatLabels(labels)} ${value}`);
-  return [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines].join('\n');
-}
-
-const gauge = (name: string, help: string, value: number | boolean): string =>
-  family(name, 'gauge', help, [[{}, Number(value)]]);
 
 const countBy = (states: readonly string[], values: readonly string[]): Sample[] =>
   states.map((state) => [{ state }, values.filter((value) => value === state).length]);
@@ -76,8 +60,11 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
     ),
   );
   // What has failed is active by the records and does not run.
-  const active = status.resources.map(
-    ({ id, state, activeOn }): Sample => [{ resource: id }, state === 'failed' ? 0 : activeOn.length],
+  const active = status.resources.flatMap(({ id, state, activeOn }) =>
+    status.nodes.map(({ name }): Sample => {
+      const isActive = state !== 'failed' && activeOn.includes(name);
+      return [{ resource: id, node: name }, Number(isActive)];
+    }),
   );
   const dc = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.dc)]);
   const online = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.state === 'online')]);
@@ -85,9 +72,17 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
     family('nyx_nodes', 'gauge', 'Nodes by state.', countBy(states.node, nodes)),
     family('nyx_node_online', 'gauge', 'Whether the node may run resources.', online),
     family('nyx_node_dc', 'gauge', 'Whether the node is the DC.', dc),
+    family(
+      'nyx_node_state',
+      'gauge',
+      'The state of each node, as one of those it may have.',
+      status.nodes.flatMap((node) =>
+        states.node.map((state): Sample => [{ node: node.name, state }, Number(node.state === state)]),
+      ),
+    ),
     family('nyx_resources', 'gauge', 'Resources by state.', countBy(states.resource, resources)),
-    family('nyx_resource_active_nodes', 'gauge', 'Nodes where the resource is known to run.', active),
-    family('nyx_resource_fail_count', 'gauge', 'Remembered failures of a resource on a node.', failCounts),
+    family('nyx_resource_active', 'gauge', 'Whether the resource is known to run on the node.', active),
+    family('nyx_resource_failures', 'gauge', 'Remembered failures of a resource on a node.', failCounts),
   ];
 }
 
@@ -143,18 +138,56 @@ function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
   ];
 }
 
-/** All metrics, in a fixed order. `states` are every state that a node and a resource may have. */
-export function formatMetrics(
-  status: StatusView,
-  counts: EventCounts,
-  states: { readonly node: readonly string[]; readonly resource: readonly string[] },
-): string {
+/** What people rely on: whether it is there, and would still be if a node died. */
+function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: MonitoringView): string[] {
+  const gaps = takeoverGaps ?? [];
+  return [
+    family(
+      'nyx_service_down',
+      'gauge',
+      'Whether a top-level resource that should be there is known not to be.',
+      services.map(({ id, isAway }) => [{ service: id }, Number(isAway)]),
+    ),
+    family(
+      'nyx_takeover_missing',
+      'gauge',
+      'Whether a service would end with the node, because no other one could take over.',
+      nodes.map(({ name }) => [{ node: name }, Number(gaps.some(({ node }) => node === name))]),
+    ),
+  ];
+}
+
+/** What the metrics are made of. */
+export interface MetricsInput {
+  readonly status: StatusView;
+  readonly monitoring: MonitoringView;
+  /** The replicated disks of this host. */
+  readonly volumes: readonly ReplicatedVolume[];
+  readonly counts: EventCounts;
+  /** When the certificate of the TLS listener ends, as ISO 8601; null without one. */
+  readonly certificateExpires: string | null;
+  /** Every state that a node and a resource may have. */
+  readonly states: { readonly node: readonly string[]; readonly resource: readonly string[] };
+}
+
+/** All metrics, in a fixed order. */
+export function formatMetrics(input: MetricsInput): string {
+  const { status, monitoring, volumes, counts, certificateExpires, states } = input;
   const events = counts.entries().map(([kind, count]): Sample => [{ kind }, count]);
+  const expiresMs = certificateExpires === null ? Number.NaN : Date.parse(certificateExpires);
   return `${[
     ...clusterMetrics(status),
+    ...serviceMetrics(status, monitoring),
     ...memberMetrics(status, states),
     ...linkMetrics(status),
     ...fencingMetrics(status, counts),
+    gauge(
+      'nyx_certificate_expiry_timestamp_seconds',
+      'When the certificate of this node ends, in Unix time; NaN without one.',
+      expiresMs / 1000,
+    ),
     family('nyx_events_total', 'counter', 'Journal entries seen since this manager started.', events),
+    ...haClusterMetrics(status, monitoring),
+    ...drbdMetrics(volumes),
   ].join('\n')}\n`;
 }

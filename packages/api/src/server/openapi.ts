@@ -29,12 +29,17 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
     { name: 'simulation', description: 'What would happen if. Nothing is changed.' },
     { name: 'this node', description: 'The node that answers.' },
     { name: 'ring', description: 'What the ring of the answering node knows and does.' },
+    { name: 'users', description: 'Who may sign in, at every node.' },
     { name: 'tokens', description: 'Who may use the API of this node from elsewhere.' },
     { name: 'operation', description: 'For other programs.' },
   ],
   components: {
     securitySchemes: {
-      token: { type: 'http', scheme: 'bearer', description: 'Made with `nyxctl token create NAME`.' },
+      token: {
+        type: 'http',
+        scheme: 'bearer',
+        description: 'Made with `nyxctl token create NAME`, or by signing in.',
+      },
     },
   },
   security: [{ token: [] }],
@@ -90,7 +95,7 @@ export function completeDocument<Document extends object>(document: Document): D
   for (const [path, operations] of Object.entries(paths)) {
     for (const operation of Object.values(operations)) {
       completeOperation(operation);
-      if (OPEN_PATHS.includes(path)) operation.security = [];
+      if (OPEN_PATHS.includes(path) || operation.operationId === 'signIn') operation.security = [];
     }
   }
   return document;

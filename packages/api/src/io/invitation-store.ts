@@ -1,0 +1,75 @@
+/**
+ * The invitations of one node: which hosts may join the cluster through it, for a while.
+ *
+ * An invitation is shown once and kept by its digest. It is good for one host: the first that uses it may use it again until the
+ * cluster has met it, so that a try that broke off can go on.
+ */
+import { NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { Type } from 'typebox';
+import { INVITATION_SECRET_BYTES } from '../invitation.ts';
+import type { KnownCaller } from '../proxy/messages.ts';
+import { digestOfSecret, openDigestFile } from './digest-file.ts';
+
+const VALID_MS = 3_600_000;
+/** Whoever comes too late is told so for another while; then the invitation is as unknown as any other text. */
+const REMEMBERED_MS = 24 * VALID_MS;
+const INVITATIONS_MAX = 64;
+const NAME_BYTES = 4;
+
+const StoredInvitation = Type.Object({
+  name: Type.String(),
+  by: Type.String(),
+  expires: Type.String(),
+  /** The host that has used it, or `null`. */
+  node: Type.Union([Type.String(), Type.Null()]),
+  sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
+});
+
+export interface InvitationStore {
+  stored(): readonly KnownCaller[];
+  /** Resolves once the invitation is on disk and lets its bearer in. `by`: who invites. */
+  create(by: string): Promise<{ readonly secret: string; readonly expires: string }>;
+  /**
+   * Notes that `node` uses the invitation `name`. Resolves with who has invited it. Rejects with `NYX_API_INVITATION_OVER` where it has
+   * expired, or another host has used it.
+   */
+  use(name: string, node: string): Promise<string>;
+  onChange(listener: () => Promise<void>): void;
+}
+
+/** Opens the invitations at `path`; a file that is not there has none. Throws `NYX_API_STORED_FILE_INVALID`. */
+export async function openInvitationStore(
+  path: string,
+  { random, wallClock }: { readonly random: Random; readonly wallClock: WallClock },
+): Promise<InvitationStore> {
+  const form = { key: 'invitations', entry: StoredInvitation, entriesMax: INVITATIONS_MAX };
+  const { entries, change, onChange } = await openDigestFile(path, form);
+  const drawn = (count: number): Buffer => Buffer.from(random.bytes(count));
+  return {
+    stored: () => entries().map(({ name, sha256 }) => ({ name, scope: 'join', sha256 })),
+    async create(by) {
+      const secret = drawn(INVITATION_SECRET_BYTES).toString('base64url');
+      const nowMs = wallClock.epochMs();
+      const expires = new Date(nowMs + VALID_MS).toISOString();
+      const name = `invitation-${drawn(NAME_BYTES).toString('hex')}`;
+      await change((now) => [
+        ...now.filter((each) => Date.parse(each.expires) + REMEMBERED_MS > nowMs).slice(1 - INVITATIONS_MAX),
+        { name, by, expires, node: null, sha256: digestOfSecret(secret) },
+      ]);
+      return { secret, expires };
+    },
+    async use(name, node) {
+      const invitation = entries().find((each) => each.name === name);
+      const over = (why: string): NyxError => new NyxError('NYX_API_INVITATION_OVER', `The invitation ${why}.`);
+      if (invitation === undefined) throw over('is not known any more');
+      if (Date.parse(invitation.expires) <= wallClock.epochMs()) throw over(`was valid until ${invitation.expires}`);
+      await change((now) => {
+        const used = now.find((each) => each.name === name);
+        if (used?.node !== null && used?.node !== node) throw over(`was used by ${used?.node}`);
+        return now.map((each) => (each.name === name ? { ...each, node } : each));
+      });
+      return invitation.by;
+    },
+    onChange,
+  };
+}

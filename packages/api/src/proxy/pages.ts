@@ -1,0 +1,101 @@
+/**
+ * The console's files, which anybody may load: they hold nothing of the cluster. They are read once and served from memory, by the proxy alone.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { extname, join, relative } from 'node:path';
+import { pathOf } from '../server/problem.ts';
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.woff2': 'font/woff2',
+  '.json': 'application/json',
+};
+
+/** What is compressed lies beside its original, under its name and this. */
+const COMPRESSED = '.br';
+
+/**
+ * Nothing but these files runs, and nobody but this node is asked. No HSTS: a browser holds it for every port of a host, and the service
+ * that the cluster runs may be without TLS.
+ */
+const HEADERS: Readonly<Record<string, string>> = {
+  'content-security-policy': [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    "font-src 'self'",
+    "img-src 'self'",
+    "connect-src 'self'",
+    "manifest-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+    "require-trusted-types-for 'script'",
+    "trusted-types 'none'",
+  ].join('; '),
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'no-referrer',
+  'cross-origin-opener-policy': 'same-origin',
+  'cross-origin-resource-policy': 'same-origin',
+  'permissions-policy': 'camera=(), geolocation=(), microphone=()',
+};
+
+interface Page {
+  readonly body: Buffer;
+  readonly compressed: Buffer | null;
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+/** The files below a directory by their paths; none where it is not there. */
+function filesIn(directory: string): ReadonlyMap<string, Buffer> {
+  if (directory === '') return new Map();
+  try {
+    const entries = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+    const paths = entries.map((entry) => join(entry.parentPath, entry.name));
+    return new Map(paths.map((path) => [`/${relative(directory, path)}`, readFileSync(path)]));
+  } catch {
+    return new Map();
+  }
+}
+
+export class Pages {
+  readonly #pages = new Map<string, Page>();
+
+  /** `directory` has `index.html`, and in `assets/` what is named by its content and so never changes. */
+  constructor(directory: string) {
+    const files = filesIn(directory);
+    for (const [path, body] of files) {
+      if (path.endsWith(COMPRESSED)) continue;
+      const caching = path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache';
+      this.#pages.set(path === '/index.html' ? '/' : path, {
+        body,
+        compressed: files.get(path + COMPRESSED) ?? null,
+        headers: {
+          ...HEADERS,
+          'content-type': TYPES[extname(path)] ?? 'application/octet-stream',
+          'cache-control': caching,
+          vary: 'accept-encoding',
+        },
+      });
+    }
+  }
+
+  /** Answers a request for one of the files; false where it is for something else. */
+  answer({ method, url = '', headers }: IncomingMessage, response: ServerResponse): boolean {
+    const page = this.#pages.get(pathOf(url));
+    if (page === undefined || (method !== 'GET' && method !== 'HEAD')) return false;
+    const isCompressed = page.compressed !== null && /\bbr\b/.test(String(headers['accept-encoding'] ?? ''));
+    const body = isCompressed && page.compressed ? page.compressed : page.body;
+    response.writeHead(200, {
+      ...page.headers,
+      'content-length': String(body.length),
+      ...(isCompressed ? { 'content-encoding': 'br' } : {}),
+    });
+    response.end(method === 'HEAD' ? undefined : body);
+    return true;
+  }
+}

@@ -1,0 +1,166 @@
+/** `session`: signing in and out, who one is, and one's own password. */
+import { NyxError } from '@nyx/foundation';
+import type { FastifyRequest } from 'fastify';
+import { Type } from 'typebox';
+import type { Sessions } from '../io/sessions.ts';
+import { type CreatedSession, NewPassword, type SessionView, TakenPassword, UserName } from '../schemas.ts';
+import { sessionOf } from '../server/access.ts';
+import { optionalBody } from '../server/command-route.ts';
+import { pathOf } from '../server/problem.ts';
+import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
+
+/** As whom a code signs in where nobody is named: the user whom `nyxctl passwd` makes. */
+const USER_DEFAULT = 'hacluster';
+
+type App = Parameters<RoutePlugin>[0];
+
+/** The user who asks. Throws `NYX_API_NOT_SIGNED_IN` where it is nobody who has signed in. */
+function signedIn(request: FastifyRequest): string {
+  const { name, expires } = sessionOf(request);
+  if (expires !== null) return name;
+  throw new NyxError('NYX_API_NOT_SIGNED_IN', `This is no session of a user: it is asked by ${name}.`);
+}
+
+/**
+ * Refuses a path that is written in another way than the route, such as with `%73` for `s`: the router takes both for the same, and the
+ * proxy, which counts wrong passwords, does not.
+ */
+async function refuseDisguised({ url, routeOptions }: FastifyRequest): Promise<void> {
+  if (pathOf(url) === routeOptions.url) return;
+  throw new NyxError('NYX_API_INVALID_REQUEST', `The path must be written as ${routeOptions.url}.`);
+}
+
+interface SignIn {
+  readonly name?: string;
+  readonly password?: string;
+  readonly code?: string;
+}
+
+async function signIn(sessions: Sessions, { name, password, code }: SignIn): Promise<CreatedSession> {
+  if (code !== undefined && name === undefined && password === undefined) return sessions.signInByCode(code);
+  if (code === undefined && name !== undefined && password !== undefined) return sessions.signIn(name, password);
+  throw new NyxError('NYX_API_INVALID_REQUEST', 'The body needs either name and password, or code.');
+}
+
+const Created = Type.Ref('CreatedSession', { description: 'The token is in this answer and nowhere else.' });
+
+function signInRoutes(app: App, { sessions }: RouteOptions): void {
+  app.post(
+    '/session',
+    {
+      onRequest: refuseDisguised,
+      schema: {
+        operationId: 'signIn',
+        summary: 'Sign in as a user of the cluster',
+        description:
+          'With name and password, or with a code of this node. The token is valid on every node for 12 hours, or until the sessions of ' +
+          'the user are ended. After ten failures within a minute an address has to wait for the rest of it.',
+        tags: ['users'],
+        body: Type.Object(
+          {
+            name: Type.Optional(Type.String({ maxLength: 64 })),
+            password: Type.Optional(TakenPassword),
+            code: Type.Optional(Type.String({ maxLength: 64 })),
+          },
+          { additionalProperties: false },
+        ),
+        response: { 201: Created },
+      },
+    },
+    async ({ body }, reply) => {
+      const session = await signIn(sessions, body);
+      reply.code(201).header('cache-control', 'no-store');
+      return session;
+    },
+  );
+
+  app.post(
+    '/session/codes',
+    {
+      schema: {
+        operationId: 'createSignInCode',
+        summary: 'Make a code that signs somebody in once, on this node',
+        description: `For five minutes. As the user \`name\`; unless given, as whoever has signed in and asks, else as \`${USER_DEFAULT}\`.`,
+        tags: ['users'],
+        body: optionalBody(Type.Object({ name: Type.Optional(UserName) }, { additionalProperties: false })),
+        response: { 201: Type.Ref('SignInCode', { description: 'The code is in this answer and nowhere else.' }) },
+      },
+    },
+    async (request, reply) => {
+      const asker = sessionOf(request);
+      const created = sessions.createCode(request.body?.name ?? (asker.expires === null ? USER_DEFAULT : asker.name));
+      reply.code(201).header('cache-control', 'no-store');
+      return created;
+    },
+  );
+}
+
+function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
+  app.get(
+    '/session',
+    {
+      schema: {
+        operationId: 'getSession',
+        summary: 'Who asks, and what they may do',
+        tags: ['users'],
+        response: { 200: Type.Ref('SessionView') },
+      },
+    },
+    async (request): Promise<SessionView> => sessionOf(request),
+  );
+
+  app.delete(
+    '/session',
+    {
+      config: { scope: 'read' },
+      schema: {
+        operationId: 'signOut',
+        summary: 'End all sessions of the user who asks, on every node',
+        tags: ['users'],
+        response: { 204: Type.Null({ description: 'Their tokens are refused from now on.' }) },
+      },
+    },
+    async (request, reply) => {
+      const name = signedIn(request);
+      const sessionSecret = sessions.newSecret();
+      await service.submit({ type: 'end-sessions', name, sessionSecret }, { by: name, reason: '' });
+      await sessions.followed();
+      reply.code(204);
+      return null;
+    },
+  );
+
+  app.put(
+    '/session/password',
+    {
+      onRequest: refuseDisguised,
+      config: { scope: 'read' },
+      schema: {
+        operationId: 'changePassword',
+        summary: 'Change the password of the user who asks',
+        description:
+          'All their sessions end, and a new one begins with the answer. A wrong old password counts as a sign-in that failed.',
+        tags: ['users'],
+        body: Type.Object({ old: TakenPassword, new: NewPassword }, { additionalProperties: false }),
+        response: { 200: Created },
+      },
+    },
+    async (request, reply) => {
+      const before = sessions.user(signedIn(request));
+      // The session is good: whoever mistypes stays signed in.
+      if (!(await sessions.isPasswordOf(before, request.body.old)))
+        throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
+      const { name, scope, sessionSecret: replaces } = before;
+      const user = await sessions.credentials(name, request.body.new, scope);
+      await service.submit({ type: 'put-user', user, replaces }, { by: name, reason: '' });
+      await sessions.followed();
+      reply.header('cache-control', 'no-store');
+      return sessions.begin(user);
+    },
+  );
+}
+
+export const sessionRoutes: RoutePlugin = async (app, options) => {
+  signInRoutes(app, options);
+  ownRoutes(app, options);
+};

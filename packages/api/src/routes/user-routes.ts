@@ -1,0 +1,91 @@
+/** `users`: who may sign in at every node. */
+import type { ClusterCommand } from '@nyx/crm/contract';
+import type { FastifyReply } from 'fastify';
+import { Type } from 'typebox';
+import type { Sessions } from '../io/sessions.ts';
+import { type CommandAnswer, NewPassword, TokenScope, UserName } from '../schemas.ts';
+import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand } from '../server/command-route.ts';
+import type { RoutePlugin } from '../server/route-options.ts';
+
+const Named = Type.Object({ name: Type.String() });
+
+type App = Parameters<RoutePlugin>[0];
+type Change = (command: ClusterCommand, query: ChangeQuery, reply: FastifyReply) => Promise<CommandAnswer>;
+
+function endingRoutes(app: App, sessions: Sessions, change: Change): void {
+  app.delete(
+    '/users/:name',
+    {
+      schema: {
+        operationId: 'removeUser',
+        summary: 'Let a user sign in no more, and end their sessions',
+        tags: ['users'],
+        params: Named,
+        querystring: ChangeQuery,
+        response: COMMAND_RESPONSES,
+      },
+    },
+    async ({ params: { name }, query }, reply) => change({ type: 'remove-user', name }, query, reply),
+  );
+
+  app.delete(
+    '/users/:name/sessions',
+    {
+      schema: {
+        operationId: 'endSessions',
+        summary: 'End all sessions of a user, on every node',
+        tags: ['users'],
+        params: Named,
+        querystring: ChangeQuery,
+        response: COMMAND_RESPONSES,
+      },
+    },
+    async ({ params: { name }, query }, reply) =>
+      change({ type: 'end-sessions', name, sessionSecret: sessions.newSecret() }, query, reply),
+  );
+}
+
+export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
+  /** Answers once those whose sessions the command ends are let in no more. */
+  const change: Change = async (command, query, reply) => {
+    const answer = await carryOutCommand(service, command, query, reply);
+    await sessions.followed();
+    return answer;
+  };
+
+  app.get(
+    '/users',
+    {
+      config: { scope: 'admin' },
+      schema: {
+        operationId: 'listUsers',
+        summary: 'The users of the cluster',
+        tags: ['users'],
+        response: { 200: Type.Array(Type.Ref('User')) },
+      },
+    },
+    async () => service.users.known().map(({ name, scope }) => ({ name, scope })),
+  );
+
+  app.put(
+    '/users/:name',
+    {
+      schema: {
+        operationId: 'putUser',
+        summary: 'Let somebody sign in with this password, on every node',
+        description: 'A user who is there already gets the new password and scope, and is signed out everywhere.',
+        tags: ['users'],
+        params: Type.Object({ name: UserName }),
+        querystring: ChangeQuery,
+        body: Type.Object({ password: NewPassword, scope: TokenScope }, { additionalProperties: false }),
+        response: COMMAND_RESPONSES,
+      },
+    },
+    async ({ params, body, query }, reply) => {
+      const user = await sessions.credentials(params.name, body.password, body.scope);
+      return change({ type: 'put-user', user, replaces: null }, query, reply);
+    },
+  );
+
+  endingRoutes(app, sessions, change);
+};

@@ -1,0 +1,74 @@
+/** The replicated disks of a host under the names and labels of `ha_cluster_exporter`. */
+import type { ReplicatedVolume, ReplicationCounters } from '@nyx/crm/contract';
+import { family, type Labels, type Sample } from './metrics-text.ts';
+
+/** What a counter is called there, by DRBD's word for it. */
+const OF_VOLUMES = [
+  ['written', 'written', 'KiB written to the volume.'],
+  ['read', 'read', 'KiB read from the volume.'],
+  ['al-writes', 'al_writes', 'Updates of the activity log.'],
+  ['bm-writes', 'bm_writes', 'Updates of the bitmap.'],
+  ['upper-pending', 'upper_pending', 'Requests that DRBD has not answered yet.'],
+  ['lower-pending', 'lower_pending', 'Requests that the disk has not answered DRBD yet.'],
+] as const;
+const OF_COPIES = [
+  ['received', 'connections_received', 'KiB received from the other host.'],
+  ['sent', 'connections_sent', 'KiB sent to the other host.'],
+  ['pending', 'connections_pending', 'Requests that the other host has not answered yet.'],
+  ['unacked', 'connections_unacked', 'Requests of the other host that were not answered yet.'],
+] as const;
+
+type Counted = readonly [Labels, ReplicationCounters];
+
+const counterFamilies = (names: typeof OF_VOLUMES | typeof OF_COPIES, all: readonly Counted[]): readonly string[] =>
+  names.map(([word, name, help]) => {
+    const samples = all.flatMap(([labels, counters]): Sample[] => {
+      const value = counters[word];
+      return value === undefined ? [] : [[labels, value]];
+    });
+    return family(`ha_cluster_drbd_${name}`, 'gauge', help, samples);
+  });
+
+/** How much of a copy is the same as here, in per cent: by DRBD's own word while it is brought up to date. */
+function sharePercent(copy: ReplicationCounters, { size }: ReplicationCounters): number | null {
+  const { done, 'out-of-sync': differing } = copy;
+  if (done !== undefined) return done;
+  if (differing === undefined) return null;
+  if (differing === 0) return 100;
+  return size === undefined ? null : Math.max(0, 100 * (1 - differing / size));
+}
+
+export function drbdMetrics(volumes: readonly ReplicatedVolume[]): readonly string[] {
+  const labelsOf = ({ resource, volume }: ReplicatedVolume) => ({ resource, volume });
+  const copies = volumes.flatMap((volume) =>
+    volume.copies.map((copy) => ({ volume, copy, labels: { ...labelsOf(volume), peer_node_id: copy.nodeId } })),
+  );
+  const states = volumes.map((volume): Sample => {
+    const { role, disk } = volume;
+    return [{ ...labelsOf(volume), role, disk_state: disk.toLowerCase() }, 1];
+  });
+  const connections = copies.map(({ copy: { role, disk }, labels }): Sample => {
+    return [{ ...labels, peer_role: role, peer_disk_state: disk.toLowerCase() }, 1];
+  });
+  const shares = copies.flatMap(({ volume, copy, labels }): Sample[] => {
+    const percent = sharePercent(copy.counters, volume.counters);
+    return percent === null ? [] : [[labels, percent]];
+  });
+  const quorums = volumes.flatMap((volume): Sample[] =>
+    volume.quorate === null ? [] : [[labelsOf(volume), Number(volume.quorate)]],
+  );
+  return [
+    family('ha_cluster_drbd_resources', 'gauge', 'The state of each volume; always 1.', states),
+    family('ha_cluster_drbd_quorum', 'gauge', 'Whether the volume has its quorum.', quorums),
+    ...counterFamilies(
+      OF_VOLUMES,
+      volumes.map((volume) => [labelsOf(volume), volume.counters]),
+    ),
+    family('ha_cluster_drbd_connections', 'gauge', 'The copies on other hosts; always 1.', connections),
+    family('ha_cluster_drbd_connections_sync', 'gauge', 'How much of a copy is the same, in per cent.', shares),
+    ...counterFamilies(
+      OF_COPIES,
+      copies.map(({ copy, labels }) => [labels, copy.counters]),
+    ),
+  ];
+}

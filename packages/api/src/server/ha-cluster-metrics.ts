@@ -1,0 +1,177 @@
+/**
+ * The same cluster under the names, labels and values of `ha_cluster_exporter`, so that dashboards and alerts that were made for
+ * Pacemaker and Corosync go on working. Its `doc/metrics.md` describes them; docs/monitoring.md says what is left out.
+ *
+ * What Nyx does not know is left out, never made up: a dashboard without a value is looked into, one with a wrong value is believed.
+ */
+import type { MonitoringView, NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import { family, gauge, type Sample } from './metrics-text.ts';
+
+/** From here on a score or a count is infinite, as people who know Pacemaker write it. */
+const SCORE_INFINITY = 1_000_000;
+
+const scoreOf = (value: number): number =>
+  Math.abs(value) >= SCORE_INFINITY ? Math.sign(value) * Number.POSITIVE_INFINITY : value;
+
+/** One sample for each status that something may have, zeroes included. */
+const statuses = (labels: Readonly<Record<string, string>>, flags: Readonly<Record<string, boolean>>): Sample[] =>
+  Object.entries(flags).map(([status, is]) => [{ ...labels, status }, Number(is)]);
+
+const isPresent = ({ state }: NodeStatus): boolean => state === 'online' || state === 'standby';
+
+function nodeSamples({ nodes, holds }: StatusView, { nodes: monitored }: MonitoringView): Sample[] {
+  const inMaintenance = (name: string): boolean =>
+    holds.some(({ kind, node, resource }) => kind === 'maintenance' && resource === null && (node ?? name) === name);
+  return nodes.flatMap((node) => {
+    const isUnclean = node.state === 'lost' || node.state === 'fencing';
+    return statuses(
+      { node: node.name, type: 'member' },
+      {
+        online: isPresent(node),
+        standby: node.standby,
+        maintenance: inMaintenance(node.name),
+        pending: node.state === 'joining',
+        unclean: isUnclean,
+        shutdown: monitored.some(({ name, isLeaving }) => name === node.name && isLeaving),
+        expected_up: isPresent(node) || node.state === 'joining' || isUnclean,
+        dc: node.dc,
+      },
+    );
+  });
+}
+
+interface Place {
+  readonly node: string;
+  readonly role: string;
+  readonly isActive: boolean;
+  readonly isFailed: boolean;
+}
+
+const INSTANCE_ROLES = { Started: 'started', Promoted: 'master', Unpromoted: 'slave' } as const;
+
+/** Where a resource is, or was last seen, or is nowhere: as many places as it has active instances, and one at least. */
+function placesOf({ instances, activeOn, state, node }: ResourceStatus): readonly Place[] {
+  const active = instances
+    ? instances.map(({ node, role, failed }) => ({
+        node,
+        role: INSTANCE_ROLES[role],
+        isActive: true,
+        isFailed: failed,
+      }))
+    : activeOn.map((node) => ({ node, role: 'started', isActive: true, isFailed: state === 'failed' }));
+  if (active.length > 0) return active;
+  // What is left alone runs on as far as anybody knows, as Pacemaker has it.
+  const isLeftRunning = state === 'maintenance' && node !== null;
+  const role = state === 'unknown' ? 'unknown' : isLeftRunning ? 'started' : 'stopped';
+  return [{ node: node ?? '', role, isActive: isLeftRunning, isFailed: state === 'failed' }];
+}
+
+const ROLES_UNDER_WAY: Readonly<Record<string, string>> = {
+  start: 'starting',
+  stop: 'stopping',
+  promote: 'promoting',
+  demote: 'demoting',
+};
+
+function resourceSamples(resource: ResourceStatus): Sample[] {
+  const [operation = '', , operatingNode] = resource.operation?.split(' ') ?? [];
+  const isClone = resource.instances !== null;
+  return placesOf(resource).flatMap(({ node, role, isActive, isFailed }) =>
+    statuses(
+      {
+        agent: resource.agent,
+        // A clone has the name of what it copies.
+        clone: isClone ? (resource.group ?? resource.id) : '',
+        group: resource.group ?? '',
+        managed: String(resource.managed && resource.state !== 'maintenance'),
+        node,
+        resource: resource.id,
+        role: (node === operatingNode ? ROLES_UNDER_WAY[operation] : undefined) ?? role,
+      },
+      { active: isActive, blocked: resource.state === 'blocked', failed: isFailed, orphaned: false },
+    ),
+  );
+}
+
+function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): string[] {
+  const { nodes, resources } = status;
+  const perNode = (value: (resource: ResourceStatus, node: string) => number): Sample[] =>
+    resources.flatMap((resource) =>
+      nodes.map(({ name }): Sample => [{ node: name, resource: resource.id }, scoreOf(value(resource, name))]),
+    );
+  const thresholds = new Map(monitoring.thresholds.map(({ resource, failures }) => [resource, failures]));
+  const changedMs = monitoring.configuredAt === null ? 0 : Date.parse(monitoring.configuredAt);
+  const attributes = monitoring.nodes.flatMap((node) =>
+    Object.entries(node.attributes).map(([name, value]): Sample => [{ name, node: node.name, value }, 1]),
+  );
+  const locations = monitoring.locations.map(({ constraint, resource, node, role, score }): Sample => {
+    const inRole = INSTANCE_ROLES[role ?? 'Started'];
+    return [{ constraint, node, resource, role: inRole }, scoreOf(score)];
+  });
+  const name = (subject: string) => `ha_cluster_pacemaker_${subject}`;
+  return [
+    gauge(name('config_last_change'), 'When the configuration last changed, in Unix time.', changedMs / 1000),
+    family(
+      name('fail_count'),
+      'gauge',
+      'Remembered failures of a resource on a node.',
+      perNode(({ failCounts }, node) => failCounts[node] ?? 0),
+    ),
+    family(
+      name('migration_threshold'),
+      'gauge',
+      'The number of failures on a node after which a resource moves.',
+      perNode(({ id }) => thresholds.get(id) ?? SCORE_INFINITY),
+    ),
+    family(name('location_constraints'), 'gauge', 'The score that a constraint gives a node.', locations),
+    family(name('nodes'), 'gauge', 'Whether a node has a status.', nodeSamples(status, monitoring)),
+    family(name('node_attributes'), 'gauge', 'The attributes of nodes; always 1.', attributes),
+    family(name('resources'), 'gauge', 'Whether a resource has a status.', resources.flatMap(resourceSamples)),
+    gauge(name('stonith_enabled'), 'Whether lost nodes are isolated.', status.fencing.enabled),
+  ];
+}
+
+/** Each link with this node's address there. It is well where every present peer answers on it. */
+function ringSamples({ nodes, seenBy }: StatusView, { ring, nodes: monitored }: MonitoringView): Sample[] {
+  const peers = nodes.filter(({ name }) => monitored.some((node) => node.name === name && node.isMember));
+  const links = Map.groupBy(
+    nodes.flatMap((node) => node.links),
+    ({ link }) => link,
+  );
+  const self = nodes.find(({ name }) => name === seenBy);
+  return [...links].map(([number, ofPeers]): Sample => {
+    const isWell = ofPeers.every(({ peer, state }) => state === 'up' || !peers.some(({ name }) => name === peer));
+    const address = ofPeers[0]?.localAddress ?? '';
+    return [{ address, node_id: self?.id ?? '', number, ring_id: ring ?? '' }, Number(isWell)];
+  });
+}
+
+function corosyncMetrics(status: StatusView, monitoring: MonitoringView): string[] {
+  const { expectedVotes, twoNode, votes, quorate } = status.quorum;
+  const members = monitoring.nodes.filter(({ isMember }) => isMember);
+  const rings = ringSamples(status, monitoring);
+  const name = (subject: string) => `ha_cluster_corosync_${subject}`;
+  return [
+    family(
+      name('member_votes'),
+      'gauge',
+      'What each present node counts in the quorum.',
+      members.map((node) => [{ local: node.name === status.seenBy, node: node.name, node_id: node.id }, node.votes]),
+    ),
+    gauge(name('quorate'), 'Whether this partition has the votes to decide.', quorate),
+    family(name('quorum_votes'), 'gauge', 'Votes by what they are counted for.', [
+      [{ type: 'expected_votes' }, expectedVotes],
+      [{ type: 'highest_expected' }, expectedVotes],
+      [{ type: 'quorum' }, twoNode ? 1 : Math.floor(expectedVotes / 2) + 1],
+      [{ type: 'total_votes' }, votes],
+    ]),
+    gauge(name('ring_errors'), 'Links on which a present node does not answer.', rings.filter(([, up]) => !up).length),
+    family(name('rings'), 'gauge', 'Whether every present node answers on the link.', rings),
+  ];
+}
+
+/** The families of `ha_cluster_exporter` that Nyx can answer. */
+export const haClusterMetrics = (status: StatusView, monitoring: MonitoringView): readonly string[] => [
+  ...pacemakerMetrics(status, monitoring),
+  ...corosyncMetrics(status, monitoring),
+];

@@ -1,0 +1,20 @@
+import type { LinkStatus } from '@nyx/crm/contract';
+import { expect, it } from 'vitest';
+import { LinkTrends } from './link-trends.ts';
+
+const link = (number: number, roundTripUs: number, state: LinkStatus['state'] = 'up') =>
+  ({ peer: 'beta', link: number, roundTripUs, state }) as LinkStatus;
+const seen = (...links: LinkStatus[]) => ({ nodes: [{ links }] }) as never;
+
+it('keeps an hour of each link, with gaps where it was down or not there', () => {
+  const trends = new LinkTrends();
+  trends.take(seen(link(0, 100)));
+  trends.take(seen(link(0, 110, 'down'), link(1, 500)));
+  expect(trends.all()).toEqual([
+    { peer: 'beta', link: 0, roundTripUs: [100, null] },
+    { peer: 'beta', link: 1, roundTripUs: [null, 500] },
+  ]);
+  for (let sample = 0; sample < 400; sample++) trends.take(seen(link(1, sample)));
+  expect(trends.all()).toMatchObject([{ link: 1, roundTripUs: { length: 360 } }]);
+  expect(trends.all()[0]?.roundTripUs.at(-1)).toBe(399);
+});

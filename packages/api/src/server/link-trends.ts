@@ -1,0 +1,36 @@
+/** How the links of this node have been for the last hour, for curves. What is older is the business of who collects metrics. */
+import type { StatusView } from '@nyx/crm/contract';
+import type { LinkTrend } from '../schemas.ts';
+
+export const SAMPLE_EVERY_MS = 10_000;
+const SAMPLES_MAX = 360;
+
+export class LinkTrends {
+  readonly #links = new Map<string, { peer: string; link: number; roundTripUs: (number | null)[] }>();
+  #count = 0;
+
+  /** Takes the links as they are now. */
+  take({ nodes }: Pick<StatusView, 'nodes'>): void {
+    const links = nodes.flatMap((node) => node.links);
+    for (const { peer, link } of links) {
+      const key = `${peer} ${link}`;
+      // A link that is new had no round trip until now.
+      const past = Array.from({ length: this.#count }, () => null);
+      if (!this.#links.has(key)) this.#links.set(key, { peer, link, roundTripUs: past });
+    }
+    for (const [key, trend] of this.#links) {
+      const now = links.find(({ peer, link }) => `${peer} ${link}` === key);
+      if (!now) {
+        this.#links.delete(key);
+        continue;
+      }
+      trend.roundTripUs.push(now.state === 'up' ? now.roundTripUs : null);
+      if (trend.roundTripUs.length > SAMPLES_MAX) trend.roundTripUs.shift();
+    }
+    this.#count = Math.min(SAMPLES_MAX, this.#count + 1);
+  }
+
+  all(): LinkTrend[] {
+    return [...this.#links.values()].map((trend) => ({ ...trend, roundTripUs: [...trend.roundTripUs] }));
+  }
+}

@@ -1,0 +1,266 @@
+/** The certificate of a node: who vouches for it, when it is another one, and that whoever knew the node goes on knowing it. */
+import { generateKeyPairSync, webcrypto, X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { connect, createServer, type Server, type TLSSocket } from 'node:tls';
+import * as x509 from '@peculiar/x509';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { createApiClient } from '../src/client/index.ts';
+import type { CertificateSource } from '../src/io/certificate.ts';
+import { type ApiBed, apiBed, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
+
+const DAY_MS = 86_400_000;
+
+let bed: ApiBed;
+let source: CertificateSource;
+let passedMs: number;
+beforeEach(() => {
+  bed = apiBed();
+  source = CERTIFICATE_SOURCE;
+  passedMs = 0;
+});
+afterEach(() => bed.remove());
+
+const start = () =>
+  bed.start({
+    certificateSource: async () => source,
+    wallClock: { epochMs: () => systemPorts.wallClock.epochMs() + passedMs },
+  });
+
+const local = () => createApiClient({ socketPath: bed.socketPath });
+const fileOf = (name: string): string => join(bed.directory, 'lib', name);
+
+/** A connection as of a browser that trusts `authority`; without one it trusts anybody. */
+function connectTo(address: string | null, authority: string | null, servername?: string): Promise<TLSSocket> {
+  const [host = '', port] = (address ?? '').split(':');
+  return new Promise((resolve, reject) => {
+    const trust = authority === null ? { rejectUnauthorized: false } : { ca: authority };
+    const named = servername === undefined ? {} : { servername };
+    const socket = connect({ host, port: Number(port), ...trust, ...named }, () => resolve(socket));
+    socket.once('error', reject);
+  });
+}
+
+/** What somebody who connects now is shown. */
+async function shownAt(address: string | null): Promise<X509Certificate> {
+  const socket = await connectTo(address, null);
+  const certificate = socket.getPeerX509Certificate();
+  socket.destroy();
+  if (certificate === undefined) throw new Error('every server shows a certificate');
+  return certificate;
+}
+
+/** A certificate that nobody vouches for, laid where people put theirs. */
+async function layOwnCertificate(validDays: number): Promise<string> {
+  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const names = [
+    { type: 'dns', value: 'nyx-primary' },
+    { type: 'dns', value: 'localhost' },
+    { type: 'ip', value: '127.0.0.1' },
+  ] as const;
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    name: 'CN=nyx-primary',
+    keys,
+    signingAlgorithm: algorithm,
+    notBefore: new Date(Date.now() - DAY_MS),
+    notAfter: new Date(Date.now() + validDays * DAY_MS),
+    extensions: [new x509.SubjectAlternativeNameExtension([...names])],
+  });
+  const key = Buffer.from(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey));
+  mkdirSync(join(bed.directory, 'lib'), { recursive: true });
+  writeFileSync(fileOf('key.pem'), x509.PemConverter.encode(key, 'PRIVATE KEY'), { mode: 0o600 });
+  writeFileSync(fileOf('certificate.pem'), certificate.toString('pem'));
+  return new X509Certificate(certificate.toString('pem')).fingerprint256;
+}
+
+describe('the authority of a cluster', () => {
+  it('is the same on every node and in every release, because people have imported it', async () => {
+    const { fingerprint } = (await start()).certificate();
+    expect(fingerprint).toBe(
+      '0C:82:4F:F4:3F:D6:46:B3:AE:D2:47:E3:59:A8:2F:06:01:DC:C5:2A:A7:62:C9:18:81:96:03:2C:4F:AD:A6:68',
+    );
+    rmSync(fileOf('issued.pem'));
+    source = { ...CERTIFICATE_SOURCE, names: ['nyx-secondary'] };
+    expect(
+      (await bed.start({ certificateSource: async () => source, socketPath: fileOf('other.sock') })).certificate()
+        .fingerprint,
+    ).toBe(fingerprint);
+  });
+
+  it('vouches for each name and address of the node, and for no other', async () => {
+    const { authority, address } = (await start()).certificate();
+    for (const name of ['nyx-primary', 'localhost']) (await connectTo(address, authority, name)).destroy();
+    (await connectTo(address, authority)).destroy();
+    await expect(connectTo(address, authority, 'nyx-secondary')).rejects.toMatchObject({
+      code: 'ERR_TLS_CERT_ALTNAME_INVALID',
+    });
+  });
+
+  it('is another one with another key of the cluster, whose former authority vouches for nobody any more', async () => {
+    const api = await start();
+    const { authority, fingerprint, address } = api.certificate();
+    source = { ...source, clusterKey: new Uint8Array(32).fill(8) };
+    await api.renewCertificate();
+    expect(api.certificate().fingerprint).not.toBe(fingerprint);
+    await expect
+      .poll(() =>
+        connectTo(address, authority).then(
+          () => 'trusted',
+          () => 'refused',
+        ),
+      )
+      .toBe('refused');
+  });
+});
+
+/** Listens with a certificate that says it is the authority's, shows the real authority's behind it, and was signed by somebody else. */
+async function impostor(authority: string): Promise<Server> {
+  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const real = new x509.X509Certificate(authority);
+  const forged = await x509.X509CertificateGenerator.create({
+    subject: 'CN=nyx-primary',
+    issuer: real.subject,
+    publicKey: keys.publicKey,
+    signingKey: keys.privateKey,
+    signingAlgorithm: algorithm,
+    extensions: [await x509.AuthorityKeyIdentifierExtension.create(real.publicKey)],
+  });
+  const key = x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');
+  const server = createServer({ key, cert: `${forged.toString('pem')}\n${authority}` });
+  server.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return server;
+}
+
+describe('a client that has pinned the authority', () => {
+  it('says nothing to whoever merely shows it', async () => {
+    const { authority, fingerprint } = (await start()).certificate();
+    const server = await impostor(authority ?? '');
+    const heard: Buffer[] = [];
+    server.on('secureConnection', (socket) => socket.on('data', (bytes) => heard.push(bytes)));
+    const { port } = server.address() as AddressInfo;
+    const shown = await shownAt(`127.0.0.1:${port}`);
+    expect(shown.issuerCertificate?.fingerprint256).toBe(fingerprint);
+    const client = createApiClient({
+      url: `https://127.0.0.1:${port}`,
+      token: 'secret',
+      fingerprint: fingerprint ?? '',
+    });
+    await expect(client.status()).rejects.toMatchObject({ code: 'NYX_API_CERTIFICATE_MISMATCH' });
+    expect(heard).toEqual([]);
+    server.close();
+  });
+});
+
+describe('the certificate of a node', () => {
+  it('has a P-256 key that others cannot read, and is not too long valid for browsers', async () => {
+    const { address } = (await start()).certificate();
+    const certificate = await shownAt(address);
+    expect(certificate.publicKey.asymmetricKeyDetails?.namedCurve).toBe('prime256v1');
+    const validDays = (Date.parse(certificate.validTo) - Date.parse(certificate.validFrom)) / DAY_MS;
+    expect(validDays).toBe(397);
+    expect(statSync(fileOf('issued.pem')).mode & 0o777).toBe(0o600);
+  });
+
+  it.each([
+    [
+      'a month before its end',
+      () => {
+        passedMs = 370 * DAY_MS;
+      },
+    ],
+    [
+      'once the node has another address',
+      () => {
+        source = { ...source, names: [...source.names, '192.168.2.235'] };
+      },
+    ],
+  ])('is renewed %s, and no connection ends', async (_, happen) => {
+    const api = await start();
+    const { address, fingerprint } = api.certificate();
+    const before = await shownAt(address);
+    await api.renewCertificate();
+    expect((await shownAt(address)).fingerprint256).toBe(before.fingerprint256);
+    const { token } = await local().createToken('reader', 'read');
+    const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
+    const events = reader.followEvents(0)[Symbol.asyncIterator]();
+    bed.service.append('command', 'before');
+    expect(await events.next()).toMatchObject({ done: false });
+
+    happen();
+    await api.renewCertificate();
+    await expect.poll(async () => (await shownAt(address)).fingerprint256).not.toBe(before.fingerprint256);
+    bed.service.append('command', 'after');
+    expect(await events.next()).toMatchObject({ done: false });
+    await events.return?.();
+    // Whoever has pinned the authority sees no difference.
+    expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
+  });
+
+  it('is kept over a restart', async () => {
+    const first = await start();
+    const before = await shownAt(first.certificate().address);
+    await first.close();
+    expect((await shownAt((await start()).certificate().address)).fingerprint256).toBe(before.fingerprint256);
+  });
+});
+
+describe('a certificate that people put there', () => {
+  it('is shown without a restart, and kept', async () => {
+    const api = await start();
+    const { address } = api.certificate();
+    const own = await layOwnCertificate(100);
+    await api.renewCertificate();
+    await expect.poll(async () => (await shownAt(address)).fingerprint256).toBe(own);
+    expect(api.certificate()).toMatchObject({ fingerprint: own, authority: null });
+    const { token } = await local().createToken('reader', 'read');
+    const reader = createApiClient({ url: `https://${address}`, token, fingerprint: own });
+    expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
+  });
+
+  it.each([
+    ['is broken', 'no certificate'],
+    ['belongs to another key', null],
+  ])('and %s keeps the TLS listener down and nothing else', async (_, text) => {
+    await layOwnCertificate(100);
+    if (text !== null) writeFileSync(fileOf('certificate.pem'), text);
+    else {
+      const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+      writeFileSync(fileOf('key.pem'), privateKey.export({ type: 'pkcs8', format: 'pem' }));
+    }
+    await start();
+    expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
+  });
+
+  it('and breaks later leaves the former one in use', async () => {
+    const api = await start();
+    const before = api.certificate();
+    writeFileSync(fileOf('certificate.pem'), 'half a certifi');
+    await api.renewCertificate();
+    expect(api.certificate()).toEqual(before);
+  });
+});
+
+describe('a certificate of an earlier version, which clients have pinned', () => {
+  it('stays as long as there is a token, and is replaced then', async () => {
+    const pinned = await layOwnCertificate(7305);
+    const first = await bed.start({ tls: null });
+    const { token } = await local().createToken('old', 'admin');
+    await first.close();
+    const api = await start();
+    const { address } = api.certificate();
+    const reader = createApiClient({ url: `https://${address}`, token, fingerprint: pinned });
+    expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
+    await api.renewCertificate();
+    expect(api.certificate().fingerprint).toBe(pinned);
+
+    await local().revokeToken('old');
+    await api.renewCertificate();
+    expect(api.certificate().authority).toContain('BEGIN CERTIFICATE');
+    expect(existsSync(fileOf('certificate.pem'))).toBe(false);
+  });
+});

@@ -1,0 +1,92 @@
+/** What `deploy/monitoring` has for Prometheus and Grafana: each alert fires where it should, and every panel has something to show. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { StatusView } from '@nyx/crm/contract';
+import { describe, expect, it } from 'vitest';
+import { evaluate, hasPromtool, metricsOf, NEEDS_PROMTOOL, promtool, type Series, seriesOf } from './promtool.ts';
+import {
+  failedResourceStatus,
+  failoverStatus,
+  healthyStatus,
+  linkDownStatus,
+  lostUnfencedStatus,
+  unfencedStatus,
+} from './statuses.ts';
+
+const fileOf = (name: string): string => fileURLToPath(new URL(`../../../deploy/monitoring/${name}`, import.meta.url));
+const ALERTS = fileOf('nyx-alerts.yaml');
+
+const JOB = 'web';
+const INSTANCE = 'alpha:2224';
+const scraped = async (status: StatusView): Promise<readonly Series[]> =>
+  seriesOf(await metricsOf(status), JOB, INSTANCE);
+
+const inquorateStatus = (): StatusView => {
+  const status = healthyStatus();
+  return { ...status, quorum: { ...status.quorum, quorate: false, votes: 1, twoNode: false } };
+};
+
+const irreplaceableStatus = (): StatusView =>
+  healthyStatus({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'no device' }] });
+
+/** The certificate of the fixtures ends in 2027, and Prometheus' tests begin in 1970. */
+const withSeries = (series: readonly Series[], name: string, value: string): readonly Series[] =>
+  series.map((each) => (each.series.startsWith(`${name}{`) ? { ...each, values: `${value}x75` } : each));
+
+describe.skipIf(!hasPromtool)(`the alert rules${NEEDS_PROMTOOL}`, () => {
+  const firing = 'count by (alertname) (ALERTS{alertstate="firing"})';
+  const expectAlerts = (series: readonly Series[], names: readonly string[]): void => {
+    const answer = names.map((name) => [`alertname="${name}"`, 1] as const);
+    expect(evaluate(series, { [firing]: answer }, [ALERTS])).toBe('');
+  };
+
+  it('are rules', () => {
+    expect(promtool(['check', 'rules', ALERTS])).toBe('');
+  });
+
+  it.each([
+    ['all is well', healthyStatus, []],
+    ['a resource has failed', failedResourceStatus, ['NyxServiceDown']],
+    ['the quorum is lost', inquorateStatus, ['NyxQuorumLost']],
+    ['a node is lost', lostUnfencedStatus, ['NyxNodeLost']],
+    ['a node cannot be isolated', failoverStatus, ['NyxFenceDeviceFailing', 'NyxNodeLost']],
+    ['nobody could take over', irreplaceableStatus, ['NyxRedundancyLost']],
+    ['a link is down', linkDownStatus, ['NyxLinkDown']],
+    ['the cluster runs unfenced', unfencedStatus, ['NyxUnfenced']],
+  ] as const)('fire where %s, and no others', async (_, status, names) => {
+    expectAlerts(await scraped(status()), names);
+  });
+
+  it('fire before a certificate ends', async () => {
+    const series = await scraped(healthyStatus());
+    const name = 'nyx_certificate_expiry_timestamp_seconds';
+    expectAlerts(withSeries(series, name, String(10 * 86_400)), ['NyxCertificateEndsSoon']);
+    expectAlerts(withSeries(series, name, String(30 * 86_400)), []);
+  });
+
+  it('fire for a node that answered once and does not any more, and for nothing that is no node', () => {
+    const labels = `{job="${JOB}",instance="${INSTANCE}"}`;
+    const down = { series: `up${labels}`, values: '1x20 0x50' };
+    expectAlerts([down, { series: `nyx_up${labels}`, values: '1x20 stale' }], ['NyxNodeSilent']);
+    expectAlerts([down], []);
+  });
+});
+
+interface Panel {
+  readonly title: string;
+  readonly targets: readonly { readonly expr: string }[];
+}
+
+describe.skipIf(!hasPromtool)(`the dashboard${NEEDS_PROMTOOL}`, () => {
+  it('has an answer for each query', async () => {
+    const { panels } = JSON.parse(readFileSync(fileOf('nyx-dashboard.json'), 'utf8')) as { panels: readonly Panel[] };
+    const queries = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
+    expect(queries.length).toBeGreaterThanOrEqual(panels.length);
+    const series = withSeries(await scraped(failedResourceStatus()), 'nyx_events_total', '0+1');
+    const answers = queries.map((query) => {
+      const asked = query.replaceAll('$cluster', JOB).replaceAll('$__rate_interval', '5m');
+      return [`count(${asked}) > bool 0`, [['', 1]]] as const;
+    });
+    expect(evaluate(series, Object.fromEntries(answers))).toBe('');
+  });
+});

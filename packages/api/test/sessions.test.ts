@@ -1,0 +1,333 @@
+/** Who signs in, what a session may do, where it is known, and when it is over. */
+import { once } from 'node:events';
+import { connect as connectHttp2 } from 'node:http2';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { connect } from 'node:tls';
+import { afterEach, describe, expect, it } from 'vitest';
+import { document } from '../../crm/test/controller/two-nodes.ts';
+import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
+import { type ApiClient, createApiClient } from '../src/client/index.ts';
+import { type StartedApi, startApi } from '../src/index.ts';
+import { type ApiBed, apiBed, CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts } from './fixtures.ts';
+
+const PASSWORD = 'correct horse';
+const OTHER = 'battery staple';
+const FAILED = { code: 'NYX_API_SIGN_IN_FAILED', data: { status: 401 } };
+const HELD_OFF = { code: 'NYX_API_TOO_MANY_FAILURES', data: { status: 429 } };
+const OVER = { code: 'NYX_API_UNAUTHENTICATED' };
+
+const closing: (() => Promise<void>)[] = [];
+afterEach(async () => {
+  for (const close of closing.splice(0).toReversed()) await close();
+});
+
+const clientOf = (api: StartedApi, token: string): ApiClient => {
+  const { fingerprint, address } = api.certificate();
+  return createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
+};
+
+/** An API with the users alice, who may change things, and bob, who may not. */
+async function signInBed(change: Parameters<ApiBed['start']>[0] = {}) {
+  const bed = apiBed();
+  closing.push(() => bed.remove());
+  const api = await bed.start(change);
+  const local = createApiClient({ socketPath: bed.socketPath, user: 'root' });
+  await local.putUser('alice', PASSWORD, 'admin');
+  await local.putUser('bob', PASSWORD, 'read');
+  const stranger = clientOf(api, '');
+  const signIn = async (name: string, password = PASSWORD): Promise<ApiClient> =>
+    clientOf(api, (await stranger.signIn({ name, password })).token);
+  return { bed, api, local, stranger, signIn };
+}
+
+describe('a session', () => {
+  it('may do what the scope of its user says, and changes things in the name of that user', async () => {
+    const { bed, signIn } = await signInBed();
+    const [alice, bob] = [await signIn('alice'), await signIn('bob')];
+    expect(await alice.session()).toMatchObject({ name: 'alice', scope: 'admin', expires: expect.any(String) });
+    await alice.move('res_ip', null, null);
+    expect(bed.service.askers.at(-1)).toEqual({ by: 'alice', reason: '' });
+    expect(await bob.status()).toMatchObject({ cluster: 'nyx' });
+    const count = bed.service.commands.length;
+    for (const refused of [
+      () => bob.move('res_ip', null, null),
+      () => bob.users(),
+      () => bob.putUser('bob', OTHER, 'admin'),
+      () => bob.endSessions('alice'),
+      () => bob.createSignInCode('alice'),
+      () => bob.createToken('more', 'admin'),
+    ]) {
+      await expect(refused()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
+    }
+    expect(bed.service.commands).toHaveLength(count);
+  });
+
+  it('is over for its streams too once the user signs out, and that of others is not', async () => {
+    const { bed, signIn } = await signInBed();
+    const [alice, bob] = [await signIn('alice'), await signIn('bob')];
+    const [ended, other] = [bob, alice].map((client) => client.followEvents(0)[Symbol.asyncIterator]());
+    await Promise.all([ended?.next(), other?.next()]);
+    await bob.signOut();
+    await expect(bob.status()).rejects.toMatchObject(OVER);
+    await expect(
+      (async () => {
+        while (!(await ended?.next())?.done);
+      })(),
+    ).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
+    bed.service.append('settled', 'After.');
+    for (let message = ''; message !== 'After.'; ) {
+      const { value } = (await other?.next()) ?? {};
+      message = value?.type === 'entry' ? value.entry.message : '';
+    }
+    await other?.return?.();
+    expect(await (await signIn('bob')).session()).toMatchObject({ name: 'bob' });
+  });
+
+  it('ends after twelve hours, and a password has no end', async () => {
+    let epochMs = Date.now();
+    const { api, stranger } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    epochMs -= 12 * 3_600_000 + 1000;
+    const { token } = await stranger.signIn({ name: 'alice', password: PASSWORD });
+    await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
+    epochMs += 60_000;
+    const later = await stranger.signIn({ name: 'alice', password: PASSWORD });
+    expect(await clientOf(api, later.token).session()).toMatchObject({ expires: later.expires });
+  });
+
+  it('cannot be made of that of another user, or be made longer', async () => {
+    const { api, stranger } = await signInBed();
+    const { token } = await stranger.signIn({ name: 'bob', password: PASSWORD });
+    const forged = [
+      token.replace(/bob$/, 'alice'),
+      token.replace(/_(\d+)/, (_, endS: string) => `_${Number(endS) + 1}`),
+      'nyxs_',
+      'nyxs_9999999999..alice',
+    ];
+    // However often: a page that was left open shows its old token again and again.
+    for (const wrong of [...forged, ...forged, ...forged, ...forged])
+      await expect(clientOf(api, wrong).status()).rejects.toMatchObject(OVER);
+    expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob' });
+  });
+
+  it('is nothing that a token has, were it of the same name', async () => {
+    const { api, local } = await signInBed();
+    const { token } = await local.createToken('alice', 'read');
+    const client = clientOf(api, token);
+    expect(await client.session()).toEqual({ name: 'alice', scope: 'read', expires: null });
+    await expect(client.signOut()).rejects.toMatchObject({ code: 'NYX_API_NOT_SIGNED_IN' });
+    await expect(client.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject({
+      code: 'NYX_API_NOT_SIGNED_IN',
+    });
+  });
+});
+
+describe('a password', () => {
+  it('that is wrong is refused in the same words as a wrong name, and the eleventh try even with the right one', async () => {
+    const { signIn, stranger, local } = await signInBed();
+    const alice = await signIn('alice');
+    const refusals = new Set<string>();
+    for (let attempt = 0; attempt < 10; attempt++) {
+      const name = attempt % 2 === 0 ? 'alice' : 'nobody-of-that-name';
+      const refusal = await stranger.signIn({ name, password: `guess ${attempt}` }).catch((error: Error) => error);
+      expect(refusal).toMatchObject(FAILED);
+      refusals.add((refusal as Error).message);
+    }
+    expect(refusals.size).toBe(1);
+    await expect(stranger.signIn({ name: 'alice', password: PASSWORD })).rejects.toMatchObject(HELD_OFF);
+    await expect(alice.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject(HELD_OFF);
+    expect(await alice.status()).toMatchObject({ cluster: 'nyx' });
+    expect(await local.signIn({ name: 'alice', password: PASSWORD })).toMatchObject({ name: 'alice' });
+  });
+
+  it('is not found out by whoever has stolen a session', async () => {
+    const { signIn } = await signInBed();
+    const stolen = await signIn('bob');
+    for (let attempt = 0; attempt < 10; attempt++) {
+      const guess = stolen.changePassword({ old: `guess ${attempt}`, new: OTHER });
+      await expect(guess).rejects.toMatchObject({ code: 'NYX_API_WRONG_PASSWORD' });
+    }
+    await expect(stolen.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject(HELD_OFF);
+  });
+
+  it('that is guessed many times at once is guessed ten times', async () => {
+    const { stranger } = await signInBed();
+    const guesses = Array.from({ length: 30 }, (_, index) =>
+      stranger.signIn({ name: 'alice', password: `guess ${index}` }).catch((error: { code: string }) => error.code),
+    );
+    const answers = await Promise.all(guesses);
+    expect(answers.filter((code) => code !== 'NYX_API_TOO_MANY_FAILURES')).toHaveLength(10);
+  });
+
+  it('that is guessed many times at once over one connection, as browsers have it, is guessed ten times too', async () => {
+    const { api } = await signInBed();
+    const browser = connectHttp2(`https://${api.certificate().address}`, { rejectUnauthorized: false });
+    const guess = async (index: number): Promise<unknown> => {
+      const head = { ':method': 'POST', ':path': '/api/v1/session', 'content-type': 'application/json' };
+      const stream = browser.request(head);
+      stream.end(JSON.stringify({ name: 'alice', password: `guess ${index}` }));
+      const [headers] = await once(stream, 'response');
+      stream.resume();
+      return headers[':status'];
+    };
+    const statuses = await Promise.all(Array.from({ length: 30 }, (_, index) => guess(index)));
+    browser.close();
+    expect(statuses.toSorted()).toEqual([...Array(10).fill(401), ...Array(20).fill(429)]);
+  });
+
+  it('is asked for under no other path than the one where wrong ones are counted', async () => {
+    const { api, stranger } = await signInBed();
+    const { token } = await stranger.signIn({ name: 'bob', password: PASSWORD });
+    const [host = '', port] = (api.certificate().address ?? '').split(':');
+    const body = JSON.stringify({ old: 'a guess', new: OTHER });
+    const answerTo = async (target: string): Promise<string> => {
+      const socket = connect({ host, port: Number(port), rejectUnauthorized: false });
+      const head = ['Host: x', 'Connection: close', 'Content-Type: application/json', `Authorization: Bearer ${token}`];
+      const lines = [`PUT ${target} HTTP/1.1`, ...head, `Content-Length: ${body.length}`, '', body];
+      socket.write(lines.join('\r\n'));
+      return (await text(socket)).slice(0, 'HTTP/1.1 400'.length);
+    };
+    expect(await answerTo('/api/v1/session/password')).toBe('HTTP/1.1 403');
+    for (const disguised of [
+      '/api/v1/%73ession/password',
+      'http://x/api/v1/session/password',
+      '/api/v1/session/password#',
+    ])
+      expect(await answerTo(disguised), disguised).toBe('HTTP/1.1 400');
+  });
+
+  it('is changed by whoever knows the old one, which ends all sessions but the new one', async () => {
+    const { api, signIn } = await signInBed();
+    const [one, other] = [await signIn('bob'), await signIn('bob')];
+    await expect(one.changePassword({ old: OTHER, new: OTHER })).rejects.toMatchObject({
+      code: 'NYX_API_WRONG_PASSWORD',
+      data: { status: 403 },
+    });
+    await expect(one.changePassword({ old: PASSWORD, new: 'too short' })).rejects.toMatchObject({
+      code: 'NYX_API_INVALID_REQUEST',
+    });
+    const { token } = await one.changePassword({ old: PASSWORD, new: OTHER });
+    for (const ended of [one, other]) await expect(ended.status()).rejects.toMatchObject(OVER);
+    expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob', scope: 'read' });
+    await expect(signIn('bob')).rejects.toMatchObject(FAILED);
+    expect(await (await signIn('bob', OTHER)).session()).toMatchObject({ name: 'bob' });
+  });
+
+  it('is the same however its characters are composed, and is taken as it was typed', async () => {
+    const { local, signIn } = await signInBed();
+    await local.putUser('carol', 'pa\u00dfw\u00f6rter\u0007', 'read');
+    expect(await (await signIn('carol', 'pa\u00dfwo\u0308rter\u0007')).session()).toMatchObject({ name: 'carol' });
+    await expect(signIn('carol', 'pa\u00dfw\u00f6rter')).rejects.toMatchObject(FAILED);
+  });
+});
+
+describe('a code', () => {
+  it('signs in once, within five minutes, as a user who is still there', async () => {
+    let epochMs = Date.now();
+    const { api, local, stranger } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const { code } = await local.createSignInCode('alice');
+    const { token } = await stranger.signIn({ code });
+    expect(await clientOf(api, token).session()).toMatchObject({ name: 'alice' });
+    await expect(stranger.signIn({ code })).rejects.toMatchObject(FAILED);
+
+    const late = await local.createSignInCode('alice');
+    epochMs += 5 * 60_000;
+    await expect(stranger.signIn({ code: late.code })).rejects.toMatchObject(FAILED);
+
+    const orphaned = await local.createSignInCode('bob');
+    await local.removeUser('bob');
+    await expect(stranger.signIn({ code: orphaned.code })).rejects.toMatchObject(FAILED);
+    await expect(local.createSignInCode('bob')).rejects.toMatchObject({ code: 'NYX_CLUSTER_UNKNOWN_USER' });
+  });
+});
+
+describe('on two nodes', () => {
+  const NAMES = ['alpha', 'beta'] as const;
+
+  async function twoNodes() {
+    const bed = new ManagerBed(NAMES, document());
+    closing.push(() => bed.close());
+    await Promise.all(NAMES.map((name) => bed.boot(name)));
+    const apis = new Map<string, StartedApi>();
+    const isReady = (): boolean =>
+      NAMES.every((name) => {
+        const { settled, nodes } = bed.manager(name).status();
+        return settled && nodes.every(({ state }) => state === 'online');
+      });
+    const start = async (name: string): Promise<void> => {
+      const service = bed.manager(name);
+      const api = await startApi({
+        service,
+        doctor: { examine: () => Promise.reject(new Error('nobody asks')) },
+        certificateSource: async () => ({ ...CERTIFICATE_SOURCE, names: [name] }),
+        log: bed.node(name).log,
+        ...systemPorts,
+        socketPath: join(bed.directory, `${name}.sock`),
+        directory: join(bed.directory, `api-${name}`),
+        tls: { host: '127.0.0.1', port: 0 },
+        proxyProgram: PROXY_PROGRAM,
+        issuerProgram: ISSUER_PROGRAM,
+        volumes: async () => [],
+      });
+      closing.push(() => api.close());
+      apis.set(name, api);
+    };
+    const ready = (): Promise<void> => reached(isReady, () => bed.describe());
+    await ready();
+    for (const name of NAMES) await start(name);
+    const at = (name: string, token = ''): ApiClient => clientOf(apis.get(name) as StartedApi, token);
+    const local = createApiClient({ socketPath: join(bed.directory, 'alpha.sock'), user: 'root' });
+    const restart = async (name: string): Promise<void> => {
+      await apis.get(name)?.close();
+      await bed.killManager(name);
+      await bed.startManager(name);
+      await ready();
+      await start(name);
+    };
+    return { bed, at, local, restart };
+  }
+
+  it('whoever has signed in at one is known at the other, over restarts, until the session is ended at either', async () => {
+    const { bed, at, local, restart } = await twoNodes();
+    await local.putUser('alice', PASSWORD, 'admin');
+    const { token } = await at('alpha').signIn({ name: 'alice', password: PASSWORD });
+    expect(await at('beta', token).session()).toMatchObject({ name: 'alice', scope: 'admin' });
+    await at('beta', token).unstandby(['alpha'], null);
+    const { events } = await at('alpha', token).events(0);
+    expect(events.find(({ message }) => message.startsWith('alpha may run resources again'))?.data.by).toBe('alice');
+
+    for (const name of NAMES) await restart(name);
+    for (const name of NAMES) expect(await at(name, token).session()).toMatchObject({ name: 'alice' });
+
+    const stream = at('alpha', token).followEvents(0)[Symbol.asyncIterator]();
+    await stream.next();
+    await at('beta', token).signOut();
+    await expect(at('beta', token).status()).rejects.toMatchObject(OVER);
+    await expect(
+      (async () => {
+        while (!(await stream.next()).done);
+      })(),
+    ).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
+    await expect(at('alpha', token).status()).rejects.toMatchObject(OVER);
+
+    const again = await at('beta').signIn({ name: 'alice', password: PASSWORD });
+    const { passwordDigest, sessionSecret } = bed.manager('alpha').users.known()[0] ?? {};
+    expect([passwordDigest, sessionSecret]).toEqual([expect.stringContaining('$argon2id$'), expect.any(String)]);
+    const client = at('beta', again.token);
+    const answers = [
+      client.status(),
+      client.events(0),
+      client.users(),
+      client.session(),
+      client.configuration(),
+      client.configurationHistory(),
+      client.configurationAt(1),
+      client.tokens(),
+    ];
+    const logs = NAMES.map((name) => bed.node(name).log.lines);
+    const said = JSON.stringify([await Promise.all(answers), logs]);
+    expect(said).toContain('alice was signed out everywhere');
+    for (const secret of ['argon2id', passwordDigest?.slice(-20), sessionSecret, PASSWORD, token, again.token])
+      expect(said).not.toContain(secret);
+  });
+});
