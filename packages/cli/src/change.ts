@@ -24,6 +24,9 @@ export const CHANGE_OPTIONS: OptionDescriptions = {
   json: { help: 'Print the answer as JSON' },
 };
 
+/** The option of commands that empty nodes. */
+export const STOP_SERVICES = { help: 'Go on although a service would then run nowhere' };
+
 export interface Change {
   /** Asks for it; called once. */
   ask(wait: Wait | null): Promise<CommandAnswer>;

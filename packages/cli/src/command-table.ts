@@ -25,6 +25,16 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         load: async () => (await import('./commands/events.ts')).events,
       },
       {
+        words: 'doctor',
+        summary: 'Say what would go wrong on the hosts, and what to type',
+        load: async () => (await import('./commands/doctor.ts')).doctor,
+      },
+      {
+        words: 'console',
+        summary: 'Print a link that opens the web console, signed in',
+        load: async () => (await import('./commands/console.ts')).consoleLink,
+      },
+      {
         words: 'why',
         summary: 'Say why a resource is where it is',
         load: async () => (await import('./commands/why.ts')).whyCommand,
@@ -148,6 +158,11 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         words: 'fence',
         summary: 'Isolate a node now',
         load: async () => (await import('./commands/fence.ts')).fence,
+      },
+      {
+        words: 'rehearse',
+        summary: 'Try a real failover, and measure what clients see of it',
+        load: async () => (await import('./commands/rehearse.ts')).rehearseFailover,
       },
       {
         words: 'recover',
@@ -275,9 +290,44 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
     heading: 'Set up',
     entries: [
       {
+        words: 'setup',
+        summary: 'Found a cluster on this host',
+        load: async () => (await import('./commands/setup.ts')).setup,
+      },
+      {
+        words: 'invite',
+        summary: 'Invite another host to join',
+        load: async () => (await import('./commands/invite.ts')).invite,
+      },
+      {
+        words: 'join',
+        summary: 'Make this host a node of a cluster',
+        load: async () => (await import('./commands/join.ts')).join,
+      },
+      {
+        words: 'remove',
+        summary: 'Take a node out of the cluster for good',
+        load: async () => (await import('./commands/remove.ts')).remove,
+      },
+      {
+        words: 'backup',
+        summary: 'Write what the cluster could be founded anew from into a file',
+        load: async () => (await import('./commands/backup.ts')).backup,
+      },
+      {
+        words: 'restore',
+        summary: 'Make this host a node again, from a backup',
+        load: async () => (await import('./commands/backup.ts')).restore,
+      },
+      {
         words: 'keygen',
         summary: 'Make a cluster key',
         load: async () => (await import('./commands/keygen.ts')).keygen,
+      },
+      {
+        words: 'replicate',
+        summary: 'Make a disk of each of two hosts one that outlives either',
+        load: async () => (await import('./commands/replicate.ts')).replicate,
       },
       {
         words: 'import',
@@ -301,13 +351,33 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       },
       {
         words: 'reload',
-        summary: "Take over changed keys and links from this node's files",
+        summary: "Take over changed keys, nodes and links from this node's files",
         load: async () => (await import('./commands/operate.ts')).reload,
       },
       {
         words: 'completion',
         summary: 'Have bash complete commands and names',
         load: async () => (await import('./commands/completion.ts')).completion,
+      },
+      {
+        words: 'passwd',
+        summary: 'Set the password by which somebody signs in at every node',
+        load: async () => (await import('./commands/user.ts')).passwd,
+      },
+      {
+        words: 'user list',
+        summary: 'List the users of the cluster',
+        load: async () => (await import('./commands/user.ts')).userList,
+      },
+      {
+        words: 'user remove',
+        summary: 'Let somebody sign in no more',
+        load: async () => (await import('./commands/user.ts')).userRemove,
+      },
+      {
+        words: 'user sign-out',
+        summary: 'Sign somebody out everywhere',
+        load: async () => (await import('./commands/user.ts')).userSignOut,
       },
       {
         words: 'token create',
@@ -326,8 +396,13 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       },
       {
         words: 'token fingerprint',
-        summary: 'Show the certificate by which this node is known',
+        summary: 'Show the fingerprint by which this node is known',
         load: async () => (await import('./commands/token.ts')).tokenFingerprint,
+      },
+      {
+        words: 'certificate',
+        summary: 'Print the authority of the cluster, for browsers to trust',
+        load: async () => (await import('./commands/certificate.ts')).certificate,
       },
     ],
   },

@@ -8,6 +8,7 @@ interface KnownNames {
   nodes(): Promise<readonly string[]>;
   /** Groups and clones too. */
   resources(): Promise<readonly string[]>;
+  users(): Promise<readonly string[]>;
 }
 
 /** A cluster that does not answer has no names: everything else is completed all the same. */
@@ -20,6 +21,11 @@ function namesOf(api: CommandContext['api']): KnownNames {
     nodes: async () => (await status())?.nodes.map(({ name }) => name) ?? [],
     resources: async () =>
       (await status())?.resources.flatMap(({ id, group }) => (group === null ? [id] : [group, id])) ?? [],
+    users: () =>
+      api()
+        .users()
+        .then((users) => users.map(({ name }) => name))
+        .catch(() => []),
   };
 }
 
@@ -69,6 +75,7 @@ async function argumentsOf(
 
 /** What a word of a usage line stands for: `[NODE|RESOURCE...]` for both. */
 async function namesFor(place: string, names: KnownNames): Promise<readonly string[]> {
+  if (/\bUSER\b/.test(place)) return names.users();
   const nodes = /\bNODES?\b/.test(place) ? await names.nodes() : [];
   return /\b(RESOURCE|GROUP)\b/.test(place) ? [...nodes, ...(await names.resources())] : nodes;
 }

@@ -159,15 +159,10 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   return [...withoutMention(root, names), { type: 'remove', path: isLast ? [section, group] : own }];
 }
 
-/** Room for a node: what only two nodes may say goes, where there are other than two from then on. */
-export function roomFor(document: string, node: string): readonly DocumentEdit[] {
+/** Where the document does without devices, the first one takes the place of the word that says so. */
+export function roomForDevices(document: string): readonly DocumentEdit[] {
   const root = readValue(document);
-  const isPair = new Set([...Object.keys(below(root, 'nodes')), node]).size === 2;
-  const isSaid = 'two-node' in below(root, 'quorum');
-  return [
-    ...(isSaid && !isPair ? [{ type: 'remove', path: ['quorum', 'two-node'] } as const] : []),
-    { type: 'set', path: ['nodes', node], text: '{}' },
-  ];
+  return isTree(root) && root.fencing === 'unfenced' ? [{ type: 'set', path: ['fencing'], text: '' }] : [];
 }
 
 /** A device has one target less, or goes with its last one. */

@@ -26,7 +26,11 @@ const UNREACHABLE: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
 /** Refused by `nyxctl` itself, before the daemon was asked, or by a ring that was asked over its own socket. */
 const REFUSED: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
   'NYX_CLUSTER_CONFIRMATION',
+  'NYX_CLUSTER_NODE_IN_USE',
+  'NYX_CLUSTER_UNKNOWN_NODE',
+  'NYX_CLUSTER_REHEARSAL_REFUSED',
   'NYX_CLI_FILE_EXISTS',
+  'NYX_CLI_NO_NETWORK',
   'NYX_CLI_NOT_ADOPTED',
   'NYX_CLI_NOT_EDITED',
   'NYX_HOST_CONFIGURATION_UNUSABLE',

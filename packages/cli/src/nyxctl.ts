@@ -118,15 +118,17 @@ const REPRIEVE_MS = 200;
 
 export async function main(): Promise<void> {
   const interrupt = new AbortController();
+  let end: NodeJS.Timeout | undefined;
   // Once: who is impatient interrupts again, and that ends any process.
   process.once('SIGINT', () => {
     const endsItself = getEventListeners(interrupt.signal, 'abort').length > 0;
     interrupt.abort();
-    setTimeout(() => process.exit(EXIT_INTERRUPTED), endsItself ? FAREWELL_MS : REPRIEVE_MS).unref();
+    end = setTimeout(() => process.exit(EXIT_INTERRUPTED), endsItself ? FAREWELL_MS : REPRIEVE_MS);
   });
   // A reader that has seen enough (`nyxctl events | head`) is no failure.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : EXIT.failed));
   process.exitCode = await nyxctl(process.argv.slice(2), processTerminal(), interrupt.signal);
+  clearTimeout(end);
 }
 
 if (import.meta.main) await main();

@@ -1,7 +1,9 @@
 /**
  * Where output goes: results to stdout, messages to stderr, colours only where a person looks on.
  */
+import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
+import { Writable } from 'node:stream';
 import picocolors from 'picocolors';
 
 export type Style = (text: string) => string;
@@ -30,6 +32,8 @@ export interface Terminal {
   readonly isNoteInteractive: boolean;
   /** Asks whoever looks on for yes or no; no is what silence means. `null` where there is nobody. */
   readonly confirm: ((question: string) => Promise<boolean>) | null;
+  /** One line that is nowhere shown: typed on the terminal, or else all that stands on standard input. */
+  askSecret(question: string): Promise<string>;
 }
 
 const COLUMNS_DEFAULT = 80;
@@ -56,6 +60,28 @@ async function confirm(question: string): Promise<boolean> {
   }
 }
 
+async function askSecret(question: string): Promise<string> {
+  const { stdin, stderr } = process;
+  if (!stdin.isTTY) return readFileSync(stdin.fd, 'utf8');
+  // With a terminal as its output it would write what is typed there.
+  const nowhere = new Writable({ write: (_part, _encoding, done) => done() });
+  const lines = createInterface({ input: stdin, output: nowhere, terminal: true });
+  lines.once('SIGINT', () => {
+    lines.close();
+    stderr.write('\n');
+    // At once: nothing else keeps the process alive until a signal would arrive.
+    if (!process.emit('SIGINT', 'SIGINT')) process.kill(process.pid, 'SIGINT');
+  });
+  try {
+    stderr.write(question);
+    // Ctrl-D ends the input without a line: nothing was said.
+    return await lines.question('').catch(() => '');
+  } finally {
+    lines.close();
+    stderr.write('\n');
+  }
+}
+
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
   const wanted = process.env.NO_COLOR === undefined && process.env.TERM !== 'dumb';
@@ -69,6 +95,7 @@ export function processTerminal(): Terminal {
     },
     isInteractive: stdout.isTTY === true,
     isNoteInteractive: stderr.isTTY === true,
+    askSecret,
     confirm: process.stdin.isTTY === true && stderr.isTTY === true ? confirm : null,
   };
 }

@@ -56,7 +56,8 @@ describe('a change', () => {
       ['recover', '--confirm=nyx-primary,nyx-secondary'],
       { type: 'recover', confirm: ['nyx-primary', 'nyx-secondary'] },
     ],
-    [['leave'], { type: 'leave' }],
+    [['leave', '--yes'], { type: 'leave', stopServices: true }],
+    [['leave'], { type: 'leave', stopServices: false }],
     [['announce-restart', '--within', '30s'], { type: 'announce-restart', withinMs: 30_000 }],
   ])('%j is asked for as %j', async (argv, command) => {
     const { code, stderr } = await bed.ask(...argv);
@@ -249,15 +250,15 @@ describe('events', () => {
     await expect(stdout).toMatchFileSnapshot('golden/events.txt');
   });
 
-  it('after a number are those alone, as JSON lines', async () => {
+  it.each([
+    ['1', [2, 3]],
+    ['2026-01-01 12:00:01', [3]],
+    ['2026-01-01T12:00:03Z', []],
+  ])('after %s are those alone, as JSON lines', async (since, expected) => {
     tell();
-    const { stdout } = await bed.ask('events', '--since', '1', '--json');
-    expect(
-      stdout
-        .trimEnd()
-        .split('\n')
-        .map((line) => (JSON.parse(line) as { seq: number }).seq),
-    ).toEqual([2, 3]);
+    const { stdout } = await bed.ask('events', '--since', since, '--json');
+    const lines = stdout.split('\n').filter((line) => line !== '');
+    expect(lines.map((line) => (JSON.parse(line) as { seq: number }).seq)).toEqual(expected);
   });
 
   it('are followed over a restart of the manager without a gap', async () => {
@@ -405,6 +406,7 @@ describe('config', () => {
           column: 1,
           message: 'there is no key clutser',
           remedy: 'Write cluster.',
+          command: null,
           rendered: 'nyx.yaml:1:1: error NYX_CONFIG_UNKNOWN_KEY\n  there is no key clutser',
         },
       ],
@@ -416,17 +418,11 @@ describe('config', () => {
     );
   });
 
-  it('check works without the manager, and says what it left out', async () => {
-    const { code, stdout, stderr } = await runHere(
-      '--socket',
-      '/nonexistent',
-      'config',
-      'check',
-      file('clutser: nyx\n'),
-    );
+  it('check works without the manager, and looks at agents too', async () => {
+    const document = 'cluster: nyx\nfencing: { power: { agent: fence_nobody_has, targets: [a] } }\n';
+    const { code, stdout } = await runHere('--socket', '/nonexistent', 'config', 'check', file(document));
     expect(code).toBe(1);
-    expect(stdout).toContain('NYX_CONFIG_');
-    expect(stderr).toContain('Agents were not checked');
+    expect(stdout).toContain('NYX_CONFIG_UNKNOWN_AGENT');
   });
 
   it('check does not wait for a manager that takes the question and never answers', async () => {
@@ -439,10 +435,9 @@ describe('config', () => {
       const checked = runHere('--socket', socketPath, 'config', 'check', file('clutser: nyx\n'));
       await asked.promise;
       await vi.advanceTimersToNextTimerAsync();
-      const { code, stdout, stderr } = await checked;
+      const { code, stdout } = await checked;
       expect(code).toBe(1);
       expect(stdout).toContain('NYX_CONFIG_');
-      expect(stderr).toContain('Agents were not checked');
     } finally {
       vi.useRealTimers();
       silent.closeAllConnections();
@@ -487,7 +482,9 @@ describe('edit', () => {
     const rendered = 'nyx.yaml:1:1: error';
     bed.service.check = {
       valid: false,
-      problems: [{ severity: 'error', code: 'X', line: 1, column: 1, message: '', remedy: '', rendered }],
+      problems: [
+        { severity: 'error', code: 'X', line: 1, column: 1, message: '', remedy: '', command: null, rendered },
+      ],
     };
     const mistaken = await editWith("sed -i 's/$/x/'", [true, false]);
     expect(mistaken.code).toBe(4);
@@ -545,6 +542,7 @@ describe('another host', () => {
     expect(revoked.code).toBe(4);
     expect(revoked.stderr).toContain('NYX_API_UNAUTHENTICATED');
     expect((await bed.run('--socket', path, 'token', 'fingerprint')).stdout).toContain(api.certificate().fingerprint);
+    expect((await bed.run('--socket', path, 'certificate')).stdout).toBe(api.certificate().authority);
   });
 });
 

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
-import { PROXY_PROGRAM, ScriptedCluster } from '@nyx/api/testing';
+import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, ScriptedCluster } from '@nyx/api/testing';
 import { silentLog } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal.ts';
@@ -32,8 +32,10 @@ export interface NyxctlBed {
   run(...argv: string[]): Promise<Finished>;
   /** Runs `nyxctl` within this process, against the sockets of this bed. */
   ask(...argv: string[]): Promise<Finished>;
-  /** The same, before a person who answers what is asked. */
-  answer(answers: readonly boolean[], ...argv: string[]): Promise<Finished>;
+  /** The same, before a person who answers what is asked: yes or no, or a secret. */
+  answer(answers: readonly (boolean | string)[], ...argv: string[]): Promise<Finished>;
+  /** The same, with a text on standard input and nobody who looks on. */
+  pipe(input: string, ...argv: string[]): Promise<Finished>;
   /** The global options that name the sockets of this bed. */
   readonly sockets: readonly string[];
   /** Starts `nyxctl` against the API of this bed and lets it run. */
@@ -77,8 +79,12 @@ function watched(child: ChildProcess): Watched {
 /** Runs `nyxctl` within this process, for what needs no process of its own. */
 export const runHere = (...argv: string[]): Promise<Finished> => runBefore(null, argv);
 
-/** Runs `nyxctl` within this process, before a person who gives these answers; `null`: nobody looks on. */
-async function runBefore(answers: readonly boolean[] | null, argv: readonly string[]): Promise<Finished> {
+/** Runs `nyxctl` within this process, before a person who gives these answers; `null`: nobody looks on, and `input` is what can be read. */
+async function runBefore(
+  answers: readonly (boolean | string)[] | null,
+  argv: readonly string[],
+  input = '',
+): Promise<Finished> {
   const left = [...(answers ?? [])];
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -90,10 +96,11 @@ async function runBefore(answers: readonly boolean[] | null, argv: readonly stri
     columns: 80,
     isInteractive: false,
     isNoteInteractive: false,
+    askSecret: async () => (answers === null ? input : String(left.shift() ?? '')),
     confirm:
       answers &&
       (async (question: string) => {
-        const answer = left.shift() ?? false;
+        const answer = left.shift() === true;
         stdout.push(`${question} ${answer ? 'yes' : 'no'}\n`);
         return answer;
       }),
@@ -133,7 +140,9 @@ export function nyxctlBed(): NyxctlBed {
     async startApi(change = {}) {
       const api = await startApi({
         service,
-        nodeName: 'nyx-primary',
+        doctor: service,
+        volumes: async () => [],
+        certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,
         wallClock: { epochMs: () => Date.now() },
         random: {
@@ -144,6 +153,7 @@ export function nyxctlBed(): NyxctlBed {
         directory: join(directory, 'lib'),
         tls: null,
         proxyProgram: PROXY_PROGRAM,
+        issuerProgram: ISSUER_PROGRAM,
         ...change,
       });
       started.push(api);
@@ -153,6 +163,7 @@ export function nyxctlBed(): NyxctlBed {
     sockets,
     ask: (...argv) => runHere(...sockets, ...argv),
     answer: (answers, ...argv) => runBefore(answers, [...sockets, ...argv]),
+    pipe: (input, ...argv) => runBefore(null, [...sockets, ...argv], input),
     watch(...argv) {
       const given = argv.includes('--socket') ? argv : [...sockets, ...argv];
       const child = spawn(process.execPath, [PROGRAM, ...given], { env, cwd: directory });

@@ -39,7 +39,7 @@ describe('a command line that cannot be understood ends with 2 and offers the ne
     [['move', 'res_ip', '--timeout', '--json'], '--timeout needs a value'],
     [['move', 'res_ip', '--no-wait', '--timeout', '1s'], '--no-wait and --timeout exclude each other.'],
     [['status', '--json=yes'], '--json takes no value.'],
-    [['events', '--since', 'yesterday'], '--since yesterday is no number of an event.'],
+    [['events', '--since', 'yesterday'], '--since yesterday is no event and no time.'],
     [['fence', 'nyx-secondary'], 'If that is meant: nyxctl fence nyx-secondary --confirm=nyx-secondary'],
     [['token', 'create', 'x', '--scope', 'root'], 'A scope is read or admin.'],
     [['status', '--url', 'https://a:2224'], '--url needs --token-file and --fingerprint.'],

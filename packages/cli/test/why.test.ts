@@ -68,6 +68,15 @@ describe('a live cluster', () => {
     }
   });
 
+  it('tells since when a resource is where it is, and what began that', async () => {
+    const lost = bed.service.append('node-lost', 'nyx-secondary stopped answering');
+    const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was isolated', { cause: lost.seq });
+    const data = { from: 'nyx-secondary', to: 'nyx-primary' };
+    bed.service.append('failover', 'res_ip runs on nyx-primary now', { resource: 'res_ip', cause: fenced.seq, data });
+    const { stdout } = await bed.ask('why', 'res_ip');
+    expect(stdout).toMatch(/Since .*, before on nyx-secondary:\snyx-secondary\sstopped\sanswering\./);
+  });
+
   it('refuses what it does not know, and offers what is near', async () => {
     const unknown = await bed.ask('why', 'res_pi');
     expect(unknown.code).toBe(4);

@@ -5,9 +5,9 @@
 import { hostname } from 'node:os';
 import { MANAGER_GROUP } from '@nyx/crm';
 import { agentsNamed, type KnownAgents, readConfiguration } from '@nyx/crm/configuration';
+import { hostFiles } from '@nyx/doctor/host-files';
 import type { RingClient } from '@nyx/membership/client';
 import type { DaemonOptions } from './command-line.ts';
-import { hostFiles } from './host-files.ts';
 import { isFounded, type LocalConfiguration, timingProblem, unusableConfiguration } from './local-configuration.ts';
 
 /**

@@ -14,10 +14,10 @@ import {
   readConfiguration,
   settingsOfHost,
 } from '@nyx/crm/configuration';
+import { hostFiles } from '@nyx/doctor/host-files';
 import { isNyxError, type Log, NyxError } from '@nyx/foundation';
 import { checkTiming, TIMING_PROFILES, type TimingView } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
-import { hostFiles } from './host-files.ts';
 
 /** The status with which both daemons end where the configuration or the key cannot be used (sysexits' EX_CONFIG). */
 export const UNUSABLE_CONFIGURATION_STATUS = 78;

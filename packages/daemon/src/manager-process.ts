@@ -1,27 +1,39 @@
 /**
  * The life of the manager process: agents, resource manager and REST API on top of the ring that started it.
  */
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { createAgents } from '@nyx/agents';
+import { fileURLToPath } from 'node:url';
+import { type AgentsOptions, createAgents } from '@nyx/agents';
 import { startApi } from '@nyx/api';
-import { listenForPrograms, type ManagerEnd, type RunningManager, startManager } from '@nyx/crm';
-import { isNyxError, type Log } from '@nyx/foundation';
+import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
+import { agentsBy, secretsIn } from '@nyx/doctor';
+import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type RingClient } from '@nyx/membership/client';
-import { agentsBy, describeAgentBy } from './agent-ports.ts';
+import { readKeyFile } from '@nyx/membership/key-file';
+import { describeAgentBy } from './agent-ports.ts';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
+import { DrbdWatch } from './disk/drbd-watch.ts';
+import { startDoctor } from './doctor.ts';
 import { checkFoundingFile } from './founding-file.ts';
+import { lightProcesses } from './kernel/light-processes.ts';
 import { type LocalConfiguration, managerStateIn } from './local-configuration.ts';
+import { leaveOnStop } from './manager-leave.ts';
+import { ClientWatch } from './network/client-watch.ts';
+import { namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
 import { MANAGER_SUPERVISION_NAME } from './ring-process.ts';
-import { secretsIn } from './secrets.ts';
 import { MANAGER_LEFT_STATUS } from './supervision/manager-child.ts';
 
 /** A large plan or a host that swaps may hold the loop up; longer silence than this means that it hangs. */
 const BEAT_LIMIT_MS = 30_000;
 const BEAT_EVERY_MS = 2000;
+const CERTIFICATE_LOOK_EVERY_MS = 60_000;
 
 export interface ManagerProcessOptions {
   readonly options: DaemonOptions;
@@ -42,16 +54,15 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const beat = setInterval(() => supervision.beat(), BEAT_EVERY_MS);
   const programs = { directory: join(runDirectory, 'programs'), socket: join(runDirectory, 'programs.sock') };
   await layOutPrograms(programs.directory);
-  const agents = createAgents({ runDirectory, clock: monotonicClock, wallClock, log, programs });
-  const { self, nodes } = local.settings;
-  const network = await NetworkEvidence.begin({
-    linkAddresses: nodes.filter(({ name }) => name === self).flatMap(({ links }) => links),
-    peerAddresses: nodes.filter(({ name }) => name !== self).flatMap(({ links }) => links),
-    clock: monotonicClock,
-    log,
-  });
+  const processes = await processesOf(log);
+  const agents = createAgents({ runDirectory, clock: monotonicClock, wallClock, log, programs, ...processes });
+  const network = await NetworkEvidence.begin({ watched: linksOf(local), clock: monotonicClock, log });
   const agentsOf = agentsBy(agents.catalogue);
   await checkFoundingFile(options, local, ring, agentsOf);
+  // SIGTERM comes from the ring process when this node is to leave. Ctrl-C reaches the whole terminal group; the ring process decides what it means.
+  const stopped = once(process, 'SIGTERM');
+  process.on('SIGINT', () => {});
+  const disks = new DrbdWatch();
   const manager = await startManager({
     ring,
     executor: agents.executor,
@@ -62,6 +73,8 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     resolveSecret: secretsIn(options.secretsDirectory),
     alerts: agents.alerts,
     network,
+    replication: disks,
+    clients: new ClientWatch(),
     stateDirectory: managerStateIn(stateDirectory),
     runDirectory,
     configurationFile: { path: options.configurationFile, text: local.document },
@@ -72,18 +85,23 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     log,
   });
   const programCalls = await listenForPrograms(programs.socket, (call) => manager.answerProgram(call), log);
-  leaveWhenAsked(manager, log);
+  stopped.then(() => leave(manager, log));
   const api = await startApi({
     service: manager,
-    nodeName: local.settings.self,
+    volumes: () => disks.volumes(),
+    doctor: await startDoctor({ ring, manager, agents, options, local, log }),
+    certificateSource: () => certificateSource(local, network),
     log,
     wallClock,
     random: cryptographicRandom,
     tls: { host: '0.0.0.0', port: local.settings.ports.api },
     proxyProgram: new URL('./nyx-proxy.ts', import.meta.url),
+    consoleDirectory: consoleDirectory(),
+    issuerProgram: new URL('./nyx-issuer.ts', import.meta.url),
     socketPath: join(runDirectory, 'api.sock'),
     directory: join(stateDirectory, 'api'),
   });
+  setInterval(() => void api.renewCertificate(), CERTIFICATE_LOOK_EVERY_MS).unref();
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager ends', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
@@ -92,21 +110,49 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
 }
 
+/** The console as it is installed, or as it was built beside these sources. */
+const consoleDirectory = (): string =>
+  ['../console/', '../../console/dist/']
+    .map((path) => fileURLToPath(new URL(path, import.meta.url)))
+    .find((directory) => existsSync(join(directory, 'index.html'))) ?? '';
+
+/** The networks of the links, until the manager knows those of the services. */
+function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddresses {
+  const addresses = (isOwn: boolean): readonly string[] =>
+    nodes.filter(({ name }) => (name === self) === isOwn).flatMap(({ links }) => links);
+  return { floating: [], linkAddresses: addresses(true), peerAddresses: addresses(false) };
+}
+
+/** What the node's certificate follows from: the key that the ring seals with now, and the names that the node has now. */
+async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
+  const { cluster, keyFile, self } = settings;
+  const [clusterKey] = readKeyFile(keyFile);
+  assert(clusterKey !== undefined, 'a key file that can be read holds a key');
+  return { cluster, clusterKey, names: await namesOfHost(self, network.watched) };
+}
+
+async function processesOf(log: Log): Promise<Pick<AgentsOptions, 'processes'>> {
+  const processes = await lightProcesses();
+  if (processes.isAvailable) return { processes: processes.port };
+  log.log('warn', processes.reason);
+  return {};
+}
+
 const firstEnd = (manager: RunningManager, ring: RingClient): Promise<ManagerEnd> =>
   Promise.race([
     manager.ended,
     ring.closed.then((error): ManagerEnd => ({ kind: 'ring-lost', reason: error.message })),
   ]);
 
-/** SIGTERM comes from the ring process when this node is to leave. */
-function leaveWhenAsked(manager: RunningManager, log: Log): void {
-  process.on('SIGTERM', () => {
-    manager.submit({ type: 'leave' }).catch((error: unknown) => {
-      const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
-      log.log('error', 'this node cannot leave in order', { reason });
-      process.exit(1);
-    });
-  });
-  // Ctrl-C reaches the whole terminal group; the ring process decides what it means.
-  process.on('SIGINT', () => {});
+async function leave(manager: RunningManager, log: Log): Promise<void> {
+  try {
+    await leaveOnStop({ manager, log, announce: tellTerminals });
+  } catch (error) {
+    const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
+    log.log('error', 'this node cannot leave in order', { reason });
+    process.exit(1);
+  }
 }
+
+/** Where nobody is logged in, or the host has no `wall`, the journal has it all the same. */
+const tellTerminals = (text: string): void => void execFile('wall', [text], () => {});

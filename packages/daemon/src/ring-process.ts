@@ -11,7 +11,7 @@ import { openServiceNotification } from './kernel/service-notification.ts';
 import { watchdogDevice } from './kernel/watchdog-device.ts';
 import { timingInForce } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
-import type { LocalFiles } from './operator/reload.ts';
+import { type LocalFiles, ringNodes } from './operator/reload.ts';
 import { leaveRing, leaveWhenAsked } from './orderly-leave.ts';
 import { ServiceNotices } from './service-notices.ts';
 import { type ManagerChild, superviseManager } from './supervision/manager-child.ts';
@@ -95,12 +95,11 @@ function ringOptions(
   return {
     cluster: settings.cluster,
     self: settings.self,
-    nodes: settings.nodes.map(({ id, name, links }) => ({ id, name, addresses: links })),
+    ...ringNodes(settings),
     port: settings.ports.ring,
     keys,
     timing: timingInForce(settings),
     linkPolicy: settings.linkPolicy,
-    quorum: { ...settings.quorum, votes: Object.fromEntries(settings.nodes.map(({ name, votes }) => [name, votes])) },
     ...(settings.watchdog ? watchdogOf(settings.watchdog) : {}),
     stateDirectory: join(options.stateDirectory, 'ring'),
     runDirectory: options.runDirectory,

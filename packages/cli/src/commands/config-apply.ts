@@ -1,9 +1,10 @@
 /** `config plan` and `apply`: what a file would lead to, and putting it in force. */
+import { takenFrom } from '@nyx/crm/configuration';
 import type { ConfigurationChange } from '@nyx/crm/contract';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../draft.ts';
 import { originOf, readInputFile } from '../input-file.ts';
-import { noteVersion, takenFrom } from '../taken-from.ts';
+import { noteVersion } from '../note-version.ts';
 
 function changeIn(path: string): ConfigurationChange {
   const { document, version } = takenFrom(readInputFile(path));

@@ -1,25 +1,12 @@
-/**
- * `config show`, `check` and `schema`.
- *
- * A check asks the manager, which knows the agents of this host. Where it does not answer, or the file is
- * meant for another machine, the same code checks here what it can, and the output says what was not checked.
- */
-import { type Stats, statSync } from 'node:fs';
-import { hostname } from 'node:os';
-import type { Surroundings } from '@nyx/crm/configuration';
+import { withVersion } from '@nyx/crm/configuration';
 import type { ConfigurationCheck } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { originOf, readInputFile } from '../input-file.ts';
 import { counted } from '../screens/text.ts';
-import { withVersion } from '../taken-from.ts';
 import { versionIn } from './config-history.ts';
-
-/** How it shows that the manager does not answer: for a check, a busy one is as good as none. */
-const MANAGER_SILENT: ReadonlySet<string> = new Set(['NYX_API_UNREACHABLE', 'NYX_API_TIMED_OUT']);
-const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
-const PERMISSION_BITS = 0o7777;
 
 export const configShow: Command = {
   summary: 'Print the configuration in force',
@@ -45,30 +32,12 @@ export const configShow: Command = {
   },
 };
 
-const hostSurroundings: Surroundings = {
-  hostName: hostname(),
-  files: {
-    inspect(path) {
-      let facts: Stats;
-      try {
-        facts = statSync(path);
-      } catch {
-        return null;
-      }
-      return { kind: facts.isFile() ? 'file' : 'other', sizeBytes: facts.size, mode: facts.mode & PERMISSION_BITS };
-    },
-  },
-};
-
-async function checkHere(document: string, origin: string, surroundings: Surroundings): Promise<ConfigurationCheck> {
-  const { checkDocument } = await import('@nyx/crm/configuration');
-  return checkDocument(document, origin, surroundings);
-}
-
 interface Checked {
   readonly check: ConfigurationCheck;
   /** What could not be checked, in words; `null` where everything was. */
   readonly leftOut: string | null;
+  /** What to type where the file is valid; `null` where that is not known. */
+  readonly next: string | null;
 }
 
 async function checkBest(
@@ -78,18 +47,21 @@ async function checkBest(
   origin: string,
 ): Promise<Checked> {
   if (options.has('document-only')) {
-    return { check: await checkHere(document, origin, {}), leftOut: 'agents and files of the host were not checked' };
+    const { checkDocument } = await import('@nyx/crm/configuration');
+    const leftOut = 'agents and files of the host were not checked';
+    return { check: checkDocument(document, origin, {}), leftOut, next: null };
   }
   try {
-    return { check: await context.api().checkConfiguration(document, origin), leftOut: null };
+    const check = await context.api().checkConfiguration(document, origin);
+    return { check, leftOut: null, next: `config plan ${origin}` };
   } catch (error) {
     if (context.isRemote || !isNyxError(error) || !MANAGER_SILENT.has(error.code)) throw error;
-    const check = await checkHere(document, origin, hostSurroundings);
-    return { check, leftOut: 'agents were not checked, because the manager does not answer' };
+    const { checkOnHost } = await import('../host-inspection.ts');
+    return { check: await checkOnHost(document, origin), leftOut: null, next: 'doctor' };
   }
 }
 
-function tellCheck(context: CommandContext, origin: string, { check, leftOut }: Checked): void {
+function tellCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
   const { terminal } = context;
   for (const problem of check.problems) {
     terminal.print(problem.rendered);
@@ -101,8 +73,7 @@ function tellCheck(context: CommandContext, origin: string, { check, leftOut }: 
   if (check.valid) terminal.print(`${terminal.styles.good('✓')} ${origin} is valid${also}.`);
   else terminal.print(`${terminal.styles.bad('✗')} ${origin} has ${counted(errors, 'mistake')}${also}.`);
   if (leftOut !== null) terminal.note(terminal.noteStyles.dim(`${leftOut[0]?.toUpperCase()}${leftOut.slice(1)}.`));
-  if (check.valid && leftOut === null)
-    terminal.print(terminal.styles.dim(`Next: ${context.program} config plan ${origin}`));
+  if (check.valid && next !== null) terminal.print(terminal.styles.dim(`Next: ${context.program} ${next}`));
 }
 
 export const configCheck: Command = {
@@ -114,8 +85,8 @@ export const configCheck: Command = {
     json: { help: 'Print what was found as JSON' },
   },
   details: [
-    `Without FILE: ${CONFIGURATION_FILE}; - reads stdin. The running manager checks agents too; without it, the form, ` +
-      'the meaning and the files of this host are checked.',
+    `Without FILE: ${CONFIGURATION_FILE}; - reads stdin. The running manager checks it; without one, ` +
+      'the same is checked here.',
   ],
   examples: ['nyxctl config check', 'nyxctl config check --document-only draft.yaml'],
   async run(context, [path = CONFIGURATION_FILE], options): Promise<ExitCode> {

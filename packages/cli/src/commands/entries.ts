@@ -3,6 +3,7 @@
  * comments and order, and end as `config apply` does: with the plan, a question, and a new version.
  */
 import { type DocumentEdit, editDocument } from '@nyx/crm/configuration';
+import { roomFor } from '@nyx/crm/joining';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import {
@@ -14,7 +15,7 @@ import {
   plainEntry,
   removal,
   removals,
-  roomFor,
+  roomForDevices,
   tellable,
   valueText,
 } from '../document-entries.ts';
@@ -216,8 +217,12 @@ export const fenceAdd: Command = {
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
   async run(context, [id = '', agent = '', ...words], options) {
     const entry = plainEntry('fence', ['fencing', id]);
-    return changeDocument(context, options, () => ({
-      edits: [{ type: 'set', path: entry.own, text: `{ agent: ${valueText(agent)} }` }, ...assignments(entry, words)],
+    return changeDocument(context, options, (document) => ({
+      edits: [
+        ...roomForDevices(document),
+        { type: 'set', path: entry.own, text: `{ agent: ${valueText(agent)} }` },
+        ...assignments(entry, words),
+      ],
       words: ['fence', 'add', id, agent, ...tellable(entry, words)],
     }));
   },

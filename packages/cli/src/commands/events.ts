@@ -1,7 +1,7 @@
 /** `events`: the journal, each entry with its cause; the last ones, those since a point, or as they come. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { JournalEntry } from '@nyx/crm/contract';
-import { isNyxError } from '@nyx/foundation';
+import { isNyxError, parseDurationMs } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { eventLines } from '../screens/event-lines.ts';
@@ -10,16 +10,32 @@ import { UsageError } from '../usage-error.ts';
 const LAST_SHOWN = 20;
 const RETRY_MS = 1000;
 
-function sinceOption(options: GivenOptions): number | null {
+/** Where to begin: behind the event of a number, a while before now, or at a moment. */
+type Since = { readonly seq: number } | { readonly agoMs: number } | { readonly epochMs: number };
+
+const NO_TIME =
+  'Write the number in the first column, 0 for all, how long ago (10min), or a time: 03:00, "2026-12-24 03:00".';
+
+/** Times are those of the first lines of events: UTC, and without a date of today. */
+function sinceOption(options: GivenOptions): Since | null {
   const text = options.value('since');
   if (text === null) return null;
-  if (!/^\d{1,15}$/.test(text)) {
-    throw new UsageError(
-      `--since ${text} is no number of an event.`,
-      'Write the number in the first column, or 0 for all.',
-    );
-  }
-  return Number(text);
+  if (/^\d{1,15}$/.test(text)) return { seq: Number(text) };
+  const agoMs = parseDurationMs(text);
+  if (agoMs !== null) return { agoMs };
+  const [, day = new Date().toISOString().slice(0, 10), time] =
+    /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d:\d\d(?::\d\d(?:\.\d+)?)?)Z?$/.exec(text) ?? [];
+  const epochMs = Date.parse(`${day}T${time}Z`);
+  if (Number.isNaN(epochMs)) throw new UsageError(`--since ${text} is no event and no time.`, NO_TIME);
+  return { epochMs };
+}
+
+/** The number of the last event before `since`. */
+async function eventBefore(context: CommandContext, since: Since, now: string): Promise<number> {
+  if ('seq' in since) return since.seq;
+  const fromMs = 'agoMs' in since ? Date.parse(now) - since.agoMs : since.epochMs;
+  const { events: kept } = await context.api().events(0);
+  return kept.findLast(({ at }) => Date.parse(at) < fromMs)?.seq ?? 0;
 }
 
 function show(context: CommandContext, asJson: boolean, entry: JournalEntry): void {
@@ -58,16 +74,20 @@ export const events: Command = {
   argumentCount: [0, 0],
   options: {
     follow: { help: 'Go on with each new event; end with Ctrl-C' },
-    since: { value: 'N', help: 'Only events after number N; 0 for all that are kept' },
+    since: { value: 'WHEN', help: 'Only events after a number, a time or a while ago; 0: all that are kept' },
     json: { help: 'Print each event as one line of JSON' },
   },
   details: [`Without --since: the last ${LAST_SHOWN}. An arrow and a number name the event that led to this one.`],
-  examples: ['nyxctl events --follow', 'nyxctl events --since 0 --json | jq \'select(.kind == "failover")\''],
+  examples: [
+    'nyxctl events --follow',
+    'nyxctl events --since 10min',
+    'nyxctl events --since 0 --json | jq \'select(.kind == "failover")\'',
+  ],
   async run(context, _given, options) {
     const asJson = options.has('json');
     const since = sinceOption(options);
-    const { lastEvent } = await context.api().status();
-    const after = since ?? Math.max(0, lastEvent - LAST_SHOWN);
+    const { lastEvent, at } = await context.api().status();
+    const after = since === null ? Math.max(0, lastEvent - LAST_SHOWN) : await eventBefore(context, since, at);
     if (options.has('follow')) return follow(context, asJson, after);
     const { events: entries, missed, oldest } = await context.api().events(after);
     if (missed) tellMissed(context, oldest);

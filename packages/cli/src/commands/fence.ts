@@ -12,6 +12,7 @@ export const fence: Command = {
   details: [
     'The node loses its power or its access at once, without stopping anything in order; what it ran is taken over ' +
       'once the isolation is verified. Prefer standby for a node that still answers.',
+    'The devices that isolate nodes are managed with nyxctl fence add, fence set and fence remove.',
   ],
   examples: ['nyxctl fence nyx-secondary --confirm=nyx-secondary'],
   async run(context, [node = ''], options) {

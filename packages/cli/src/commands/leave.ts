@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import { isNyxError, NyxError } from '@nyx/foundation';
-import { CHANGE_OPTIONS, TIMEOUT_DEFAULT_MS, tellMoves, waitOf } from '../change.ts';
+import { CHANGE_OPTIONS, STOP_SERVICES, TIMEOUT_DEFAULT_MS, tellMoves, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -12,12 +12,16 @@ import { UsageError } from '../usage-error.ts';
 const POLL_MS = 200;
 
 /** Asks to leave. `null` where the manager was gone before it could answer, which leaving may well bring about. */
-async function askToLeave(context: CommandContext, wait: Wait | null): Promise<CommandAnswer | null> {
+async function askToLeave(
+  context: CommandContext,
+  stopServices: boolean,
+  wait: Wait | null,
+): Promise<CommandAnswer | null> {
   // Before the request that waits, so that a manager that was never there is told from one that has gone.
   await context.api().status();
   const progress = wait === null ? null : await showProgress(context);
   try {
-    return await context.api().leave(wait);
+    return await context.api().leave(stopServices, wait);
   } catch (error) {
     if (isNyxError(error) && error.code === 'NYX_API_UNREACHABLE') return null;
     throw error;
@@ -45,10 +49,12 @@ export const leave: Command = {
   summary: 'Move everything off this node and leave the cluster',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: CHANGE_OPTIONS,
+  options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },
   details: [
     'Resources stop here and start on other nodes where they may; then the service on this node ends. Its peers know ' +
-      'that it left and do not fence it. `systemctl stop nyxd` does the same.',
+      'that it left and do not fence it. It is back with the next boot, or `systemctl start nyxd`.',
+    'Where no other node could run a service, the command is refused unless --yes is given. `systemctl stop nyxd` leaves ' +
+      'in any case, and tells everybody who is logged in.',
   ],
   examples: ['nyxctl leave --timeout 5min'],
   async run(context, _given, options): Promise<ExitCode> {
@@ -56,7 +62,7 @@ export const leave: Command = {
     const { terminal } = context;
     const wait = waitOf(options);
     const deadlineMs = performance.now() + durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
-    const answer = await askToLeave(context, wait);
+    const answer = await askToLeave(context, options.has('yes'), wait);
     if (wait !== null) await waitForEnd(context, deadlineMs);
     if (options.has('json')) {
       terminal.print(JSON.stringify(answer, null, 2));

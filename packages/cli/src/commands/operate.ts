@@ -93,7 +93,7 @@ function tellVotes({ terminal }: CommandContext, asJson: boolean, answer: Expect
 
 export const reload: Command = reportingCommand(
   {
-    summary: "Take over changed keys and links from this node's files",
+    summary: "Take over changed keys, nodes and links from this node's files",
     details: [
       'nyxd reads its configuration file and key file again. Added, changed and removed links and other keys are taken over ' +
         'without a restart; anything else that differs is refused. Do it on one node after the other, and leave a link in ' +

@@ -5,14 +5,14 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { printable } from '@nyx/foundation';
+import { listed, printable } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { quorumReason } from '../screens/facts.ts';
 import { onScreen, paint } from '../screens/repaint.ts';
 import { formatTable } from '../screens/table.ts';
-import { hangingText, listed, spokenDuration, spokenRoundTrip } from '../screens/text.ts';
+import { hangingText, spokenDuration, spokenRoundTrip } from '../screens/text.ts';
 
 const LABEL_WIDTH = 11;
 const WATCH_MS = 1000;

@@ -1,5 +1,5 @@
 /** `standby` and `unstandby`: nodes that shall run nothing, and nodes that may again. */
-import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
+import { CHANGE_OPTIONS, carryOutChange, STOP_SERVICES } from '../change.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -23,7 +23,7 @@ export const standby: Command = {
   argumentCount: [0, MANY],
   options: {
     all: ALL,
-    yes: { help: 'Go on although a service would then run nowhere' },
+    yes: STOP_SERVICES,
     ...CHANGE_OPTIONS,
   },
   details: [

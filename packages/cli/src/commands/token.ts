@@ -1,16 +1,10 @@
 /** `token`: who may use the API of this node from elsewhere, and how they know that it is this node. */
-import type { TokenScope } from '@nyx/api/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { scopeOption } from '../scope-option.ts';
 import { formatTable } from '../screens/table.ts';
-import { UsageError } from '../usage-error.ts';
 
 const JSON_OPTION = { json: { help: 'Print it as JSON' } };
-
-function scopeOf(text: string | null): TokenScope {
-  if (text === null || text === 'read' || text === 'admin') return text ?? 'read';
-  throw new UsageError(`--scope ${text} does not exist.`, 'A scope is read or admin.');
-}
 
 async function tellUse(context: CommandContext, name: string): Promise<void> {
   const { terminal } = context;
@@ -42,7 +36,7 @@ export const tokenCreate: Command = {
     'nyxctl token create alice --scope admin',
   ],
   async run(context, [name = ''], options) {
-    const created = await context.api().createToken(name, scopeOf(options.value('scope')));
+    const created = await context.api().createToken(name, scopeOption(options) ?? 'read');
     if (options.has('json')) {
       const { fingerprint } = await context.api().certificate();
       context.terminal.print(JSON.stringify({ ...created, fingerprint }, null, 2));
@@ -89,12 +83,13 @@ export const tokenRevoke: Command = {
 };
 
 export const tokenFingerprint: Command = {
-  summary: 'Show the certificate by which this node is known',
+  summary: 'Show the fingerprint by which this node is known',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: JSON_OPTION,
   details: [
-    'Give the fingerprint to nyxctl --fingerprint on another machine, or compare it with what a browser shows.',
+    'Give the fingerprint to nyxctl --fingerprint on another machine. It is that of the authority of the cluster, unless people ' +
+      'have given this node a certificate of its own.',
   ],
   examples: [],
   async run(context, _given, options) {

@@ -6,7 +6,7 @@ import type { WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
-import { whyLines, whyNotLines } from '../screens/reason-lines.ts';
+import { arrivalLines, whyLines, whyNotLines } from '../screens/reason-lines.ts';
 import { UsageError } from '../usage-error.ts';
 
 const SHOWN_OPTIONS = {
@@ -51,18 +51,16 @@ export const whyCommand: Command = {
     actions: { help: 'Show what is done, and what each action waits for' },
     ...SHOWN_OPTIONS,
   },
-  details: ['Where all is well the answer is one sentence.', WHERE_FROM],
+  details: ['Where all is well the answer is one sentence, and another says since when and after what.', WHERE_FROM],
   examples: ['nyxctl why res_nginx', 'nyxctl why nyx-service --actions', 'nyxctl why web --cib cib.xml'],
   async run(context, [resource = ''], options) {
     const answer = await askWhy(context, options, resource);
     const { terminal, program } = context;
-    const place = {
-      program,
-      files: filesGiven(options),
-      scores: options.has('scores'),
-      actions: options.has('actions'),
-    };
-    return show(context, options, answer, () => whyLines(answer, terminal, place));
+    const files = filesGiven(options);
+    const place = { program, files, scores: options.has('scores'), actions: options.has('actions') };
+    const isLive = files === '' && !options.has('json');
+    const arrival = isLive ? arrivalLines((await context.api().events(0)).events, answer, terminal) : [];
+    return show(context, options, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
   },
 };
 

@@ -23,6 +23,10 @@ const STYLES: Partial<Record<JournalKind, 'good' | 'warn' | 'bad' | 'dim'>> = {
   failure: 'bad',
   failover: 'good',
   settled: 'good',
+  'service-down': 'bad',
+  'service-back': 'good',
+  'redundancy-lost': 'warn',
+  'redundancy-back': 'good',
   divergence: 'bad',
 };
 

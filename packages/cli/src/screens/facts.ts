@@ -1,9 +1,9 @@
 /** The part of the status screen between the verdict and the nodes: quorum, DC, configuration, fencing. */
 
 import type { StatusView } from '@nyx/crm/contract';
-import { printable } from '@nyx/foundation';
+import { listed, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
-import { hangingText, listed, momentNear, spokenDuration } from './text.ts';
+import { hangingText, momentNear, spokenDuration } from './text.ts';
 
 const LABEL_WIDTH = 11;
 
@@ -20,7 +20,7 @@ function devicesText(status: StatusView): string {
   const words: readonly (readonly [string, string])[] = [
     ['working', 'working'],
     ['failing', 'FAILING'],
-    ['unknown', 'not tried yet'],
+    ['unknown', 'not checked'],
   ];
   return words
     .map(([state, word]) => [inState(state), word] as const)
@@ -31,12 +31,16 @@ function devicesText(status: StatusView): string {
 
 function fencingFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { enabled, delay, devices, pending } = status.fencing;
+  if (status.nodes.length === 1 && devices.length === 0) {
+    return fact('Fencing', 'not needed while there is no other node', columns, styles);
+  }
   if (!enabled) {
     return fact('Fencing', 'SWITCHED OFF: a service may run on two nodes at once', columns, styles, styles.bad);
   }
   const isFailing = devices.some((device) => device.state === 'failing');
   const lines = fact('Fencing', devicesText(status), columns, styles, isFailing ? styles.warn : undefined);
-  if (devices.length > 0) {
+  // It is about a peer that falls silent now; once one has, only its own isolation matters.
+  if (devices.length > 0 && pending.length === 0) {
     const wait = delay.ms === 0 ? 'no delay' : `delay ${spokenDuration(delay.ms)}`;
     const origin = printable(delay.origin).replace(/^no delay: /, '');
     lines.push(...fact('', `${wait}: ${origin}`, columns, styles, styles.dim));
@@ -118,6 +122,39 @@ function claimFact(
   return fact('Data', text, columns, styles, styles.warn);
 }
 
+/** Of disks that are replicated: where all data are, and who has yet to catch up. */
+function copyFacts({ copies }: StatusView, columns: number, styles: Styles): string[] {
+  return [...Map.groupBy(copies, ({ resource }) => resource)].flatMap(([resource, all]) => {
+    const kinds = [...Map.groupBy(all, copyPhrase)].map(([phrase, of]) => `${phrase} ${listed(of.map(nodeAndShare))}`);
+    const isWhole = all.every((copy) => copyPhrase(copy) === UP_TO_DATE);
+    return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);
+  });
+}
+
+type Copy = StatusView['copies'][number];
+const UP_TO_DATE = 'up to date on';
+
+/** In words that a node's name goes on. */
+function copyPhrase({ disk, connection, donePercent }: Copy): string {
+  if (connection === 'StandAlone') return 'changed apart on';
+  if (donePercent !== null) return disk === 'UpToDate' ? UP_TO_DATE : 'being copied to';
+  if (disk !== 'UpToDate') return `${printable(disk)} on`;
+  return connection === 'Connected' ? UP_TO_DATE : 'complete, and without another copy, on';
+}
+
+const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
+  donePercent === null || disk === 'UpToDate' ? node : `${node} (${donePercent} %)`;
+
+/** What a death would end now. Nothing is said where nothing is known. */
+function takeoverFact({ takeoverGaps }: StatusView, columns: number, styles: Styles): string[] {
+  if (takeoverGaps === null) return [];
+  if (takeoverGaps.length === 0) return fact('Takeover', 'another node could take over now', columns, styles);
+  return takeoverGaps.flatMap(({ node, resources, why }, index) => {
+    const text = `if ${node} fails now, ${listed(resources)} ${resources.length === 1 ? 'stops' : 'stop'}: ${printable(why)}`;
+    return fact(index === 0 ? 'Takeover' : '', text, columns, styles, styles.warn);
+  });
+}
+
 export function factLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { quorate } = status.quorum;
   const lines = [
@@ -132,6 +169,8 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
     ...holdActs(status.holds).flatMap((act) => holdFact(act, status.at, columns, styles)),
+    ...copyFacts(status, columns, styles),
     ...fencingFacts(status, columns, styles),
+    ...takeoverFact(status, columns, styles),
   ];
 }

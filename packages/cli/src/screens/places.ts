@@ -1,6 +1,7 @@
 /** Where a resource runs, in words, and whether that is right. */
+
 import type { ResourceStatus } from '@nyx/crm/contract';
-import { listed } from './text.ts';
+import { listed } from '@nyx/foundation';
 
 /** What is no clone runs on one node. */
 export const isActiveTwice = ({ instances, activeOn }: ResourceStatus): boolean =>

@@ -2,11 +2,11 @@
  * Reasons for a person who was woken up: what is so, what decides it, how each node stands, and the next useful command.
  */
 
-import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import type { JournalEntry, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
-import { hangingText, widest } from './text.ts';
+import { hangingText, momentNear, widest } from './text.ts';
 
 /** What the commands that are offered begin and end with. */
 interface Place {
@@ -143,6 +143,30 @@ function explanationLines(answer: WhyAnswer | WhyNotAnswer, paper: Paper, shown:
     ...answer.remarks.flatMap((remark) => hangingText('Note: ', statement(remark), paper.columns)),
     ...(answer.isWeighed || shown.scores ? scoreLines(answer, paper) : []),
   ];
+}
+
+/**
+ * Since when a resource is where it is, and what began that, by the journal; nothing where it has not moved as far back as that goes.
+ */
+export function arrivalLines(
+  events: readonly JournalEntry[],
+  { members }: WhyAnswer,
+  { columns }: Paper,
+): readonly string[] {
+  const resources = members.map(({ resource }) => resource);
+  const where = members.flatMap(({ currentNodes }) => currentNodes);
+  const arrival = events.findLast(({ kind, resource }) => kind === 'failover' && resources.includes(resource ?? ''));
+  const { from, to } = arrival?.data ?? {};
+  if (!arrival || !where.includes(String(to))) return [];
+  let first = arrival;
+  for (let next: JournalEntry | undefined = arrival; next; next = events.find(({ seq }) => seq === first.cause))
+    first = next;
+  const why = first === arrival ? '' : `: ${first.message}`;
+  return hangingText(
+    '',
+    printable(`Since ${momentNear(arrival.at, new Date().toISOString())}, before on ${from}${why}.`),
+    columns,
+  );
 }
 
 /** The answer to `why`. */

@@ -3,9 +3,9 @@
  * passed the rest.
  */
 import type { AwaitedNode, Recovery } from '@nyx/crm/contract';
-import { printable } from '@nyx/foundation';
+import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
-import { hangingText, listed, momentNear, widest, wrapText } from './text.ts';
+import { hangingText, momentNear, widest, wrapText } from './text.ts';
 
 export interface RecoveryScreenOptions {
   readonly columns: number;

@@ -81,6 +81,12 @@ function remarkLines(
 const indentStyled = (line: string, indent: string, style: (text: string) => string, styles: Styles): string =>
   styles.dim(indent) + style(line.slice(indent.length));
 
+/** Says so where a script runs although Nyx has the agent built in, if that fits into the line; the API has the reason. */
+function withScript(text: string, { implementation }: ResourceStatus, columns: number): string {
+  const longer = `${text}  script`;
+  return implementation?.startsWith('script') && longer.length <= columns ? longer : text;
+}
+
 function resourceLines(
   resource: ResourceStatus,
   branch: { readonly first: string; readonly rest: string },
@@ -92,13 +98,13 @@ function resourceLines(
   const [mark, style] = isActiveTwice(resource) ? (['✗', 'bad'] as const) : LOOKS[resource.state];
   const words = stateWords(resource, told.place).padEnd(widths.state);
   const shortAgent = resource.agent.split(':').at(-1) ?? resource.agent;
-  const used = branch.first.length + 2 + widths.id + 2 + widths.state + 2 + widths.agent + 2 + 18;
-  const agent = used <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
+  const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
+  const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
   const head = [
     styles.dim(branch.first),
     `${styles[style](mark)} ${resource.id.padEnd(widths.id)}  `,
     `${styles[style](words)}  `,
-    styles.dim(`${agent}  ${resource.detection ?? ''}`),
+    styles.dim(withScript(`${agent}  ${resource.detection ?? ''}`, resource, columns - before)),
   ].join('');
   return [head.trimEnd(), ...remarkLines(resource, `${branch.rest}  `, told.reason, columns, styles)];
 }
@@ -145,7 +151,7 @@ function widthsOf(resources: readonly ResourceStatus[]): Widths {
 export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { resources } = status;
   if (status.manager.state === 'down') return [styles.dim('  not known while the manager is down')];
-  if (resources.length === 0) return [styles.dim('  none configured')];
+  if (resources.length === 0) return [styles.dim('  none yet; to add one: nyxctl resource add --help')];
   const widths = widthsOf(resources);
   const shown = new Set<string>();
   return resources.flatMap((resource) => {

@@ -1,7 +1,8 @@
 /** Text in columns: nothing is lost, nothing is too wide, nothing reaches the terminal as a control sequence. */
+import { listed } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hangingText, listed, spokenDuration, spokenRoundTrip, wrapText } from './text.ts';
+import { hangingText, spokenDuration, spokenRoundTrip, wrapText } from './text.ts';
 
 const words = fc.array(fc.stringMatching(/^[a-z]{1,12}$/), { minLength: 1, maxLength: 30 });
 

@@ -61,10 +61,6 @@ export function timeOfDay(moment: string): string {
 /** `1 node`, `2 nodes`. */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** `a`, `a and b`, `a, b and c`. */
-export const listed = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
-
 /** A moment with its day where that is not the day of `now`: `12:00:03` or `Nov 21 12:00:03`. */
 export function momentNear(moment: string, now: string): string {
   const date = new Date(moment);

@@ -4,9 +4,11 @@
  * Decides the order of importance: what stops services comes before what endangers them, and both
  * before what is merely under way.
  */
+
 import type { StatusView } from '@nyx/crm/contract';
+import { listed } from '@nyx/foundation';
 import { isActiveTwice } from './places.ts';
-import { counted, listed } from './text.ts';
+import { counted } from './text.ts';
 
 export interface Verdict {
   readonly level: 'good' | 'warn' | 'bad';
@@ -53,7 +55,7 @@ function resourceTrouble(status: StatusView): Verdict | null {
 }
 
 function smallerTrouble(status: StatusView): Verdict | null {
-  if (!status.fencing.enabled) return warn('it runs unfenced');
+  if (!status.fencing.enabled && status.nodes.length > 1) return warn('it runs unfenced');
   if (!status.settled) return warn('changes are under way');
   const unknown = status.resources.filter((resource) => resource.state === 'unknown').map((resource) => resource.id);
   if (unknown.length > 0)
@@ -73,6 +75,8 @@ function smallerTrouble(status: StatusView): Verdict | null {
   if (down.length > 1) return warn(`${down.length} links are down`);
   if (status.warnings.length > 0) return warn(counted(status.warnings.length, 'warning'));
   if (status.failures.length > 0) return warn(`${counted(status.failures.length, 'failure')} remembered`);
+  if (status.nodes.length === 1) return warn('no other node could take over: nyxctl invite');
+  if (status.takeoverGaps?.length) return warn('no other node could take over now');
   const standby = status.nodes.filter((node) => node.state === 'standby').map((node) => node.name);
   if (standby.length > 0) return warn(`${listed(standby)} ${isAre(standby)} in standby`);
   return null;

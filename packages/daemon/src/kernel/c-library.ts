@@ -3,6 +3,8 @@
  * nobody and asks no socket for its peer pays nothing for it.
  */
 
+import { promisify } from 'node:util';
+
 /** Addresses and buffers are passed as bytes, results are what the call returned: -1 is a failure. */
 export interface CLibrary {
   socket(domain: number, type: number, protocol: number): number;
@@ -24,6 +26,30 @@ export interface CLibrary {
   ): number;
   getsockopt(fd: number, level: number, option: number, value: Uint8Array, byteCount: Uint32Array): number;
   ioctl(fd: number, request: number, value: Uint8Array): number;
+  posix_spawnattr_init(attributes: Uint8Array): number;
+  posix_spawnattr_setflags(attributes: Uint8Array, flags: number): number;
+  posix_spawnattr_setsigdefault(attributes: Uint8Array, signals: Uint8Array): number;
+  posix_spawnattr_setsigmask(attributes: Uint8Array, signals: Uint8Array): number;
+  posix_spawn_file_actions_init(actions: Uint8Array): number;
+  posix_spawn_file_actions_destroy(actions: Uint8Array): number;
+  posix_spawn_file_actions_addopen(actions: Uint8Array, fd: number, path: string, flags: number, mode: number): number;
+  posix_spawn_file_actions_adddup2(actions: Uint8Array, fd: number, newFd: number): number;
+  posix_spawn_file_actions_addchdir_np(actions: Uint8Array, path: string): number;
+  posix_spawn_file_actions_addclosefrom_np(actions: Uint8Array, fd: number): number;
+  /** In a thread of its own, because it waits until the new program runs. Both lists end with `null`. Gives the number of an error, or 0. */
+  posix_spawn(
+    pid: Int32Array,
+    path: string,
+    actions: Uint8Array,
+    attributes: Uint8Array,
+    args: readonly (string | null)[],
+    environment: readonly (string | null)[],
+  ): Promise<number>;
+  /** Writes both ends of a new pipe into `fds`, that to be read first. */
+  pipe2(fds: Int32Array, flags: number): number;
+  waitpid(pid: number, status: Int32Array, options: number): number;
+  /** The name of an error's number: `ECONNREFUSED`. */
+  errorName(error: number): string;
   /** The error of the last call that failed, as a name: `ECONNREFUSED`. */
   lastError(): string;
 }
@@ -35,6 +61,25 @@ const PROTOTYPES = {
     'long recvfrom(int fd, _Out_ uint8_t *bytes, size_t count, int flags, _Out_ uint8_t *address, _Inout_ uint32_t *length)',
   getsockopt: 'int getsockopt(int fd, int level, int option, _Out_ uint8_t *value, _Inout_ uint32_t *length)',
   ioctl: 'int ioctl(int fd, unsigned long request, _Inout_ uint8_t *value)',
+  posix_spawnattr_init: 'int posix_spawnattr_init(_Inout_ uint8_t *attributes)',
+  posix_spawnattr_setflags: 'int posix_spawnattr_setflags(_Inout_ uint8_t *attributes, short flags)',
+  posix_spawnattr_setsigdefault:
+    'int posix_spawnattr_setsigdefault(_Inout_ uint8_t *attributes, const uint8_t *signals)',
+  posix_spawnattr_setsigmask: 'int posix_spawnattr_setsigmask(_Inout_ uint8_t *attributes, const uint8_t *signals)',
+  posix_spawn_file_actions_init: 'int posix_spawn_file_actions_init(_Inout_ uint8_t *actions)',
+  posix_spawn_file_actions_destroy: 'int posix_spawn_file_actions_destroy(_Inout_ uint8_t *actions)',
+  posix_spawn_file_actions_addopen:
+    'int posix_spawn_file_actions_addopen(_Inout_ uint8_t *actions, int fd, const char *path, int flags, uint32_t mode)',
+  posix_spawn_file_actions_adddup2:
+    'int posix_spawn_file_actions_adddup2(_Inout_ uint8_t *actions, int fd, int new_fd)',
+  posix_spawn_file_actions_addchdir_np:
+    'int posix_spawn_file_actions_addchdir_np(_Inout_ uint8_t *actions, const char *path)',
+  posix_spawn_file_actions_addclosefrom_np:
+    'int posix_spawn_file_actions_addclosefrom_np(_Inout_ uint8_t *actions, int fd)',
+  posix_spawn:
+    'int posix_spawn(_Out_ int32_t *pid, const char *path, const uint8_t *actions, const uint8_t *attributes, const char **args, const char **environment)',
+  pipe2: 'int pipe2(_Out_ int32_t *fds, int flags)',
+  waitpid: 'int waitpid(int pid, _Out_ int32_t *status, int options)',
 } as const;
 
 let loading: Promise<CLibrary> | null = null;
@@ -43,13 +88,13 @@ async function load(): Promise<CLibrary> {
   const { default: koffi } = await import('koffi');
   const library = koffi.load('libc.so.6');
   const names = new Map(Object.entries(koffi.os.errno).map(([name, value]) => [value, name]));
+  const errorName = (error: number): string => names.get(error) ?? `error ${error}`;
+  const functions = Object.entries(PROTOTYPES).map(([name, prototype]) => [name, library.func(prototype)]);
   return {
-    socket: library.func(PROTOTYPES.socket),
-    sendto: library.func(PROTOTYPES.sendto),
-    recvfrom: library.func(PROTOTYPES.recvfrom),
-    getsockopt: library.func(PROTOTYPES.getsockopt),
-    ioctl: library.func(PROTOTYPES.ioctl),
-    lastError: () => names.get(koffi.errno()) ?? `error ${koffi.errno()}`,
+    ...(Object.fromEntries(functions) as Pick<CLibrary, keyof typeof PROTOTYPES>),
+    posix_spawn: promisify(library.func(PROTOTYPES.posix_spawn).async) as CLibrary['posix_spawn'],
+    errorName,
+    lastError: () => errorName(koffi.errno()),
   };
 }
 

@@ -3,13 +3,15 @@
  *
  * Looks every second, and at once when it is asked, because the moment in which a peer is lost is the one that counts.
  */
-import type { FloatingAddress, NetworkEvidencePort, NetworkTrouble } from '@nyx/crm';
+import { isDeepStrictEqual } from 'node:util';
+import type { KernelAnswer, NetworkEvidencePort, NetworkTrouble, WatchedAddresses } from '@nyx/crm';
 import type { Log, MonotonicClock } from '@nyx/foundation';
 import { openArpSocket } from '../kernel/arp-socket.ts';
 import { howHostAnswers } from './host-answers.ts';
+import { KernelQuestions } from './kernel-questions.ts';
 import { LinkInterfaces } from './link-interfaces.ts';
 import { NeighbourSurvey } from './neighbour-survey.ts';
-import { interfaceFor, type OwnInterface, ownInterfaces } from './own-interfaces.ts';
+import { interfaceFor, interfaceTrouble, type OwnInterface, ownInterfaces } from './own-interfaces.ts';
 import { ServiceNetwork } from './service-network.ts';
 
 const LOOK_EVERY_MS = 1000;
@@ -18,9 +20,8 @@ const LOOK_LIMIT_MS = 180;
 const LOOK_VALID_MS = 500;
 
 export interface NetworkEvidenceOptions {
-  /** The addresses of this node's links, and of all other nodes'. */
-  readonly linkAddresses: readonly string[];
-  readonly peerAddresses: readonly string[];
+  /** What is watched until it is told otherwise. */
+  readonly watched: WatchedAddresses;
   readonly clock: MonotonicClock;
   readonly log: Log;
 }
@@ -28,10 +29,14 @@ export interface NetworkEvidenceOptions {
 export class NetworkEvidence implements NetworkEvidencePort {
   readonly #options: NetworkEvidenceOptions;
   readonly #survey: NeighbourSurvey | null;
-  readonly #links: LinkInterfaces;
+  readonly #kernels: KernelQuestions;
+  #watched: WatchedAddresses;
+  #links: LinkInterfaces;
   readonly #listeners = new Set<(trouble: NetworkTrouble | null) => void>();
-  #floating: readonly FloatingAddress[] = [];
-  /** The interface of each floating address, found once: it must be known when the interface has lost its addresses. */
+  /**
+   * The interface of each floating address: it must be known when the interface has lost its addresses. Another one takes its place only once it
+   * is gone, as an adapter that comes back under another name.
+   */
   readonly #interfaceOf = new Map<string, string>();
   #networks: ReadonlyMap<string, ServiceNetwork> = new Map();
   #told: NetworkTrouble | null = null;
@@ -43,7 +48,9 @@ export class NetworkEvidence implements NetworkEvidencePort {
   private constructor(options: NetworkEvidenceOptions, survey: NeighbourSurvey | null) {
     this.#options = options;
     this.#survey = survey;
-    this.#links = new LinkInterfaces(options.linkAddresses);
+    this.#kernels = new KernelQuestions(options.clock, survey);
+    this.#watched = options.watched;
+    this.#links = new LinkInterfaces(options.watched.linkAddresses);
     void this.#lookOnAndOn();
   }
 
@@ -54,8 +61,16 @@ export class NetworkEvidence implements NetworkEvidencePort {
     return new NetworkEvidence(options, socket.isAvailable ? new NeighbourSurvey(socket.port, options.clock) : null);
   }
 
-  watch(floating: readonly FloatingAddress[]): void {
-    this.#floating = floating;
+  get watched(): WatchedAddresses {
+    return this.#watched;
+  }
+
+  watch(addresses: WatchedAddresses): void {
+    // It remembers where addresses were that are gone now.
+    if (!isDeepStrictEqual(addresses.linkAddresses, this.#watched.linkAddresses)) {
+      this.#links = new LinkInterfaces(addresses.linkAddresses);
+    }
+    this.#watched = addresses;
     this.#interfaceOf.clear();
   }
 
@@ -74,11 +89,16 @@ export class NetworkEvidence implements NetworkEvidencePort {
     return () => this.#listeners.delete(listener);
   }
 
+  kernelAnswer(addresses: readonly string[]): Promise<KernelAnswer> {
+    return this.#kernels.answerOf(addresses);
+  }
+
   answersOf(addresses: readonly string[]): Promise<string | null> {
     return howHostAnswers(addresses, this.#survey);
   }
 
   async #lookOnAndOn(): Promise<void> {
+    void this.#kernels.learn(this.#watched.peerAddresses);
     await this.#look(true);
     setTimeout(() => void this.#lookOnAndOn(), LOOK_EVERY_MS).unref();
   }
@@ -88,7 +108,8 @@ export class NetworkEvidence implements NetworkEvidencePort {
     const look = this.#lookCount;
     const interfaces = ownInterfaces();
     const links = this.#links.trouble(interfaces);
-    const { peerAddresses, clock } = this.#options;
+    const { clock } = this.#options;
+    const { peerAddresses } = this.#watched;
     const options = {
       survey: this.#survey,
       interfaces,
@@ -112,8 +133,9 @@ export class NetworkEvidence implements NetworkEvidencePort {
 
   /** One for each interface with floating addresses, however many it has; kept while those stay the same. */
   #serviceNetworks(interfaces: readonly OwnInterface[]): readonly ServiceNetwork[] {
-    for (const { address, interfaceName } of this.#floating) {
-      if (this.#interfaceOf.has(address)) continue;
+    for (const { address, interfaceName } of this.#watched.floating) {
+      const known = this.#interfaceOf.get(address);
+      if (known !== undefined && interfaceTrouble(known) !== 'is gone') continue;
       const name = interfaceName ?? interfaceFor(address, interfaces)?.name;
       if (name !== undefined) this.#interfaceOf.set(address, name);
     }

@@ -37,7 +37,7 @@ export class KeyRotation {
   constructor(options: KeyRotationOptions) {
     this.#options = options;
     this.#keys = options.keys;
-    this.#core = new RotationCore(options.self, new Map(options.nodes.map(({ id, name }) => [id, name])));
+    this.#core = new RotationCore(options.self, namesOf(options.nodes));
   }
 
   /** Takes part until {@link close}. */
@@ -53,8 +53,9 @@ export class KeyRotation {
     this.#ending.abort();
   }
 
-  /** The keys were read from the file anew. */
-  keysAre(keys: readonly Uint8Array[]): void {
+  /** The files of this node were read anew. */
+  filesAre(nodes: readonly LinkedNode[], keys: readonly Uint8Array[]): void {
+    this.#core.names = namesOf(nodes);
     this.#keys = keys;
   }
 
@@ -176,5 +177,8 @@ export class KeyRotation {
     this.#group?.multicast(Buffer.from(JSON.stringify(message))).catch(() => {});
   }
 }
+
+const namesOf = (nodes: readonly LinkedNode[]): ReadonlyMap<number, string> =>
+  new Map(nodes.map(({ id, name }) => [id, name]));
 
 const contextOf = (rotation: string, node: number): string => `${rotation} ${node}`;

@@ -154,8 +154,13 @@ test('the key is replaced on all nodes with no message lost and no ring formed a
   const former = members.map(({ keyFile }) => readFileSync(keyFile, 'utf8'));
   const before = rings();
   const running = load();
-  expect(await members[1]?.client.rotateKey()).toEqual([expect.stringContaining('Every node has taken a new key')]);
-  expect(await members[2]?.client.rotateKey()).toHaveLength(1);
+  // Refused until the node that is asked has heard of all others itself, which their presence in the group does not tell.
+  const told = await vi.waitFor(() => members[1]?.client.rotateKey(), { timeout: DEADLINE_MS });
+  expect(told).toEqual([
+    expect.stringContaining('Every node has taken a new key'),
+    expect.stringContaining('nyxctl certificate'),
+  ]);
+  expect(await members[2]?.client.rotateKey()).toHaveLength(2);
   await running.stop();
   expect(rings()).toEqual(before);
   const after = members.map(({ keyFile }) => readFileSync(keyFile, 'utf8'));
@@ -192,10 +197,10 @@ test('what a running ring cannot take over is refused by name, and a missing nod
   const [one, , three] = members;
   if (!one || !three) throw new Error('three were started');
   const { settings } = one.files;
-  one.files = { ...one.files, settings: { ...settings, quorum: { twoNode: false, waitForAll: true } } };
+  one.files = { ...one.files, settings: { ...settings, timing: { profile: 'fast', values: {} } } };
   await expect(one.client.reloadFiles()).rejects.toMatchObject({
     code: 'NYX_HOST_RESTART_NEEDED',
-    message: expect.stringContaining('quorum'),
+    message: expect.stringContaining('timing'),
   });
   await three.ring.close();
   await vi.waitUntil(() => one.ring.status().membership.absent.length === 1, { timeout: DEADLINE_MS });

@@ -2,7 +2,7 @@
 import { type Log, NyxError } from '@nyx/foundation';
 import type { OperatorActions, RunningRing } from '@nyx/membership';
 import { KeyRotation } from './key-rotation.ts';
-import { applyReload, type LocalFiles } from './reload.ts';
+import { applyReload, type LocalFiles, ringNodes } from './reload.ts';
 
 export interface OperatorOptions {
   /** What the ring was started with. */
@@ -33,7 +33,7 @@ export class Operator {
     const { settings, keys } = this.#files;
     this.#rotation = new KeyRotation({
       self: settings.nodes.find(({ name }) => name === settings.self)?.id ?? 0,
-      nodes: settings.nodes.map(({ id, name, links }) => ({ id, name, addresses: links })),
+      nodes: ringNodes(settings).nodes,
       keyFile: settings.keyFile,
       keys,
       ring,
@@ -55,7 +55,7 @@ export class Operator {
     const files = this.#options.read();
     const told = await applyReload(ring, this.#files, files);
     this.#files = files;
-    this.#rotation?.keysAre(files.keys);
+    this.#rotation?.filesAre(ringNodes(files.settings).nodes, files.keys);
     for (const sentence of told) this.#options.log.log('info', sentence);
     return told;
   }
@@ -63,6 +63,9 @@ export class Operator {
   async #rotate(): Promise<readonly string[]> {
     if (!this.#rotation) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring is not up yet.');
     await this.#rotation.rotate();
-    return [`Every node has taken a new key into ${this.#files.settings.keyFile} and forgotten the former one.`];
+    return [
+      `Every node has taken a new key into ${this.#files.settings.keyFile} and forgotten the former one.`,
+      'Browsers and clients elsewhere know the nodes by an authority that is made of the key. Give them the new one: nyxctl certificate',
+    ];
   }
 }

@@ -73,16 +73,16 @@ const AWAITED: Readonly<Record<AwaitedStep, string>> = {
 
 export class RotationCore {
   readonly #self: number;
-  readonly #names: ReadonlyMap<number, string>;
+  /** All nodes of the cluster. */
+  names: ReadonlyMap<number, string>;
   #members: readonly number[] = [];
   #leading: Leading | null = null;
   #following: Following | null = null;
   #work: RotationWork[] = [];
 
-  /** `names`: all nodes of the cluster. */
   constructor(self: number, names: ReadonlyMap<number, string>) {
     this.#self = self;
-    this.#names = names;
+    this.names = names;
   }
 
   /** Takes one input and returns the work owed for it, in order. Nothing that other nodes send makes it throw. */
@@ -115,7 +115,7 @@ export class RotationCore {
   }
 
   #ask(rotation: string, publicKey: string): void {
-    const absent = [...this.#names.keys()].filter((node) => !this.#members.includes(node));
+    const absent = [...this.names.keys()].filter((node) => !this.#members.includes(node));
     if (this.#leading) return this.#refuse('the key is being replaced already');
     if (absent.length > 0) {
       return this.#refuse(`${this.#listed(absent)} cannot take part, and would be left out with the old key`);
@@ -211,7 +211,7 @@ export class RotationCore {
   }
 
   #missing(): readonly number[] {
-    return [...this.#names.keys()].filter((node) => !this.#leading?.confirmed.has(node));
+    return [...this.names.keys()].filter((node) => !this.#leading?.confirmed.has(node));
   }
 
   #awaitedWords(): string {
@@ -219,7 +219,7 @@ export class RotationCore {
   }
 
   #listed(nodes: readonly number[]): string {
-    return nodes.map((node) => this.#names.get(node) ?? `node ${node}`).join(', ');
+    return nodes.map((node) => this.names.get(node) ?? `node ${node}`).join(', ');
   }
 
   #send(message: RotationMessage): void {

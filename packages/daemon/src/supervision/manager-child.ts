@@ -12,6 +12,9 @@ import { managerLifecycle } from './manager-lifecycle.ts';
 
 const MANAGER_PROGRAM = fileURLToPath(new URL('../nyx-manager.ts', import.meta.url));
 
+/** Left to itself the part of the heap for new objects grows to 48 MB at the first burst, and stays so. The manager needs no more than this, and takes no longer. */
+const YOUNG_HEAP = '--max-semi-space-size=4';
+
 /** How a manager ended. `left` says that it took leave: nothing runs on this node any more. */
 export type ManagerFarewell = 'left' | 'died';
 
@@ -59,7 +62,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
   };
 
   const spawnManager = () => {
-    const process_ = spawn(process.execPath, [MANAGER_PROGRAM, ...commandLine], {
+    const process_ = spawn(process.execPath, [YOUNG_HEAP, MANAGER_PROGRAM, ...commandLine], {
       stdio: ['ignore', 'inherit', 'inherit'],
     });
     child = process_;

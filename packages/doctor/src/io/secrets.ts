@@ -1,7 +1,6 @@
 /** Secrets: one file a secret, readable by root alone, looked up when it is used and kept nowhere. */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ResolveSecret } from '@nyx/crm';
 import { isIdentifier, NyxError } from '@nyx/foundation';
 
 const GROUP_AND_OTHERS = 0o077;
@@ -10,7 +9,7 @@ const GROUP_AND_OTHERS = 0o077;
  * Looks secrets up in `directory`. The value is the file's text without the line end that editors add.
  * Rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_EXPOSED`.
  */
-export function secretsIn(directory: string): ResolveSecret {
+export function secretsIn(directory: string): (name: string) => Promise<string> {
   return async (name) => {
     if (!isIdentifier(name)) {
       throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" cannot be the name of a secret`);

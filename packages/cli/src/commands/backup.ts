@@ -1,0 +1,149 @@
+/** `backup` and `restore`: all that a cluster cannot be founded anew without, in one file. */
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { nodeOfHost, readConfiguration, SECRETS_DIRECTORY, secretsNamed } from '@nyx/crm/configuration';
+import type { StatusView } from '@nyx/crm/contract';
+import { isNyxError, listed, NyxError } from '@nyx/foundation';
+import { TIMEOUT_DEFAULT_MS } from '../change.ts';
+import type { Command, CommandContext } from '../command.ts';
+import { durationOption } from '../duration-option.ts';
+import { EXIT } from '../exit-code.ts';
+import { readInputFile } from '../input-file.ts';
+import { CONFIGURATION_FILE, layFiles, ownDocument, readOwn, refuseFormerNode, secretFiles } from '../node-files.ts';
+import { startService, untilStatus } from '../node-service.ts';
+import { UsageError } from '../usage-error.ts';
+
+const FORMAT = 'nyx-backup 1';
+
+/** What a backup holds. Whoever has it can become any node of the cluster. */
+interface Backup {
+  readonly format: typeof FORMAT;
+  readonly document: string;
+  readonly key: string;
+  readonly secrets: Readonly<Record<string, string>>;
+}
+
+/** The document in force; while the manager does not answer, what stands in this host's file. */
+async function documentToKeep(context: CommandContext): Promise<string> {
+  try {
+    return (await context.api().configuration()).document;
+  } catch (error) {
+    const own = isNyxError(error) && error.code === 'NYX_API_UNREACHABLE' ? ownDocument() : null;
+    if (own === null) throw error;
+    context.terminal.note(`nyxd does not answer: the configuration is that of ${CONFIGURATION_FILE}.`);
+    return own;
+  }
+}
+
+export const backup: Command = {
+  summary: 'Write what the cluster could be founded anew from into a file',
+  argumentsUsage: 'FILE',
+  argumentCount: [1, 1],
+  options: {},
+  details: [
+    'It holds the configuration in force, the key and the secrets, so whoever can read it can become a node: it is readable by its owner ' +
+      'alone, and belongs somewhere else than on these hosts. Tokens are not in it, which belong to one node each, and no passwords of users: set these anew. ' +
+      '- writes to stdout, such as for a program that encrypts.',
+  ],
+  examples: ['nyxctl backup web.nyx-backup', 'nyxctl backup - | gpg --symmetric > web.nyx-backup.gpg'],
+  async run(context, [path = '']) {
+    if (context.isRemote) throw new UsageError('backup works on a node itself, not with --url.');
+    const document = await documentToKeep(context);
+    const read = readConfiguration(document, 'the configuration in force');
+    if (!read.ok)
+      throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
+    const names = secretsNamed(document);
+    const secrets = Object.fromEntries(names.map((name) => [name, readOwn(join(SECRETS_DIRECTORY, name))]));
+    const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets };
+    const text = `${JSON.stringify(kept, null, 2)}\n`;
+    if (path === '-') process.stdout.write(text);
+    else await layFiles([{ path, text }]);
+    const { terminal } = context;
+    const parts = ['the configuration', 'the key', ...(names.length === 0 ? [] : [`the secrets ${listed(names)}`])];
+    terminal.note(`Kept ${listed(parts)} of the cluster ${read.configuration.cluster}.`);
+    terminal.note(terminal.noteStyles.dim('To found it anew from that, on each of its hosts: nyxctl restore FILE'));
+    return EXIT.done;
+  },
+};
+
+function readBackup(path: string): Backup {
+  const refuse = (): never => {
+    throw new NyxError('NYX_CLI_NO_BACKUP', `${path} is no backup that this version of nyxctl knows.`);
+  };
+  let value: Partial<Backup> | null = null;
+  try {
+    value = JSON.parse(readInputFile(path)) as Partial<Backup> | null;
+  } catch (error) {
+    if (isNyxError(error)) throw error;
+  }
+  const { format, document, key, secrets } = value ?? {};
+  const isWhole = format === FORMAT && typeof document === 'string' && typeof key === 'string';
+  if (!isWhole || typeof secrets !== 'object') return refuse();
+  if (Object.values(secrets).some((text) => typeof text !== 'string')) return refuse();
+  return { format, document, key, secrets };
+}
+
+/** How long another host that is there may take to answer. */
+const SILENCE_MS = 5000;
+
+/** Whether another node is surely not there, so that the cluster cannot begin yet. */
+const isAlone = ({ nodes }: StatusView): boolean =>
+  nodes.some(
+    ({ links }) => links.length > 0 && links.every((link) => link.state === 'down' && link.sinceMs > SILENCE_MS),
+  );
+
+export const restore: Command = {
+  summary: 'Make this host a node again, from a backup',
+  argumentsUsage: 'FILE',
+  argumentCount: [1, 1],
+  options: { timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' } },
+  details: [
+    'For a host that has nothing of a cluster, and whose name is in the backup. Where the cluster still runs, the host joins it and takes its ' +
+      'state over. Where nothing is left of it, it is founded anew once all of its hosts were restored.',
+  ],
+  examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],
+  async run(context, [path = ''], options) {
+    if (context.isRemote) throw new UsageError('restore works on the host itself, not with --url.');
+    const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
+    const { document, key, secrets } = readBackup(path);
+    const read = readConfiguration(document, path);
+    if (!read.ok)
+      throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
+    const { nodes, keyFile, cluster } = read.configuration;
+    const names = nodes.map(({ name }) => name as string);
+    if (nodeOfHost(nodes, hostname()) === null) {
+      throw new NyxError(
+        'NYX_CLUSTER_UNKNOWN_NODE',
+        `This host, ${hostname()}, is not in the backup, which has ${listed(names)}.`,
+        {
+          remedy:
+            'Give it the name of the one that it replaces: hostnamectl hostname NAME. Or have it join: nyxctl join ADDRESS',
+        },
+      );
+    }
+    if (ownDocument() === null) refuseFormerNode();
+    await layFiles([
+      ...secretFiles(secrets),
+      { path: keyFile, text: key },
+      { path: CONFIGURATION_FILE, text: document },
+    ]);
+    await startService(context);
+    const status = await untilStatus(
+      context,
+      timeoutMs,
+      (last) => last.configuration.version > 0 || isAlone(last),
+      () =>
+        new NyxError('NYX_API_TIMED_OUT', 'The files are restored, and nyxd does not answer yet.', {
+          remedy: 'See why with: journalctl -u nyxd -n 20',
+        }),
+    );
+    const { terminal, program } = context;
+    terminal.print(`This host is ${status.seenBy} of the cluster ${cluster} again.`);
+    if (status.configuration.version === 0) {
+      const others = names.filter((name) => name !== status.seenBy);
+      terminal.print(`The cluster begins once ${listed(others)} ${others.length === 1 ? 'is' : 'are'} there too.`);
+      terminal.print(terminal.styles.dim(`Next, on ${listed(others)}: nyxctl restore ${path}`));
+    } else terminal.print(terminal.styles.dim(`Next: ${program} status`));
+    return EXIT.done;
+  },
+};

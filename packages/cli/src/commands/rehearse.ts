@@ -1,0 +1,239 @@
+/**
+ * `rehearse`: a real failover on request. The node that runs the services is switched off through its fence device and on again, and it is
+ * measured what clients saw.
+ */
+import type { ApiClient } from '@nyx/api/client';
+import type { JournalEntry, StatusView } from '@nyx/crm/contract';
+import { listed, NyxError, printable } from '@nyx/foundation';
+import { asks, SERVICE_ADDRESS_WORDS, type ServiceWatch, serviceAddress, watchService } from '@nyx/foundation/service';
+import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { durationOption } from '../duration-option.ts';
+import { EXIT, type ExitCode } from '../exit-code.ts';
+import { showProgress } from '../progress.ts';
+import { spokenDuration } from '../screens/text.ts';
+import { UsageError } from '../usage-error.ts';
+
+/** A failover takes seconds; a host takes minutes to start. */
+const TIMEOUT_MS = 600_000;
+const ASK_EVERY_MS = 100;
+/** Where the service of an address is looked for, unless somebody says it. */
+const USUAL = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const;
+
+interface Plan {
+  /** The node that is to be switched off. */
+  readonly node: string;
+  readonly services: readonly string[];
+  /** What is asked meanwhile; `null`: nobody knows where. */
+  readonly url: URL | null;
+}
+
+export interface RehearsalFindings {
+  readonly node: string;
+  readonly awayMs: number | null;
+  /** Clients were asked for, and not the journal. */
+  readonly isMeasured: boolean;
+  readonly slowest: string;
+  readonly isBack: boolean;
+}
+
+const refusal = (message: string, remedy?: string): NyxError =>
+  new NyxError('NYX_CLUSTER_REHEARSAL_REFUSED', message, remedy === undefined ? {} : { remedy });
+
+const isThere = ({ state }: StatusView['nodes'][number]): boolean => state === 'online';
+
+/** What runs on one node alone, by its group or its own name. */
+const servicesOn = ({ resources }: StatusView, node: string): readonly string[] => [
+  ...new Set(
+    resources
+      .filter(({ instances, activeOn }) => instances === null && activeOn.includes(node))
+      .map(({ id, group }) => group ?? id),
+  ),
+];
+
+function chosenNode(status: StatusView, given: string | undefined): string {
+  const holders = status.nodes.map(({ name }) => name).filter((name) => servicesOn(status, name).length > 0);
+  const [only, ...others] = holders;
+  if (given !== undefined) return given;
+  if (only === undefined) throw refusal('no service runs, so there is nothing to take over');
+  if (others.length > 0) throw new UsageError(`Services run on ${listed(holders)}.`, 'Name the node to switch off.');
+  return only;
+}
+
+/** Refuses what the cluster would refuse, before anybody is asked. */
+function refuseUseless(status: StatusView, node: string, program: string): void {
+  const gap = status.takeoverGaps?.find((each) => each.node === node);
+  if (gap) throw refusal(`no other node could take ${listed(gap.resources)} over: ${gap.why}`);
+  if (status.seenBy !== node) return;
+  const other = status.nodes.find((each) => each.name !== node && isThere(each))?.name ?? 'another node';
+  throw refusal(
+    `${node} is the node that would be switched off, and this command with it`,
+    `On ${other}: ${program} rehearse`,
+  );
+}
+
+/** Where clients find the service: what was given, what the configuration says, or the first of the usual places at a floating address that answers. */
+async function findService(api: ApiClient, options: GivenOptions): Promise<URL | null> {
+  const given = options.value('ask');
+  if (given !== null) {
+    const url = serviceAddress(given);
+    if (url === null) throw new UsageError(`--ask ${given} is no address.`, `Write ${SERVICE_ADDRESS_WORDS}.`);
+    if (!(await asks(url))) throw refusal(`${given} does not answer now, so nothing could be measured`);
+    return url;
+  }
+  const { floatingAddresses, readConfiguration } = await import('@nyx/crm/configuration');
+  const read = readConfiguration((await api.configuration()).document, 'the configuration in force');
+  if (!read.ok) return null;
+  for (const { address } of read.configuration.clients) {
+    const url = serviceAddress(address);
+    if (url !== null && (await asks(url))) return url;
+  }
+  const addresses = floatingAddresses(read.configuration).map(({ address }) => address);
+  for (const address of addresses) {
+    const host = address.includes(':') ? `[${address}]` : address;
+    for (const place of USUAL) {
+      const url = new URL(place.replace('HOST', host));
+      if (await asks(url)) return url;
+    }
+  }
+  return null;
+}
+
+async function agree(context: CommandContext, { node, services, url }: Plan, options: GivenOptions): Promise<boolean> {
+  const { terminal } = context;
+  const { seenBy, lastRehearsal } = await context.api().status();
+  terminal.note(`${node} loses its power now, without warning, and is switched on again once that is certain.`);
+  terminal.note(`What runs there is taken over: ${listed(services)}. Clients are without it meanwhile.`);
+  if (lastRehearsal?.awayMs != null) terminal.note(`Last time that took ${spokenDuration(lastRehearsal.awayMs)}.`);
+  const from = context.isRemote ? 'from here' : `from ${seenBy}`;
+  terminal.note(
+    url === null
+      ? 'Nothing answers at a floating address: name the service with --ask to measure it.'
+      : `Asked is ${url} ${from}.`,
+  );
+  if (options.has('yes')) return true;
+  if (terminal.confirm === null) throw new UsageError('Nobody is there to be asked.', 'If that is meant, add --yes.');
+  return terminal.confirm(`Switch ${node} off?`);
+}
+
+/** What took longest from the command on, by the journal. */
+export function slowestPart(events: readonly JournalEntry[]): string {
+  const parts = events.flatMap(({ kind, data, resource, node }): { readonly words: string; readonly ms: number }[] => {
+    const ms = typeof data.durationMs === 'number' ? data.durationMs : 0;
+    if (kind === 'fencing-succeeded') return [{ words: `switching ${node} off`, ms }];
+    if (kind !== 'operation-finished' || typeof data.operation !== 'string') return [];
+    return ['start', 'promote'].includes(data.operation) ? [{ words: `the ${data.operation} of ${resource}`, ms }] : [];
+  });
+  const [slowest] = parts.toSorted((left, right) => right.ms - left.ms);
+  return slowest === undefined ? '' : `${slowest.words}, ${spokenDuration(slowest.ms)}`;
+}
+
+/** Waits until the node takes part again and somebody could take over from whoever runs the services now. */
+async function awaitReturn(context: CommandContext, node: string, deadlineMs: number): Promise<boolean> {
+  const stop = AbortSignal.any([
+    context.signal,
+    AbortSignal.timeout(Math.max(1, Math.ceil(deadlineMs - performance.now()))),
+  ]);
+  try {
+    for await (const status of context.api().followStatus(stop)) {
+      const isBack = status.nodes.some((each) => each.name === node && isThere(each));
+      if (isBack && status.settled && status.takeoverGaps?.length === 0) return true;
+    }
+  } catch (error) {
+    if (!stop.aborted) throw error;
+  }
+  return false;
+}
+
+async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs: number): Promise<RehearsalFindings> {
+  const api = context.api();
+  const deadlineMs = performance.now() + timeoutMs;
+  const watch: ServiceWatch | null = url === null ? null : watchService(url, ASK_EVERY_MS);
+  let awayMs: number | null = null;
+  let slowest = '';
+  try {
+    const { acceptance, outcome } = await api.rehearse(node, { timeoutMs });
+    if (outcome?.settled !== true)
+      throw new NyxError('NYX_API_TIMED_OUT', `Nobody has taken over from ${node} in time.`);
+    await Promise.race([
+      watch?.nextAnswer(),
+      new Promise((resolve) => setTimeout(resolve, deadlineMs - performance.now()).unref()),
+    ]);
+    slowest = slowestPart((await api.events(acceptance.seq)).events);
+  } finally {
+    awayMs = watch?.end() ?? null;
+  }
+  const isBack = await awaitReturn(context, node, deadlineMs);
+  await api.reportRehearsal(node, { awayMs, slowest, isBack });
+  return { node, awayMs, isMeasured: watch !== null, slowest, isBack };
+}
+
+function tell({ terminal, program }: CommandContext, findings: RehearsalFindings, goesOn: boolean): void {
+  const { node, awayMs, slowest, isBack } = findings;
+  const { good, bad, dim } = terminal.styles;
+  terminal.print(
+    awayMs === null
+      ? 'The services were taken over. Nobody asked them meanwhile, so nobody knows what clients saw.'
+      : good(`Clients were without the service for ${spokenDuration(awayMs)}.`),
+  );
+  if (slowest !== '') terminal.print(`Slowest was ${printable(slowest)}.`);
+  terminal.print(
+    isBack
+      ? `${node} is back and could take over again.`
+      : bad(`${node} is not back. Switch it on by hand; it takes part again by itself if nyxd starts with it.`),
+  );
+  if (isBack && goesOn) return;
+  terminal.print(dim(isBack ? `To try the other way round, on ${node}: nyxctl rehearse` : `Next: ${program} status`));
+}
+
+export const rehearseFailover: Command = {
+  summary: 'Try a real failover, and measure what clients see of it',
+  argumentsUsage: '[NODE]',
+  argumentCount: [0, 1],
+  options: {
+    yes: { help: 'Do not ask' },
+    ask: { value: 'URL', help: 'What clients use: http://…, https://… or tcp://ADDRESS:PORT' },
+    both: { help: 'Move the services back at the end, so that both nodes have served' },
+    timeout: { value: 'DURATION', help: 'Wait at most this long for the node to come back (10min)' },
+    json: { help: 'Print the findings as JSON' },
+  },
+  details: [
+    'The node that runs the services is switched off through its fence device, as if it had died, and on again. It is refused where no other ' +
+      'node could take over. Type it on a node that stays.',
+    'A node that dies by itself is also noticed first, and in a cluster of two its isolation may be held back: `status` says for how long.',
+    'The service is asked ten times a second from where the command runs. Without --ask that is what the configuration has under `clients`, or a floating address, if one answers.',
+  ],
+  examples: ['nyxctl rehearse', 'nyxctl rehearse --yes --ask http://192.168.2.235/'],
+  async run(context, [given], options): Promise<ExitCode> {
+    const api = context.api();
+    const status = await api.status();
+    const node = chosenNode(status, given);
+    refuseUseless(status, node, context.program);
+    const services = servicesOn(status, node);
+    const plan: Plan = { node, services, url: await findService(api, options) };
+    if (!(await agree(context, plan, options))) return EXIT.failed;
+    const progress = options.has('json') ? null : await showProgress(context);
+    let findings: RehearsalFindings;
+    try {
+      findings = await carryOut(context, plan, durationOption(options, 'timeout', TIMEOUT_MS));
+    } finally {
+      await progress?.end();
+    }
+    if (options.has('json')) context.terminal.print(JSON.stringify(findings, null, 2));
+    else tell(context, findings, options.has('both'));
+    if (!findings.isBack) return EXIT.timedOut;
+    return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
+  },
+};
+
+/** Moves the services back to the node that was switched off. */
+async function serveAgain(context: CommandContext, { node, services }: Plan, options: GivenOptions): Promise<ExitCode> {
+  const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
+  for (const service of services) {
+    const { outcome } = await context.api().move(service, node, { timeoutMs });
+    const isThereAgain = outcome?.moved.some(({ to }) => to === node) ?? false;
+    if (!isThereAgain)
+      throw refusal(`${service} did not come back to ${node}`, `See why: ${context.program} why ${service}`);
+  }
+  if (!options.has('json')) context.terminal.print(`${listed(services)} on ${node} again: both nodes have served now.`);
+  return EXIT.done;
+}

@@ -1,0 +1,58 @@
+/** `remove`: takes a node out of the cluster that has left, or is off for good. */
+
+import { editDocument } from '@nyx/crm/configuration';
+import type { NodeStatus } from '@nyx/crm/contract';
+import { NyxError } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
+import { removal } from '../document-entries.ts';
+import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
+import { EXIT } from '../exit-code.ts';
+import { FORGET_COMMAND } from '../node-files.ts';
+
+/** What a node is in whose place others go on. */
+const GONE: ReadonlySet<NodeStatus['state']> = new Set(['left', 'fenced', 'never-seen']);
+const PRESENT: ReadonlySet<NodeStatus['state']> = new Set(['online', 'standby', 'joining']);
+
+/** Throws for a node that may still run something. Whether one that has fallen silent is off, only a person can tell. */
+async function settleAbsence(context: CommandContext, node: NodeStatus, confirmed: string | null): Promise<void> {
+  const { name, state } = node;
+  if (GONE.has(state)) return;
+  if (PRESENT.has(state)) {
+    throw new NyxError('NYX_CLUSTER_NODE_IN_USE', `${name} is there, and takes part in the cluster.`, {
+      remedy: `Have it leave first, on ${name}: systemctl disable --now nyxd. Then repeat the command.`,
+    });
+  }
+  if (confirmed !== name) {
+    throw new NyxError('NYX_CLUSTER_CONFIRMATION', `${name} has fallen silent, and may still run something.`, {
+      remedy: `If you have seen that it is off: nyxctl remove ${name} --confirm=${name}`,
+    });
+  }
+  await context.api().recover([name], null);
+}
+
+export const remove: Command = {
+  summary: 'Take a node out of the cluster for good',
+  argumentsUsage: 'NODE',
+  argumentCount: [1, 1],
+  options: { confirm: { value: 'NODE', help: 'You have seen that it is off' }, ...DRAFT_OPTIONS },
+  details: [
+    'The node must have left (systemctl disable --now nyxd there), or be off. What names it goes with it: constraints, and fence devices ' +
+      'that have no other target.',
+    'To replace a machine: remove the old one, then have the new one join. It may have the same name.',
+  ],
+  examples: ['nyxctl remove beta', 'nyxctl remove beta --confirm=beta'],
+  async run(context, [name = ''], options) {
+    const { document, version } = await context.api().configuration();
+    // Says which nodes there are, where there is none of this name.
+    const edits = removal(document, 'node', name);
+    const node = (await context.api().status()).nodes.find((each) => each.name === name);
+    if (node) await settleAbsence(context, node, options.value('confirm'));
+    const origin = `nyxctl remove ${name}`;
+    const change = { document: editDocument(document, edits), origin, base: version };
+    const code = await submitDraft(context, options, change);
+    if (code !== EXIT.done || options.has('json')) return code;
+    const { terminal } = context;
+    terminal.print(terminal.styles.dim(`Before that machine joins a cluster again, on it: ${FORGET_COMMAND}`));
+    return code;
+  },
+};

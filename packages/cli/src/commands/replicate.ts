@@ -1,0 +1,140 @@
+/** `replicate`: one disk of each of two hosts becomes one disk that outlives either, and the cluster mounts it where its service is. */
+import { execFile } from 'node:child_process';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import type { DocumentEdit } from '@nyx/crm/configuration';
+import { NyxError } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
+import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
+import { EXIT } from '../exit-code.ts';
+import { type DiskHost, prepareCopy } from '../replicated-disk.ts';
+
+const RESOURCES = '/etc/drbd.d';
+const SUFFIX = '.res';
+const KERNEL_SETTINGS = '/etc/sysctl.d/nyx-replication.conf';
+const LOOK_EVERY_MS = 500;
+
+/** This host, whose user sees what is done. */
+const hostOf = ({ terminal }: CommandContext): DiskHost => ({
+  async run(program, words) {
+    const line = [program, ...words].join(' ');
+    if (!QUESTIONS.includes(words[0] ?? '')) terminal.print(terminal.styles.dim(`  ${line}`));
+    try {
+      return (await promisify(execFile)(program, words)).stdout;
+    } catch (cause) {
+      const { stderr = '', message } = cause as Error & { readonly stderr?: string };
+      const reason = stderr.trim().split('\n').at(-1) || message;
+      throw new NyxError('NYX_CLI_DISK_FAILED', `${line} failed: ${reason}`, { cause });
+    }
+  },
+  async resourceFiles() {
+    const names = (await readdir(RESOURCES).catch(() => [])).filter((name) => name.endsWith(SUFFIX));
+    const texts = await Promise.all(names.map((name) => readFile(join(RESOURCES, name), 'utf8')));
+    return Object.fromEntries(names.map((name, index) => [name.slice(0, -SUFFIX.length), texts[index] ?? '']));
+  },
+  async writeResourceFile(name, text) {
+    await mkdir(RESOURCES, { recursive: true });
+    await writeFile(join(RESOURCES, name + SUFFIX), text);
+  },
+  async setKernel(setting, value) {
+    await writeFile(KERNEL_SETTINGS, `# Written by nyxctl replicate.\n${setting} = ${value}\n`);
+    await this.run('sysctl', ['--quiet', `--load=${KERNEL_SETTINGS}`]);
+  },
+  pause: () => pause(LOOK_EVERY_MS),
+});
+
+/** They change nothing, and are asked often. */
+const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'dump-md', '--noheadings'];
+
+/** The nodes of the configuration with their last links: replication leaves the first one to heartbeats. */
+async function replicationAddresses(document: string): Promise<Readonly<Record<string, string>>> {
+  const { readConfiguration } = await import('@nyx/crm/configuration');
+  const read = readConfiguration(document, 'the configuration in force');
+  const nodes = read.ok ? read.configuration.nodes : [];
+  if (nodes.length !== 2) {
+    throw new NyxError(
+      'NYX_CLI_DISK_FAILED',
+      `A disk is replicated between two nodes, and the cluster has ${nodes.length}.`,
+    );
+  }
+  return Object.fromEntries(nodes.map(({ name, links }) => [name, links.at(-1) ?? '']));
+}
+
+/** The disk as a resource that is promoted on one node, and its file system there. `service` runs where that is mounted. */
+function entriesFor(name: string, device: string, directory: string, service: string | null): readonly DocumentEdit[] {
+  const files = `${name}-files`;
+  const constraints = [
+    `{ colocate: ${files}, with: promoted ${name} }`,
+    `{ order: [promote ${name}, ${files}] }`,
+    ...(service === null ? [] : [`{ colocate: ${service}, with: ${files} }`, `{ order: [${files}, ${service}] }`]),
+  ];
+  return [
+    {
+      type: 'set',
+      path: ['resources', name],
+      text: `{ promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: ${name} } } }`,
+    },
+    {
+      type: 'set',
+      path: ['resources', files],
+      text: `{ agent: ocf:heartbeat:Filesystem, parameters: { device: ${device}, directory: ${JSON.stringify(directory)}, fstype: ext4 } }`,
+    },
+    ...constraints.map((text): DocumentEdit => ({ type: 'add', path: ['constraints'], text })),
+  ];
+}
+
+export const replicate: Command = {
+  summary: 'Make a disk of each of two hosts one that outlives either',
+  argumentsUsage: 'DISK DIRECTORY',
+  argumentCount: [2, 2],
+  options: {
+    name: { value: 'NAME', help: 'What it is called (data)' },
+    for: {
+      value: 'RESOURCE',
+      help: 'What needs it: a resource or group that runs where it is mounted, and after that',
+    },
+    overwrite: { help: 'Destroy what is on DISK' },
+    ...DRAFT_OPTIONS,
+  },
+  details: [
+    'Type it on both hosts. DISK is an empty disk, partition or logical volume, and is mounted on DIRECTORY. DRBD writes every block to both before a program goes on. ' +
+      'The second host has the file system made, and the cluster mount it. Typed again, it goes on where it was left.',
+  ],
+  examples: ['nyxctl replicate /dev/sdb /srv/nyx', 'nyxctl replicate /dev/sdb /srv/nyx --for web'],
+  async run(context, [disk = '', directory = ''], options) {
+    const { terminal } = context;
+    const name = options.value('name') ?? 'data';
+    const { document, version } = await context.api().configuration();
+    const { seenBy } = await context.api().status();
+    const addresses = await replicationAddresses(document);
+    const { editDocument, readValue } = await import('@nyx/crm/configuration');
+    const resources =
+      (readValue(document) as { readonly resources?: Readonly<Record<string, unknown>> }).resources ?? {};
+    const isInUse = name in resources;
+    const host = hostOf(context);
+    await mkdir(directory, { recursive: true });
+    // Where there is no such unit, nothing else brings the disk up.
+    await host.run('systemctl', ['disable', '--quiet', 'drbd.service']).catch(() => {});
+    const overwrite = options.has('overwrite');
+    const copy = await prepareCopy(host, { name, device: disk, addresses, overwrite, isInUse });
+    if (!copy.isReady) {
+      const other = Object.keys(addresses).find((node) => node !== seenBy);
+      terminal.print(
+        `${seenBy} has its copy. Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
+      );
+      return EXIT.done;
+    }
+    if (isInUse) {
+      terminal.print(`Both hosts have their copies, and ${name} is in the configuration.`);
+      return EXIT.done;
+    }
+    const edits = entriesFor(name, copy.device, directory, options.value('for'));
+    return submitDraft(context, options, {
+      document: editDocument(document, edits),
+      origin: 'nyxctl replicate',
+      base: version,
+    });
+  },
+};

@@ -1,0 +1,68 @@
+/** What this host brings into a cluster: its name, and its addresses for the links. */
+import { hostname } from 'node:os';
+import { parseAddress } from '@nyx/crm/configuration';
+import { type FitAddress, type FitNetworks, fitNetworks } from '@nyx/crm/joining';
+import { isNodeName } from '@nyx/foundation';
+import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
+import { hostInterfaces } from './host-interfaces.ts';
+import { UsageError } from './usage-error.ts';
+
+export const OWN_NODE_OPTIONS: OptionDescriptions = {
+  link: { value: 'ADDRESS', help: 'An address of this host for a link; once for each, the first link first' },
+  name: { value: 'NAME', help: 'The whole host name, where another node has the same short one' },
+  timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' },
+};
+
+const shortOf = (name: string): string => name.split('.', 1)[0] ?? name;
+
+/** The name of this host's node. `nyxd` finds itself among the nodes by it. */
+export function ownName(options: GivenOptions): string {
+  const host = hostname();
+  const name = options.value('name') ?? shortOf(host);
+  if (name !== host && name !== shortOf(host)) {
+    throw new UsageError(
+      `This host is called ${host}, and not ${name}.`,
+      `Rename it first: hostnamectl hostname ${name}`,
+    );
+  }
+  if (isNodeName(name) && shortOf(host) !== 'localhost') return name;
+  throw new UsageError(
+    `A node cannot be called ${name}.`,
+    'Give the host a name of its own: hostnamectl hostname NAME',
+  );
+}
+
+/** The addresses that were chosen for links, in their order; empty where none were. Each must be one of this host. */
+async function chosenLinks(options: GivenOptions): Promise<readonly FitAddress[]> {
+  const given = options.inOrder.flatMap(({ name, value }) => (name === 'link' && value !== null ? [value] : []));
+  if (given.length === 0) return [];
+  const interfaces = await hostInterfaces();
+  const own = interfaces.flatMap(({ name, addresses }) =>
+    addresses.map(({ address, prefix }) => ({ interfaceName: name, address, prefix })),
+  );
+  return given.map((text) => {
+    const wanted = parseAddress(text)?.canonical;
+    const found = own.find(({ address }) => wanted !== undefined && parseAddress(address)?.canonical === wanted);
+    if (found) return found;
+    throw new UsageError(`This host has no address ${text}.`, 'See its addresses with: ip address');
+  });
+}
+
+export interface OwnNetworks extends FitNetworks {
+  /** A person has chosen them. */
+  readonly isChosen: boolean;
+}
+
+/** The networks of this host that are fit for links, or those that `--link` names. */
+export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
+  const chosen = await chosenLinks(options);
+  if (chosen.length > 0) return { fit: chosen, unfit: [], isChosen: true };
+  return { ...fitNetworks(await hostInterfaces()), isChosen: false };
+}
+
+/** Says which interfaces carry no link, and why. */
+export function tellUnfit({ terminal }: CommandContext, { unfit }: FitNetworks): void {
+  for (const { interfaceName, reason } of unfit) {
+    if (interfaceName !== 'lo') terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: it ${reason}`));
+  }
+}

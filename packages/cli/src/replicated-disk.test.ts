@@ -1,0 +1,161 @@
+import { expect, test } from 'vitest';
+import { type DiskHost, prepareCopy } from './replicated-disk.ts';
+
+const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
+
+interface Host {
+  files: Record<string, string>;
+  /** What is on the disk that nobody of this test has written. */
+  contents: string;
+  readonly metadata: Set<string>;
+  /** Whether it is promoted, and has a file system. */
+  role: 'Primary' | 'Secondary';
+  hasFiles: boolean;
+  /** By resource: the state of the copy that is up. */
+  readonly copies: Map<string, string>;
+}
+
+/** Two hosts with disks, on which DRBD's programs do what they do on real ones. */
+class Pair {
+  readonly #hosts: ReadonlyMap<string, Host>;
+  readonly done: string[] = [];
+
+  constructor(contents: Readonly<Record<string, string>> = {}) {
+    const host = (name: string): Host => ({
+      ...{ files: {}, contents: contents[name] ?? '', role: 'Secondary', hasFiles: false },
+      ...{ metadata: new Set(), copies: new Map() },
+    });
+    this.#hosts = new Map(Object.keys(ADDRESSES).map((name) => [name, host(name)]));
+  }
+
+  host(name: string): DiskHost {
+    const own = this.#hosts.get(name);
+    const other = [...this.#hosts].find(([each]) => each !== name)?.[1];
+    if (!own || !other) throw new Error(`there is no ${name}`);
+    return {
+      run: async (program, words) => {
+        const output = answer(own, other, program, words);
+        if (!/state|role|dump-md|--noheadings/.test(words[0] ?? ''))
+          this.done.push(`${name}: ${[program, ...words].join(' ')}`);
+        return output;
+      },
+      resourceFiles: async () => own.files,
+      writeResourceFile: async (file, text) => {
+        own.files = { ...own.files, [file]: text };
+      },
+      setKernel: async (setting, value) => {
+        this.done.push(`${name}: ${setting}=${value}`);
+      },
+      pause: async () => {},
+    };
+  }
+
+  breakNextFileSystem(name: string): void {
+    this.#hosts.get(name)?.metadata.add('mkfs fails once');
+  }
+
+  prepare = (name: string, change: object = {}) =>
+    prepareCopy(this.host(name), {
+      name: 'data',
+      device: '/dev/sdb',
+      addresses: ADDRESSES,
+      overwrite: false,
+      isInUse: false,
+      ...change,
+    });
+}
+
+function answer(own: Host, other: Host, program: string, words: readonly string[]): string {
+  const of = words.at(-1) ?? '';
+  switch (`${program} ${words[0]}`) {
+    case 'wipefs --noheadings':
+      return of.startsWith('/dev/drbd') ? (own.hasFiles ? 'ext4\n' : '') : own.contents;
+    case 'drbdadm role':
+      return `${own.role}/Secondary\n`;
+    case 'wipefs --all':
+      own.contents = '';
+      return '';
+    case 'drbdadm dstate':
+      return own.copies.has(of) ? `${own.copies.get(of)}/${other.copies.get(of) ?? 'DUnknown'}\n` : 'Unconfigured\n';
+    case 'drbdadm cstate':
+      return other.copies.has(of) ? 'Connected\n' : 'WFConnection\n';
+    case 'drbdadm dump-md':
+      if (!own.metadata.has(of)) throw new Error('No valid meta data found');
+      return 'version "v08";';
+    case 'drbdadm create-md':
+      own.metadata.add(of);
+      return '';
+    case 'drbdadm adjust':
+      if (!own.copies.has(of)) own.copies.set(of, 'Inconsistent');
+      return '';
+    case 'drbdadm primary':
+      own.copies.set(of, 'UpToDate');
+      own.role = 'Primary';
+      return '';
+    case 'drbdadm secondary':
+      own.role = 'Secondary';
+      return '';
+    case 'mkfs.ext4 -q':
+      if (own.metadata.has('mkfs fails once')) {
+        own.metadata.delete('mkfs fails once');
+        throw new Error('mkfs.ext4 was interrupted');
+      }
+      own.hasFiles = true;
+      return '';
+    default:
+      throw new Error(`nobody expects ${program} ${words.join(' ')}`);
+  }
+}
+
+test('the first host waits for the second, which has the file system made, once', async () => {
+  const pair = new Pair();
+  expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', isReady: false });
+  expect(await pair.prepare('beta')).toEqual({ device: '/dev/drbd0', isReady: true });
+  const done = [...pair.done];
+  expect(done).toEqual([
+    'alpha: drbdadm create-md --force data',
+    'alpha: net.ipv4.ip_nonlocal_bind=1',
+    'alpha: drbdadm adjust data',
+    'beta: drbdadm create-md --force data',
+    'beta: net.ipv4.ip_nonlocal_bind=1',
+    'beta: drbdadm adjust data',
+    'beta: drbdadm primary --force data',
+    'beta: mkfs.ext4 -q /dev/drbd0',
+    'beta: drbdadm secondary data',
+  ]);
+  expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', isReady: true });
+  expect(pair.done).toEqual([...done, 'alpha: net.ipv4.ip_nonlocal_bind=1', 'alpha: drbdadm adjust data']);
+});
+
+test('a file system whose making broke off is made by the next try', async () => {
+  const pair = new Pair();
+  await pair.prepare('alpha');
+  pair.breakNextFileSystem('beta');
+  await expect(pair.prepare('beta')).rejects.toThrow('interrupted');
+  const before = pair.done.length;
+  expect(await pair.prepare('beta')).toMatchObject({ isReady: true });
+  expect(pair.done.slice(before)).toEqual([
+    'beta: net.ipv4.ip_nonlocal_bind=1',
+    'beta: drbdadm adjust data',
+    'beta: mkfs.ext4 -q /dev/drbd0',
+    'beta: drbdadm secondary data',
+  ]);
+});
+
+test('data are overwritten only by somebody who says so', async () => {
+  const pair = new Pair({ alpha: 'ext4\n' });
+  await expect(pair.prepare('alpha')).rejects.toMatchObject({ code: 'NYX_CLI_DISK_NOT_EMPTY' });
+  expect(pair.done).toEqual([]);
+  await pair.prepare('alpha', { overwrite: true });
+  expect(pair.done[0]).toBe('alpha: wipefs --all --quiet /dev/sdb');
+});
+
+test('another disk gets a device and a port of its own, and takes no name that is used', async () => {
+  const pair = new Pair();
+  await pair.prepare('alpha');
+  await expect(pair.prepare('alpha', { device: '/dev/sdc' })).rejects.toMatchObject({ code: 'NYX_CLI_FILE_EXISTS' });
+  const files = await pair.host('alpha').resourceFiles();
+  expect(files.data).toContain('on beta { address 10.77.1.2:7788; }');
+  expect(await pair.prepare('alpha', { name: 'mails', device: '/dev/sdc' })).toMatchObject({ device: '/dev/drbd1' });
+  expect((await pair.host('alpha').resourceFiles()).mails).toContain('on beta { address 10.77.1.2:7789; }');
+});

@@ -1,0 +1,47 @@
+/** What `doctor` shows: what is amiss with its remedy, the worst first, and in few words what is well. */
+import type { Examination, HostFinding } from '@nyx/crm/contract';
+import { listed, printable } from '@nyx/foundation';
+import type { Styles } from '../terminal.ts';
+import { counted, hangingText } from './text.ts';
+
+interface Screen {
+  readonly columns: number;
+  readonly styles: Styles;
+}
+
+const SIGNS = { fault: '✗', warning: '▲', hint: '·' } as const;
+const STYLES = { fault: 'bad', warning: 'warn', hint: 'dim' } as const;
+
+function findingLines({ severity, message, remedy, commands }: HostFinding, { columns, styles }: Screen): string[] {
+  const [first = '', ...more] = hangingText('  ', printable(message), columns);
+  const byCommand = [...Map.groupBy(commands, ({ command }) => command)];
+  return [
+    `${styles[STYLES[severity]](SIGNS[severity])} ${first.slice(2)}`,
+    ...more,
+    ...hangingText('  ', printable(remedy), columns).map(styles.dim),
+    // A command is there to be copied: it is never broken.
+    ...byCommand.map(([command, on]) => `    on ${listed(on.map(({ node }) => node))}: ${printable(command)}`),
+    '',
+  ];
+}
+
+export function examinationLines(examination: Examination, screen: Screen): readonly string[] {
+  const { findings, fine, nodes } = examination;
+  const { styles, columns } = screen;
+  const count = (severity: HostFinding['severity']): string[] => {
+    const number = findings.filter((finding) => finding.severity === severity).length;
+    return number === 0 ? [] : [counted(number, severity)];
+  };
+  const counts = [...count('fault'), ...count('warning'), ...count('hint')];
+  const what = counts.length === 0 ? 'Nothing is amiss' : listed(counts);
+  const well = fine.flatMap((text) => {
+    const [first = '', ...more] = hangingText('  ', printable(text), columns);
+    return [`${styles.good('✓')} ${first.slice(2)}`, ...more];
+  });
+  return [
+    ...findings.flatMap((finding) => findingLines(finding, screen)),
+    ...well,
+    ...(well.length === 0 ? [] : ['']),
+    styles.bold(`${what} on ${listed(nodes)}.`),
+  ];
+}

@@ -1,0 +1,59 @@
+import type { Examination } from '@nyx/crm/contract';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { type NyxctlBed, nyxctlBed, runHere } from './nyxctl-bed.ts';
+
+let bed: NyxctlBed;
+beforeAll(async () => {
+  bed = nyxctlBed();
+  await bed.startApi();
+});
+afterAll(() => bed.remove());
+
+const [alpha, beta] = ['nyx-primary', 'nyx-secondary'];
+const well: Examination = {
+  at: '2026-11-21T12:00:00.000Z',
+  seenBy: alpha,
+  nodes: [alpha, beta],
+  findings: [],
+  fine: [`${alpha} and ${beta} hear each other on links 0 and 1`],
+};
+const hint = {
+  kind: 'never-rehearsed',
+  severity: 'hint',
+  nodes: [],
+  message: 'no failover was ever rehearsed: that one works is a guess',
+  remedy: 'Rehearse one.',
+  commands: [],
+} as const;
+const fault = {
+  kind: 'nyx-not-enabled',
+  severity: 'fault',
+  nodes: [beta],
+  message: `${beta} does not start Nyx at boot: after a power cut or its isolation it stays out of the cluster`,
+  remedy: 'Have the host start it.',
+  commands: [alpha, beta].map((node) => ({ node, command: `systemctl enable nyxd.service # ${'long '.repeat(12)}` })),
+} as const;
+
+it('shows what is amiss with the whole command to type, and what is well', async () => {
+  bed.service.examination = { ...well, findings: [{ ...fault, nodes: [beta], commands: [...fault.commands] }] };
+  const { stdout } = await bed.ask('doctor');
+  await expect(stdout).toMatchFileSnapshot('golden/doctor.txt');
+});
+
+it.each([
+  ['nothing', [], 0],
+  ['hints', [hint], 0],
+  ['a fault', [fault, hint], 1],
+] as const)('ends, where there is %s, with its exit code', async (_, findings, code) => {
+  const found = findings.map((finding) => ({ ...finding, nodes: [...finding.nodes], commands: [...finding.commands] }));
+  bed.service.examination = { ...well, findings: found };
+  const { code: given, stdout } = await bed.ask('doctor', '--json');
+  expect(given).toBe(code);
+  expect(JSON.parse(stdout)).toEqual(bed.service.examination);
+});
+
+it('looks at this host alone where no manager answers, and says so', async () => {
+  const { stdout, stderr } = await runHere('--socket', '/nonexistent', 'doctor', '--json');
+  expect(stderr).toContain('this host alone was looked at');
+  expect(JSON.parse(stdout)).toMatchObject({ nodes: [expect.any(String)], findings: expect.any(Array) });
+});

@@ -1,0 +1,83 @@
+/** `nyxctl rehearse` before a cluster that follows a script; with real nodes it is tried in `test/namespaces/rehearsal.test.ts`. */
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { statuses } from '@nyx/api/testing';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+
+let bed: NyxctlBed;
+let page: Server;
+let url: string;
+
+beforeEach(async () => {
+  bed = nyxctlBed();
+  await bed.startApi();
+  page = createServer((_request, answer) => void answer.end('served'));
+  await new Promise<void>((resolve) => page.listen(0, '127.0.0.1', resolve));
+  url = `http://127.0.0.1:${(page.address() as AddressInfo).port}/`;
+  bed.service.show({ seenBy: 'nyx-secondary' });
+});
+afterEach(async () => {
+  page.close();
+  await bed.remove();
+});
+
+/** The page goes with the node that is switched off, and is back once all is settled. */
+function dieOnRehearsal(): void {
+  const { port } = page.address() as AddressInfo;
+  const { outcome } = bed.service;
+  bed.service.settle = async () => {
+    if (!page.listening) await new Promise<void>((resolve) => page.listen(port, '127.0.0.1', resolve));
+    return outcome;
+  };
+  bed.service.onCommand = ({ type }) => {
+    if (type !== 'rehearse') return;
+    page.close();
+    page.closeAllConnections();
+    bed.service.append('fencing-succeeded', 'isolated', { node: 'nyx-primary', data: { durationMs: 1900 } });
+    const data = { operation: 'start', durationMs: 2400 };
+    bed.service.append('operation-finished', 'started', { resource: 'res_nginx', data });
+  };
+}
+
+describe('rehearse', () => {
+  it('measures what clients see, names the slowest part, and has the cluster remember it', async () => {
+    dieOnRehearsal();
+    const { code, stdout } = await bed.ask('rehearse', '--yes', '--ask', url);
+    expect(stdout).toMatch(/^Clients were without the service for /);
+    expect(stdout).toContain('Slowest was the start of res_nginx, 2.4 s.');
+    expect(stdout).toContain('nyx-primary is back and could take over again.');
+    expect(code).toBe(0);
+    const [asked, told, ...others] = bed.service.commands;
+    expect([asked, others]).toEqual([{ type: 'rehearse', node: 'nyx-primary' }, []]);
+    expect(told).toMatchObject({ type: 'report-rehearsal', node: 'nyx-primary', isBack: true });
+    expect(told?.type === 'report-rehearsal' && (told.awayMs ?? 0) > 0).toBe(true);
+  });
+
+  it('asks first, and does nothing where the answer is no or nobody is there', async () => {
+    const { code, stderr } = await bed.answer([false], 'rehearse', '--ask', url);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('nyx-primary loses its power now')]);
+    expect(await bed.ask('rehearse', '--ask', url)).toMatchObject({ code: 2 });
+    expect(bed.service.commands).toEqual([]);
+  });
+
+  it.each([
+    [
+      'no other node could take over',
+      { takeoverGaps: [{ node: 'nyx-primary', resources: ['web'], why: 'x' }] },
+      'take web over: x',
+    ],
+    ['it is typed on the node itself', { seenBy: 'nyx-primary' }, 'On nyx-secondary: nyxctl'],
+    ['nothing runs', { resources: [] }, 'no service runs'],
+  ])('is refused where %s', async (_, change, words) => {
+    bed.service.show({ ...statuses.healthyStatus(), seenBy: 'nyx-secondary', ...change });
+    const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
+    expect([code, stderr]).toEqual([4, expect.stringContaining(words)]);
+    expect(bed.service.commands).toEqual([]);
+  });
+
+  it('is refused where what clients use does not answer before', async () => {
+    const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', 'tcp://127.0.0.1:1');
+    expect([code, stderr]).toEqual([4, expect.stringContaining('does not answer now')]);
+  });
+});

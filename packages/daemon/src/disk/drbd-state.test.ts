@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { parseDrbdState } from './drbd-state.ts';
+
+const state = (lines: string): string => `${lines}\nexists -\n`;
+
+test('copies that are the same, of DRBD 9', () => {
+  const copies = parseDrbdState(
+    state(`exists resource name:r0 role:Primary suspended:no write-ordering:flush may_promote:no promotion_score:10101
+exists connection name:r0 peer-node-id:1 conn-name:beta local:ipv4:10.77.1.1:7788 peer:ipv4:10.77.1.2:7788 connection:Connected role:Secondary congested:no
+exists device name:r0 volume:0 minor:0 backing_dev:/dev/sdb disk:UpToDate client:no quorum:yes size:98264 read:1 written:2
+exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Established peer-disk:UpToDate resync-suspended:no received:0 sent:8 out-of-sync:0`),
+  );
+  expect(copies).toEqual([
+    { name: 'r0', disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 },
+  ]);
+});
+
+test('a copy that is brought up to date, with the numbers of events that DRBD 8.4 may print', () => {
+  const copies = parseDrbdState(
+    state(`12 exists resource name:r0 role:Secondary suspended:no
+13 exists connection name:r0 local:ipv4:10.77.1.2:7788 peer:ipv4:10.77.1.1:7788 connection:Connected role:Primary
+14 exists device name:r0 volume:0 minor:0 disk:Inconsistent
+15 exists peer-device name:r0 volume:0 replication:SyncTarget peer-disk:UpToDate done:43.71 out-of-sync:55300`),
+  );
+  expect(copies).toEqual([
+    { name: 'r0', disk: 'Inconsistent', connection: 'Connected', donePercent: 43, differingKib: 55_300 },
+  ]);
+});
+
+test('a resource is as good as the worst of its volumes and connections', () => {
+  const [copy] = parseDrbdState(
+    state(`exists resource name:r0 role:Primary
+exists connection name:r0 conn-name:beta connection:Connected role:Secondary
+exists connection name:r0 conn-name:gamma connection:StandAlone role:Unknown
+exists device name:r0 volume:0 minor:0 disk:UpToDate
+exists device name:r0 volume:1 minor:1 disk:Diskless`),
+  );
+  expect(copy).toMatchObject({ disk: 'Diskless', connection: 'StandAlone' });
+});
+
+test('what is no state is no copy, and neither is a resource that is being set up', () => {
+  expect(parseDrbdState('')).toEqual([]);
+  const [resource, device] = ['exists resource name:r0 role:Secondary', 'exists device name:r0 volume:0 disk:UpToDate'];
+  expect(parseDrbdState(state(resource))).toEqual([]);
+  expect(parseDrbdState(state(`${resource}\n${device}`))).toEqual([]);
+  expect(parseDrbdState('exists resource\nnonsense: name:r0\nexists widget name:r0\n')).toEqual([]);
+});

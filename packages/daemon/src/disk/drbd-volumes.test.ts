@@ -1,0 +1,34 @@
+/** The volumes of DRBD with their counters, in the words of both of its versions. */
+import { expect, test } from 'vitest';
+import { parseDrbdVolumes } from './drbd-volumes.ts';
+
+const NINE = `exists resource name:r0 role:Primary suspended:no write-ordering:flush
+exists connection name:r0 peer-node-id:1 conn-name:beta connection:Connected role:Secondary congested:no
+exists device name:r0 volume:0 minor:0 disk:UpToDate client:no quorum:yes size:1048508 read:1032 written:4112 al-writes:1 bm-writes:0 upper-pending:0 lower-pending:2 al-suspended:no blocked:no
+exists device name:r0 volume:1 minor:1 disk:Inconsistent client:no quorum:no size:400 read:0 written:0
+exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Established peer-disk:UpToDate received:5088 sent:56 out-of-sync:0 pending:0 unacked:3
+exists device name:other volume:0 minor:2 disk:UpToDate
+exists -
+`;
+
+test('each volume has its own state, that of its resource, and its copies elsewhere', () => {
+  expect(parseDrbdVolumes(NINE, ['r0'])).toMatchObject([
+    {
+      ...{ resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: true },
+      counters: { written: 4112, 'al-writes': 1, 'lower-pending': 2 },
+      copies: [{ nodeId: '1', role: 'Secondary', disk: 'UpToDate', counters: { received: 5088, unacked: 3 } }],
+    },
+    { volume: '1', disk: 'Inconsistent', quorate: false, copies: [] },
+  ]);
+});
+
+test('what version 8.4 does not know is not made up', () => {
+  const text = `exists resource name:r0 role:Secondary suspended:no
+exists connection name:r0 local:ipv4:12.0.1.1:7789 peer:ipv4:12.0.1.2:7789 connection:Connected role:Primary
+exists device name:r0 volume:0 minor:0 disk:UpToDate
+exists peer-device name:r0 local:ipv4:12.0.1.1:7789 peer:ipv4:12.0.1.2:7789 volume:0 replication:Established peer-disk:UpToDate
+`;
+  expect(parseDrbdVolumes(text, ['r0'])).toMatchObject([
+    { role: 'Secondary', quorate: null, copies: [{ nodeId: '', role: 'Primary', disk: 'UpToDate' }] },
+  ]);
+});

@@ -1,0 +1,50 @@
+import { appendFileSync, chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ReplicatedCopy } from '@nyx/crm';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { DrbdWatch } from './drbd-watch.ts';
+
+const DEADLINE = { timeout: 30_000 };
+let directory: string;
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'nyx-drbd-'));
+});
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
+
+/** A program with the command line of `drbdsetup`: the state is in one file, and each line of another is an event. */
+function program(): { readonly path: string; readonly change: (disk: string) => void } {
+  const [path, state, events] = ['drbdsetup', 'state', 'events'].map((name) => join(directory, name)) as [
+    string,
+    string,
+    string,
+  ];
+  const write = (disk: string): void =>
+    writeFileSync(
+      state,
+      `exists resource name:r0 role:Secondary\nexists connection name:r0 connection:Connected\nexists device name:r0 volume:0 minor:0 disk:${disk}\nexists resource name:other role:Secondary\nexists -\n`,
+    );
+  write('UpToDate');
+  writeFileSync(events, '');
+  writeFileSync(path, `#!/bin/sh\ncase "$*" in *--now*) exec cat ${state};; *) exec tail -f ${events};; esac\n`);
+  chmodSync(path, 0o755);
+  const change = (disk: string): void => {
+    write(disk);
+    appendFileSync(events, `change device name:r0 volume:0 minor:0 disk:${disk}\n`);
+  };
+  return { path, change };
+}
+
+test('tells the copies that are asked for, and each change of them', async () => {
+  const { path, change } = program();
+  const watch = new DrbdWatch(path);
+  const told: (readonly ReplicatedCopy[])[] = [];
+  watch.onChange((copies) => told.push(copies));
+  watch.watch(['r0']);
+  await vi.waitFor(() => expect(told.at(-1)).toMatchObject([{ name: 'r0', disk: 'UpToDate' }]), DEADLINE);
+  expect(await watch.volumes()).toMatchObject([{ resource: 'r0', volume: '0', disk: 'UpToDate' }]);
+  change('Outdated');
+  await vi.waitFor(() => expect(told.at(-1)).toMatchObject([{ name: 'r0', disk: 'Outdated' }]), DEADLINE);
+  watch.watch([]);
+  await vi.waitFor(() => expect(told.at(-1)).toEqual([]), DEADLINE);
+});

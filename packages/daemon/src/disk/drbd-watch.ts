@@ -1,0 +1,97 @@
+/** Watches the disks that DRBD replicates: its own program tells of each change, and is asked how far the copies are. */
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import type { ReplicatedCopy, ReplicationPort } from '@nyx/crm';
+import type { ReplicatedVolume } from '@nyx/crm/contract';
+import { parseDrbdState } from './drbd-state.ts';
+import { parseDrbdVolumes } from './drbd-volumes.ts';
+
+const DRBDSETUP = 'drbdsetup';
+const ANSWER_LIMIT_MS = 5000;
+/** One change of DRBD comes as several events. */
+const GATHER_MS = 100;
+/** How often copies are looked at that are not the same: nobody tells how far they are. It is also the pause before a program that ended is started anew. */
+const PROGRESS_EVERY_MS = 10_000;
+
+const isWhole = ({ disk, connection }: ReplicatedCopy): boolean => disk === 'UpToDate' && connection === 'Connected';
+
+export class DrbdWatch implements ReplicationPort {
+  readonly #program: string;
+  readonly #listeners = new Set<(copies: readonly ReplicatedCopy[]) => void>();
+  #names: readonly string[] = [];
+  #events: ChildProcess | null = null;
+  #timer: NodeJS.Timeout | null = null;
+  #told = '[]';
+
+  constructor(program: string = DRBDSETUP) {
+    this.#program = program;
+    process.once('exit', () => this.#events?.kill());
+  }
+
+  watch(names: readonly string[]): void {
+    this.#names = names;
+    if (names.length > 0 && this.#events === null) this.#listen();
+    this.#lookIn(0);
+  }
+
+  onChange(listener: (copies: readonly ReplicatedCopy[]) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  #listen(): void {
+    const events = spawn(this.#program, ['events2', 'all'], { stdio: ['ignore', 'pipe', 'ignore'] });
+    this.#events = events;
+    events.stdout.on('data', () => this.#lookIn(GATHER_MS));
+    let isOver = false;
+    const listenAgain = (): void => {
+      if (isOver) return;
+      isOver = true;
+      // Before DRBD's first resource is up there may be no module to ask.
+      setTimeout(() => {
+        this.#events = null;
+        if (this.#names.length > 0) this.#listen();
+      }, PROGRESS_EVERY_MS).unref();
+    };
+    events.once('error', listenAgain);
+    events.once('exit', listenAgain);
+  }
+
+  #lookIn(delayMs: number): void {
+    if (this.#timer) clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => {
+      this.#timer = null;
+      void this.#look();
+    }, delayMs);
+    this.#timer.unref();
+  }
+
+  async #look(): Promise<void> {
+    if (this.#names.length === 0) return this.#tell([]);
+    const answer = await this.#ask();
+    // Without an answer nothing is known that was not known before.
+    if (answer === null) return;
+    const copies = parseDrbdState(answer).filter(({ name }) => this.#names.includes(name));
+    this.#tell(copies);
+    if (!copies.every(isWhole) && this.#timer === null) this.#lookIn(PROGRESS_EVERY_MS);
+  }
+
+  /** The volumes of the watched disks as they are now, with their counters; none where DRBD does not answer. */
+  async volumes(): Promise<readonly ReplicatedVolume[]> {
+    const answer = this.#names.length === 0 ? null : await this.#ask();
+    return answer === null ? [] : parseDrbdVolumes(answer, this.#names);
+  }
+
+  #ask(): Promise<string | null> {
+    const words = ['events2', '--now', '--statistics', 'all'];
+    return new Promise((resolve) => {
+      execFile(this.#program, words, { timeout: ANSWER_LIMIT_MS }, (error, answer) => resolve(error ? null : answer));
+    });
+  }
+
+  #tell(copies: readonly ReplicatedCopy[]): void {
+    const text = JSON.stringify(copies);
+    if (text === this.#told) return;
+    this.#told = text;
+    for (const listener of this.#listeners) listener(copies);
+  }
+}

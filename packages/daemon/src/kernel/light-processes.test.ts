@@ -1,0 +1,123 @@
+import { closeSync, constants, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { HostProcesses, ProcessCommand, ProcessEnd, StartProcess } from '@nyx/agents';
+import { assert } from '@nyx/foundation';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { lightProcesses } from './light-processes.ts';
+
+const PATH = '/usr/bin:/bin';
+const directory = mkdtempSync(join(tmpdir(), 'nyx-processes-'));
+let start: StartProcess;
+let openPipe: HostProcesses['openPipe'];
+
+beforeAll(async () => {
+  const processes = await lightProcesses();
+  assert(processes.isAvailable, 'this host has the GNU C library');
+  start = processes.port.start;
+  openPipe = processes.port.openPipe;
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const QUIET = { environment: { PATH }, stdinFd: null } as const;
+
+interface Run {
+  readonly pid: number | undefined;
+  readonly end: ProcessEnd;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+async function run(command: Partial<ProcessCommand> & Pick<ProcessCommand, 'file' | 'args'>): Promise<Run> {
+  const [out, err] = ['stdout', 'stderr'].map((name) => join(directory, name)) as [string, string];
+  const [stdoutFd, stderrFd] = [openSync(out, 'w'), openSync(err, 'w')];
+  try {
+    const { promise, resolve } = Promise.withResolvers<ProcessEnd>();
+    const pid = await start({ environment: { PATH }, stdinFd: null, stdoutFd, stderrFd, ...command }, resolve);
+    return { pid, end: await promise, stdout: readFileSync(out, 'utf8'), stderr: readFileSync(err, 'utf8') };
+  } finally {
+    closeSync(stdoutFd);
+    closeSync(stderrFd);
+  }
+}
+
+const shell = (script: string): Promise<Run> => run({ file: '/bin/sh', args: ['-c', script] });
+
+describe('a process that is started without a fork', () => {
+  it('leads a session of its own in the root directory, and has what it was given and nothing else', async () => {
+    const secretFd = openSync(join(directory, 'other'), constants.O_CREAT | constants.O_RDWR);
+    const { pid, stdout, stderr, end } = await run({
+      file: 'sh',
+      args: ['-c', 'echo $(ps -o sid= $$) $(pwd) "$WORD"; env | sort; ls /proc/self/fd; cat; echo said >&2', 'ignored'],
+      environment: { PATH, WORD: 'a b' },
+    });
+    closeSync(secretFd);
+    expect(end).toEqual({ error: null, exitCode: 0, signal: null });
+    expect(stderr).toBe('said\n');
+    // `ls` opens the directory itself as the fourth.
+    expect(stdout).toBe(`${pid} / a b\nPATH=${PATH}\nPWD=/\nWORD=a b\n0\n1\n2\n3\n`);
+  });
+
+  it('reads what it is given', async () => {
+    const path = join(directory, 'input');
+    writeFileSync(path, 'parameters');
+    const stdinFd = openSync(path, 'r');
+    const { stdout } = await run({ file: 'cat', args: [], stdinFd });
+    closeSync(stdinFd);
+    expect(stdout).toBe('parameters');
+  });
+
+  it('takes signals as any program does, whatever the manager ignores', async () => {
+    const { stdout } = await shell('grep -E "^Sig(Blk|Ign)" /proc/self/status | tr -d "\\t"');
+    expect(stdout).toBe('SigBlk:0000000000000000\nSigIgn:0000000000000000\n');
+  });
+
+  it.each([
+    ['its exit code', 'exit 7', { exitCode: 7, signal: null }],
+    ['the signal that ended it', 'kill -TERM $$', { exitCode: null, signal: 'SIGTERM' }],
+  ])('tells %s', async (_, script, end) => {
+    expect((await shell(script)).end).toEqual({ error: null, ...end });
+  });
+
+  it('tells the end of each of many that end at once', async () => {
+    const fd = openSync('/dev/null', 'r+');
+    const codes = Array.from({ length: 40 }, (_, code) => code);
+    const ends = codes.map((code) => {
+      const { promise, resolve } = Promise.withResolvers<ProcessEnd>();
+      const args = ['-c', `exit ${code}`];
+      void start({ file: 'sh', args, environment: { PATH }, stdinFd: null, stdoutFd: fd, stderrFd: fd }, resolve);
+      return promise;
+    });
+    expect(await Promise.all(ends)).toEqual(codes.map((exitCode) => ({ error: null, exitCode, signal: null })));
+    closeSync(fd);
+  });
+
+  it('is a script of the shell where it does not say otherwise', async () => {
+    const path = join(directory, 'plain-script');
+    writeFileSync(path, 'echo "$0 $1"\n', { mode: 0o755 });
+    expect((await run({ file: path, args: ['start'] })).stdout).toBe(`${path} start\n`);
+  });
+
+  it.each([
+    ['there is no such program', { file: 'no-such-program', args: [] }, 'ENOENT'],
+    ['it may not be run', { file: '/etc/passwd', args: [] }, 'EACCES'],
+    ['a parameter would be cut short', { file: 'true', args: [], environment: { PATH, WORD: 'a\0b' } }, 'EINVAL'],
+  ])('is none where %s', async (_, command, code) => {
+    const { pid, end } = await run(command);
+    expect(pid).toBeUndefined();
+    expect(end.error).toMatchObject({ code });
+  });
+
+  it('writes into a pipe that ends with it, whatever else is started meanwhile', async () => {
+    const { readFd, writeFd } = openPipe();
+    const nobody = openSync('/dev/null', 'r+');
+    const beside = await start({ ...QUIET, file: 'sleep', args: ['60'], stdoutFd: nobody, stderrFd: nobody }, () => {});
+    const { end } = await run({ file: '/bin/sh', args: ['-c', 'echo said >/dev/stdout'], stdoutFd: writeFd });
+    closeSync(writeFd);
+    closeSync(nobody);
+    expect(end).toMatchObject({ exitCode: 0 });
+    expect(readFileSync(readFd, 'utf8')).toBe('said\n');
+    closeSync(readFd);
+    if (beside !== undefined) process.kill(beside);
+  });
+});

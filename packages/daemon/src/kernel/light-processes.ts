@@ -1,0 +1,142 @@
+/**
+ * Starts processes by `posix_spawn` of the C library.
+ *
+ * Node forks, which copies the page tables of the manager for each agent: five times the work, and the more the larger the manager is.
+ * `posix_spawn` lends its memory out until the new program runs. Node knows nothing of these processes, so their ends are looked for here, when the
+ * kernel tells of an ended child.
+ */
+import { accessSync, constants } from 'node:fs';
+import { constants as osConstants } from 'node:os';
+import { delimiter, join } from 'node:path';
+import type { HostProcesses, Pipe, ProcessCommand, ProcessEnd, StartProcess } from '@nyx/agents';
+import { type Availability, available, errorText, unavailable } from './availability.ts';
+import { type CLibrary, cLibrary } from './c-library.ts';
+
+// Of spawn.h. The C library's own structures have 80 and 336 bytes.
+const STRUCTURE_BYTES = 512;
+const SPAWN_SETSIGDEF = 0x04;
+const SPAWN_SETSIGMASK = 0x08;
+const SPAWN_SETSID = 0x80;
+const SIGNAL_SET_BYTES = 128;
+const WNOHANG = 1;
+/** `O_CLOEXEC`, which is the same on all architectures that Node runs on under Linux. */
+const CLOSE_ON_EXEC = 0o2000000;
+
+const SIGNAL_NAMES = new Map(Object.entries(osConstants.signals).map(([name, number]) => [number, name]));
+
+/** How the process ended, from the status that `waitpid` gives. */
+function endOf(status: number): ProcessEnd {
+  const signal = status & 0x7f;
+  if (signal === 0) return { error: null, exitCode: (status >> 8) & 0xff, signal: null };
+  return { error: null, exitCode: null, signal: SIGNAL_NAMES.get(signal) ?? `signal ${signal}` };
+}
+
+const failure = (code: string, file: string): Error =>
+  Object.assign(new Error(`${file} cannot be started: ${code}`), { code });
+
+/** The file that a name without a slash stands for; the name itself where there is none. */
+function resolveFile({ file, environment }: ProcessCommand): string {
+  if (file.includes('/')) return file;
+  const isProgram = (path: string): boolean => {
+    try {
+      accessSync(path, constants.X_OK);
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  const directories = (environment.PATH ?? '').split(delimiter);
+  return directories.map((directory) => join(directory, file)).find(isProgram) ?? file;
+}
+
+class LightProcesses implements HostProcesses {
+  readonly #library: CLibrary;
+  /** Every signal as it is by default, none of them blocked, and a session of its own. */
+  readonly #attributes = new Uint8Array(STRUCTURE_BYTES);
+  readonly #running = new Map<number, (end: ProcessEnd) => void>();
+
+  constructor(library: CLibrary) {
+    this.#library = library;
+    library.posix_spawnattr_init(this.#attributes);
+    library.posix_spawnattr_setflags(this.#attributes, SPAWN_SETSIGDEF | SPAWN_SETSIGMASK | SPAWN_SETSID);
+    library.posix_spawnattr_setsigdefault(this.#attributes, new Uint8Array(SIGNAL_SET_BYTES).fill(0xff));
+    library.posix_spawnattr_setsigmask(this.#attributes, new Uint8Array(SIGNAL_SET_BYTES));
+    process.on('SIGCHLD', () => this.#reap());
+  }
+
+  readonly start: StartProcess = async (command, onEnd) => {
+    const started = await this.#spawn(command);
+    if (typeof started !== 'number') {
+      onEnd({ error: started });
+      return undefined;
+    }
+    this.#running.set(started, onEnd);
+    // It may have ended before anybody knew of it.
+    this.#reap();
+    return started;
+  };
+
+  readonly openPipe = (): Pipe => {
+    const fds = new Int32Array(2);
+    if (this.#library.pipe2(fds, CLOSE_ON_EXEC) !== 0) throw new Error(`no pipe: ${this.#library.lastError()}`);
+    const [readFd = -1, writeFd = -1] = fds;
+    return { readFd, writeFd };
+  };
+
+  /** The id of the new process, or why there is none. */
+  async #spawn(command: ProcessCommand): Promise<number | Error> {
+    const environment = Object.entries(command.environment).map(([name, value]) => `${name}=${value}`);
+    const given = [command.file, ...command.args];
+    // To the C library the text would end there.
+    if ([...given, ...environment].some((text) => text.includes('\0'))) return failure('EINVAL', command.file);
+    const pid = new Int32Array(1);
+    const call = (path: string, args: readonly string[]): Promise<number> =>
+      this.#withStreams(command, (actions) =>
+        this.#library.posix_spawn(pid, path, actions, this.#attributes, [...args, null], [...environment, null]),
+      );
+    const file = resolveFile(command);
+    let trouble = await call(file, given);
+    // A script that does not name its interpreter is one of the shell's, as everywhere.
+    if (this.#library.errorName(trouble) === 'ENOEXEC') trouble = await call('/bin/sh', ['sh', file, ...command.args]);
+    return trouble === 0 && pid[0] !== undefined ? pid[0] : failure(this.#library.errorName(trouble), command.file);
+  }
+
+  async #withStreams(
+    { stdinFd, stdoutFd, stderrFd }: ProcessCommand,
+    call: (actions: Uint8Array) => Promise<number>,
+  ): Promise<number> {
+    const library = this.#library;
+    const actions = new Uint8Array(STRUCTURE_BYTES);
+    library.posix_spawn_file_actions_init(actions);
+    try {
+      if (stdinFd === null) library.posix_spawn_file_actions_addopen(actions, 0, '/dev/null', constants.O_RDONLY, 0);
+      else library.posix_spawn_file_actions_adddup2(actions, stdinFd, 0);
+      library.posix_spawn_file_actions_adddup2(actions, stdoutFd, 1);
+      library.posix_spawn_file_actions_adddup2(actions, stderrFd, 2);
+      library.posix_spawn_file_actions_addclosefrom_np(actions, 3);
+      library.posix_spawn_file_actions_addchdir_np(actions, '/');
+      return await call(actions);
+    } finally {
+      library.posix_spawn_file_actions_destroy(actions);
+    }
+  }
+
+  /** One signal may stand for several ends. */
+  #reap(): void {
+    const status = new Int32Array(1);
+    for (const [pid, onEnd] of this.#running) {
+      if (this.#library.waitpid(pid, status, WNOHANG) === 0) continue;
+      this.#running.delete(pid);
+      onEnd(endOf(status[0] ?? 0));
+    }
+  }
+}
+
+/** For the rest of this process's life, and once in it. */
+export async function lightProcesses(): Promise<Availability<HostProcesses>> {
+  try {
+    return available(new LightProcesses(await cLibrary()));
+  } catch (error) {
+    return unavailable(`agents are started by forks of the whole manager, which takes longer: ${errorText(error)}`);
+  }
+}

@@ -1,0 +1,54 @@
+import type { ClusterCommand, StatusView } from '@nyx/crm/contract';
+import { NyxError, silentLog } from '@nyx/foundation';
+import { describe, expect, test } from 'vitest';
+import { leaveOnStop } from './manager-leave.ts';
+
+const READY = { seq: 1, version: 1, summary: 'node-1 asked for leave' };
+const NOT_READY = new NyxError('NYX_CLUSTER_NOT_READY', 'this node takes no commands yet');
+
+/** Stops a node whose manager answers with these, one after the other, beside a peer that it reaches or not. */
+async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 'down' = 'up') {
+  const commands: ClusterCommand[] = [];
+  const announced: string[] = [];
+  const status = { nodes: [{ links: [] }, { links: [{ state: peer }] }] } as unknown as StatusView;
+  const submit = async (command: ClusterCommand) => {
+    const answer = answers[commands.push(command) - 1];
+    if (answer === undefined || answer instanceof NyxError) throw answer;
+    return answer;
+  };
+  const outcome = await leaveOnStop({
+    manager: { status: () => status, submit },
+    log: silentLog,
+    announce: (text) => void announced.push(text),
+  }).then(
+    () => 'left',
+    (error: unknown) => error,
+  );
+  return { outcome, commands, announced };
+}
+
+describe('a node whose service is stopped', () => {
+  test('leaves, and says nothing where others take over', async () => {
+    expect(await stop([READY])).toEqual({
+      outcome: 'left',
+      commands: [{ type: 'leave', stopServices: false }],
+      announced: [],
+    });
+  });
+
+  test('says what ends where nobody can take over, and leaves all the same', async () => {
+    const refusal = new NyxError('NYX_CLUSTER_SERVICE_STOPS', 'web would run nowhere without node-1');
+    const { outcome, commands, announced } = await stop([refusal, READY]);
+    expect(outcome).toBe('left');
+    expect(commands.at(-1)).toEqual({ type: 'leave', stopServices: true });
+    expect(announced).toEqual([expect.stringContaining('web would run nowhere without node-1')]);
+  });
+
+  test('waits until it has caught up, so that no peer takes it for lost', async () => {
+    expect(await stop([NOT_READY, NOT_READY, READY])).toMatchObject({ outcome: 'left' });
+  });
+
+  test('does not wait for that where nobody could miss it', async () => {
+    expect(await stop([NOT_READY, READY], 'down')).toMatchObject({ outcome: NOT_READY });
+  });
+});

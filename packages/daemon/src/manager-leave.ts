@@ -1,0 +1,46 @@
+/**
+ * How the manager takes leave when the service is stopped: a person, a shutdown or an upgrade has decided that, so it cannot be refused. What it
+ * ends is said to everybody who could still prevent it.
+ */
+import { setTimeout as pause } from 'node:timers/promises';
+import type { ClusterService } from '@nyx/crm/contract';
+import { isNyxError, type Log } from '@nyx/foundation';
+
+/** A member that has just started catches up within seconds. */
+const CATCHING_UP_MS = 30_000;
+const LOOK_EVERY_MS = 200;
+
+export interface StopParts {
+  readonly manager: Pick<ClusterService, 'submit' | 'status'>;
+  readonly log: Log;
+  /** Tells everybody who is logged in on this host. */
+  announce(text: string): void;
+}
+
+/**
+ * Settles once the leave has begun. Rejects where this node cannot leave in order. A member that is catching up is given the time for it: if it
+ * ended without a farewell, its peers would take it for lost and isolate it.
+ */
+export async function leaveOnStop({ manager, log, announce }: StopParts): Promise<void> {
+  const untilMs = performance.now() + CATCHING_UP_MS;
+  for (let stopServices = false; ; ) {
+    try {
+      await manager.submit({ type: 'leave', stopServices });
+      return;
+    } catch (error) {
+      if (!isNyxError(error)) throw error;
+      if (error.code === 'NYX_CLUSTER_SERVICE_STOPS') {
+        const text = `Nyx is being stopped on this host, and no other node can take over: ${error.message}.`;
+        log.log('warn', text);
+        announce(text);
+        stopServices = true;
+      } else if (error.code === 'NYX_CLUSTER_NOT_READY' && hasPeers(manager) && performance.now() < untilMs) {
+        await pause(LOOK_EVERY_MS);
+      } else throw error;
+    }
+  }
+}
+
+/** Whether anybody is there who could miss this node. */
+const hasPeers = (manager: Pick<ClusterService, 'status'>): boolean =>
+  manager.status().nodes.some(({ links }) => links.some(({ state }) => state === 'up'));

@@ -1,0 +1,110 @@
+/**
+ * Asks the kernels of other hosts: by connections to a closed TCP port, which a kernel refuses by itself within a millisecond whatever the load is, and by ARP on
+ * every network of this host. What the answers mean is decided in `kernel-witness.ts`.
+ */
+import { connect, isIPv4 } from 'node:net';
+import type { KernelAnswer } from '@nyx/crm';
+import type { MonotonicClock } from '@nyx/foundation';
+import { type Asked, KernelWitness } from './kernel-witness.ts';
+import type { NeighbourSurvey } from './neighbour-survey.ts';
+import { ownInterfaces } from './own-interfaces.ts';
+import { ADDRESS_OF_NOBODY } from './service-network.ts';
+
+/** `discard`: hardly anybody serves it. A connection that is accepted is an answer too. */
+const PORT = 9;
+/** Fresh connections to each address, one after the other: a packet may be lost. */
+const CONNECTIONS = 3;
+const LEARN_EVERY_MS = 30_000;
+const LEARN_WAIT_MS = 500;
+/** Errors that say that nothing left this host. A host that is `EHOSTUNREACH` is one that nobody answers for. */
+const OWN_ERRORS: readonly string[] = [
+  'ENETUNREACH',
+  'ENETDOWN',
+  'EADDRNOTAVAIL',
+  'EACCES',
+  'EPERM',
+  'EMFILE',
+  'EINVAL',
+];
+const REFUSALS: readonly string[] = ['ECONNREFUSED', 'ECONNRESET'];
+
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+export class KernelQuestions {
+  readonly #clock: MonotonicClock;
+  readonly #survey: NeighbourSurvey | null;
+  readonly #witness = new KernelWitness();
+  #learntMs = Number.NEGATIVE_INFINITY;
+
+  constructor(clock: MonotonicClock, survey: NeighbourSurvey | null) {
+    this.#clock = clock;
+    this.#survey = survey;
+  }
+
+  /** Finds out, now and then, on which ways the kernels at these addresses answer. */
+  async learn(addresses: readonly string[]): Promise<void> {
+    if (this.#clock.nowMs() - this.#learntMs < LEARN_EVERY_MS) return;
+    this.#learntMs = this.#clock.nowMs();
+    this.#witness.learn(await this.#ask(addresses, LEARN_WAIT_MS));
+  }
+
+  async answerOf(addresses: readonly string[]): Promise<KernelAnswer> {
+    return this.#witness.judge(await this.#ask(addresses, this.#witness.waitMs(addresses.map(wayByTcp))));
+  }
+
+  async #ask(addresses: readonly string[], waitMs: number): Promise<readonly Asked[]> {
+    const connections = addresses.flatMap((address) =>
+      Array.from({ length: CONNECTIONS }, (_, index) => this.#connect(address, waitMs, index / (2 * CONNECTIONS))),
+    );
+    return (await Promise.all([...connections, this.#askByArp(addresses, waitMs)])).flat();
+  }
+
+  /** Begins after this share of the time. */
+  async #connect(address: string, waitMs: number, beginsAt: number): Promise<readonly Asked[]> {
+    await pause(waitMs * beginsAt);
+    const startedMs = this.#clock.nowMs();
+    const outcome = await connection(address, waitMs * (1 - beginsAt));
+    return [{ way: wayByTcp(address), outcome, tookMs: this.#clock.nowMs() - startedMs }];
+  }
+
+  async #askByArp(addresses: readonly string[], waitMs: number): Promise<readonly Asked[]> {
+    const survey = this.#survey;
+    if (survey === null) return [];
+    const startedMs = this.#clock.nowMs();
+    const asked = ownInterfaces().map(async (on): Promise<readonly Asked[]> => {
+      const own = on.addresses.map(({ address }) => address);
+      const sought = addresses.filter((address) => isIPv4(address) && !own.includes(address));
+      const questions = [...sought, ADDRESS_OF_NOBODY].map((address) => ({ on, address }));
+      const answers = await survey.ask(questions, waitMs, (heard) =>
+        heard.some(({ address }) => address !== ADDRESS_OF_NOBODY),
+      );
+      const proxy = answers.find(({ address }) => address === ADDRESS_OF_NOBODY)?.hardwareAddress;
+      const tookMs = this.#clock.nowMs() - startedMs;
+      return sought.map((address) => {
+        const answer = answers.find((each) => each.address === address);
+        const isGenuine = answer !== undefined && answer.hardwareAddress !== proxy;
+        return { way: `arp ${on.name} ${address}`, outcome: isGenuine ? 'answered' : 'nothing', tookMs };
+      });
+    });
+    return (await Promise.all(asked)).flat();
+  }
+}
+
+const wayByTcp = (address: string): string => `tcp ${address}`;
+
+function connection(address: string, waitMs: number): Promise<Asked['outcome']> {
+  return new Promise((resolve) => {
+    const socket = connect({ host: address, port: PORT });
+    const settle = (outcome: Asked['outcome']): void => {
+      clearTimeout(timer);
+      socket.destroy();
+      resolve(outcome);
+    };
+    // However late this process is, an answer that waits in the socket is read before the silence is believed.
+    const timer = setTimeout(() => setImmediate(() => settle('nothing')), waitMs);
+    socket.on('connect', () => settle('answered'));
+    socket.on('error', ({ code = '' }: NodeJS.ErrnoException) =>
+      settle(REFUSALS.includes(code) ? 'answered' : OWN_ERRORS.includes(code) ? 'impossible' : 'nothing'),
+    );
+  });
+}

@@ -1,0 +1,15 @@
+/** By what a host is known: everything that its certificate has to name, once. */
+import { hostname } from 'node:os';
+import { expect, test } from 'vitest';
+import { namesOfHost } from './names-of-host.ts';
+
+test('a host is known by its name in the cluster first, its links, and the addresses that may come to it', async () => {
+  const floating = [{ address: '192.168.2.235', interfaceName: null }];
+  const names = await namesOfHost('alpha', { floating, linkAddresses: ['12.0.1.1', '127.0.0.1'] });
+  expect(names[0]).toBe('alpha');
+  expect(names).toEqual(
+    expect.arrayContaining([hostname(), 'localhost', '127.0.0.1', '::1', '12.0.1.1', '192.168.2.235']),
+  );
+  expect(names).toEqual([...new Set(names)]);
+  expect(names.filter((name) => name === '' || name.startsWith('fe80'))).toEqual([]);
+});

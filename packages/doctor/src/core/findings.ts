@@ -1,0 +1,58 @@
+/**
+ * What the facts of the hosts mean: every kind of finding, in one table, and what is well.
+ *
+ * A pure function: who looks, and how, is in `io/`.
+ */
+
+import type { Examination, RehearsalResult } from '@nyx/crm/contract';
+import { listed } from '@nyx/foundation';
+import type { Examined, FindingKind } from './finding-kind.ts';
+import { pairs, seconds } from './finding-kind.ts';
+import { GUARDING } from './guarding.ts';
+import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
+import { NETWORKS } from './networks.ts';
+import { configurationFindings, SERVICES } from './services.ts';
+
+/** By their names, which scripts rely on. The problems that a check of the configuration finds come on top, by their codes. */
+export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
+  ...SERVICES,
+  ...NETWORKS,
+  ...GUARDING,
+  ...NAMES_AND_CLOCKS,
+};
+
+const SEVERITIES = ['fault', 'warning', 'hint'] as const;
+
+export function judge(examined: Examined): Pick<Examination, 'findings' | 'fine'> {
+  const findings = [
+    ...Object.entries(FINDING_KINDS).flatMap(([kind, { severity, look }]) =>
+      look(examined).map((found) => ({ kind, severity, ...found })),
+    ),
+    ...configurationFindings(examined),
+  ];
+  const rank = ({ severity }: (typeof findings)[number]): number => SEVERITIES.indexOf(severity);
+  return { findings: findings.toSorted((one, other) => rank(one) - rank(other)), fine: [...fine(examined)] };
+}
+
+function fine(examined: Examined): readonly string[] {
+  const { hosts, lastRehearsal } = examined;
+  const links = pairs(hosts).flatMap(([one, other]) => {
+    const up = (one.facts.ring?.links ?? []).filter(({ peer, isUp }) => peer === other.node && isUp);
+    const what = `${up.length === 1 ? 'link' : 'links'} ${listed(up.map(({ link }) => String(link)))}`;
+    return up.length === 0 ? [] : [`${one.node} and ${other.node} hear each other on ${what}`];
+  });
+  const devices = hosts.flatMap(({ node, facts }) =>
+    facts.devices
+      .filter(({ trouble }) => trouble === '')
+      .map(
+        ({ device, target, durationMs }) =>
+          `${node} can ask ${device} for the power of ${target}, which took ${seconds(durationMs)}`,
+      ),
+  );
+  return [...links, ...devices, ...(lastRehearsal ? [rehearsalWords(lastRehearsal)] : [])];
+}
+
+function rehearsalWords({ node, at, awayMs }: RehearsalResult): string {
+  const gap = awayMs === null ? '' : `, and clients were without the services for ${seconds(awayMs)}`;
+  return `the last rehearsed failover was on ${at.slice(0, 10)}: ${node} was switched off${gap}`;
+}

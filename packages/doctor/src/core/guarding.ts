@@ -1,0 +1,163 @@
+/** Findings about what a failover rests on: fencing, the watchdog, secrets, room on the disk, and whether one was ever tried. */
+
+import { writeSecret } from '@nyx/crm/configuration';
+import { listed } from '@nyx/foundation';
+import type { FindingKind, Occurrence } from './finding-kind.ts';
+import { seconds } from './finding-kind.ts';
+
+/** A device that takes longer holds a takeover up for longer than all the rest of it. */
+const DEVICE_SLOW_MS = 5000;
+const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
+
+const fencingFails: FindingKind = {
+  severity: 'fault',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      facts.devices
+        .filter(({ trouble }) => trouble !== '')
+        .map(({ device, agent, target, trouble }) => ({
+          nodes: [node],
+          message: `${node} could not isolate ${target} through ${device} (${agent}): ${trouble}`,
+          remedy: `Settle what ${agent} says; until then nothing of ${target} is taken over when it dies.`,
+          commands: [],
+        })),
+    ),
+};
+
+const fencingSlow: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      facts.devices
+        .filter(({ trouble, durationMs }) => trouble === '' && durationMs > DEVICE_SLOW_MS)
+        .map(({ device, target, durationMs }) => ({
+          nodes: [node],
+          message: `${device} takes ${seconds(durationMs)} to tell ${node} whether ${target} has power: a takeover waits at least as long`,
+          remedy: 'That is how some devices are. See whether the device is overloaded, or its network slow.',
+          commands: [],
+        })),
+    ),
+};
+
+const notFenced: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look({ configuration }) {
+    if (!configuration || configuration.nodes.length < 2) return [];
+    const { nodes, fencing } = configuration;
+    const without = nodes.filter(({ name }) => !fencing.devices.some(({ targets }) => targets.includes(name)));
+    if (without.length === 0) return [];
+    const names = without.map(({ name }): string => name);
+    const consequence = fencing.enabled
+      ? 'what they run is not taken over when they fall silent'
+      : 'when they merely fall silent, what they run runs twice';
+    return [
+      {
+        nodes: names,
+        message: `no device can isolate ${listed(names)}: ${consequence}`,
+        remedy: 'Add a device for each, such as its management board; see: nyxctl fence add --help',
+        commands: [],
+      },
+    ];
+  },
+};
+
+const watchdogUnusable: FindingKind = {
+  severity: 'warning',
+  commands: { untriedBecause: 'a test cannot load modules into the kernel of the machine that it runs on' },
+  look: ({ configuration, hosts }) =>
+    hosts
+      .filter(({ facts }) => configuration?.watchdog && facts.ring && facts.ring.watchdogTrouble !== '')
+      .map(({ node, facts }) => ({
+        nodes: [node],
+        message: `no watchdog guards ${node}: ${facts.ring?.watchdogTrouble}`,
+        remedy: 'Load the driver of the board, or else that of the kernel, also at each boot (/etc/modules).',
+        commands: [{ node, command: 'modprobe softdog' }],
+      })),
+};
+
+const watchdogUnused: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look({ configuration, hosts }) {
+    const having = hosts.filter(({ facts }) => facts.hasWatchdogDevice).map(({ node }) => node);
+    if (!configuration || configuration.watchdog || having.length === 0) return [];
+    return [
+      {
+        nodes: having,
+        message: `${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a host that freezes stays frozen`,
+        remedy: 'Add `watchdog` to the configuration, once no other program feeds the device.',
+        commands: [],
+      },
+    ];
+  },
+};
+
+/** Who has the same value as the first host is right, as far as anybody can tell; the others are told to write it anew. */
+const secretDiffers: FindingKind = {
+  severity: 'fault',
+  commands: 'tried',
+  look({ hosts }) {
+    const all = hosts.flatMap(({ node, facts }) => facts.secrets.map((secret) => ({ node, ...secret })));
+    return [...Map.groupBy(all, ({ name }) => name)].flatMap(([name, having]): readonly Occurrence[] => {
+      const [first] = having;
+      const others = having.filter(({ digest }) => digest !== first?.digest).map(({ node }) => node);
+      if (!first || others.length === 0) return [];
+      return [
+        {
+          nodes: [first.node, ...others],
+          message: `the secret ${name} of ${listed(others)} is another than that of ${first.node}: one of them does not open what it is for`,
+          remedy: `Type the right one, and Ctrl-D; or on ${first.node}, if it is the wrong one there.`,
+          commands: others.map((node) => ({ node, command: writeSecret(name) })),
+        },
+      ];
+    });
+  },
+};
+
+const diskNearlyFull: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts: { disk } }) =>
+      disk === null || disk.freeBytes >= DISK_FREE_MIN_BYTES
+        ? []
+        : [
+            {
+              nodes: [node],
+              message: `${node} has ${Math.floor(disk.freeBytes / 1024 ** 2)} MB left for ${disk.path}: once it is full, nothing of the cluster can be changed`,
+              remedy: 'Make room; what takes it is told by: du -xh --max-depth=2 / | sort -h | tail',
+              commands: [],
+            },
+          ],
+    ),
+};
+
+const neverRehearsed: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look: ({ lastRehearsal, configuration }) =>
+    lastRehearsal !== null || (configuration?.nodes.length ?? 0) < 2
+      ? []
+      : [
+          {
+            nodes: [],
+            message: 'no failover was ever rehearsed: that one works is a guess',
+            remedy: 'Have one happen while you watch, on the node without the service: nyxctl rehearse',
+            commands: [],
+          },
+        ],
+};
+
+export const GUARDING = {
+  'fencing-fails': fencingFails,
+  'not-fenced': notFenced,
+  'secret-differs': secretDiffers,
+  'watchdog-unusable': watchdogUnusable,
+  'disk-nearly-full': diskNearlyFull,
+  'fencing-slow': fencingSlow,
+  'watchdog-unused': watchdogUnused,
+  'never-rehearsed': neverRehearsed,
+} as const satisfies Readonly<Record<string, FindingKind>>;

@@ -1,0 +1,83 @@
+/** Findings about what hosts call each other, and what time they have. */
+import { listed } from '@nyx/foundation';
+import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
+import { seconds } from './finding-kind.ts';
+
+/** What the delivery of a message to a busy host may take passes for no difference. */
+const CLOCKS_MAY_DIFFER_MS = 2000;
+
+const addressIn = ({ configuration }: Examined, node: string): string =>
+  configuration?.nodes.find(({ name }) => name === node)?.links[0] ?? '';
+
+/** The first entry of a name in this file is the one that counts, before every name server. */
+function nameCommand(examined: Examined, node: string): string {
+  const name = node.replaceAll('.', '\\.');
+  const forget = `sed -i -E 's/[[:space:]]${name}([[:space:]]|$)/\\1/g' /etc/hosts`;
+  return `${forget}; echo '${addressIn(examined, node)} ${node}' >>/etc/hosts`;
+}
+
+function names(examined: Examined, isMeant: (addresses: readonly string[], other: string) => boolean) {
+  return examined.hosts.flatMap(({ node, facts }) =>
+    facts.names
+      .filter(({ node: other, addresses }) => isMeant(addresses, other))
+      .map(({ node: other, addresses }) => ({ node, other, addresses })),
+  );
+}
+
+/** A host that has not looked may have more addresses than the configuration names, but none of this host's own. */
+function isElsewhere({ hosts }: Examined, address: string, node: string): boolean {
+  const known = hosts.find((each) => each.node === node)?.facts.addresses ?? [];
+  return /^127\.|^::1$/.test(address) || (known.length > 0 && !known.includes(address));
+}
+
+const nameUnknown: FindingKind = {
+  severity: 'hint',
+  commands: 'tried',
+  look: (examined) =>
+    names(examined, (addresses) => addresses.length === 0).map(({ node, other }) => ({
+      nodes: [node],
+      message: `${node} does not know the name ${other}`,
+      remedy: 'Write it into /etc/hosts, so that it is known without a name server too.',
+      commands: [{ node, command: nameCommand(examined, other) }],
+    })),
+};
+
+const nameElsewhere: FindingKind = {
+  severity: 'warning',
+  commands: 'tried',
+  look: (examined) =>
+    names(examined, (addresses, other) => addresses.some((address) => isElsewhere(examined, address, other))).map(
+      ({ node, other, addresses }) => ({
+        nodes: [node],
+        message: `on ${node} the name ${other} means ${listed(addresses)}, which is not an address of ${other}: whoever uses the name ends elsewhere`,
+        remedy: 'Correct /etc/hosts, or the name server.',
+        commands: [{ node, command: nameCommand(examined, other) }],
+      }),
+    ),
+};
+
+const clockDiffers: FindingKind = {
+  severity: 'warning',
+  commands: { untriedBecause: 'the hosts of a test share the clock of the machine that it runs on' },
+  look({ hosts }): readonly Occurrence[] {
+    const known = hosts.flatMap(({ node, clockMs }) => (clockMs === null ? [] : [{ node, clockMs }]));
+    const [first, ...others] = known.toSorted((one, other) => one.clockMs - other.clockMs);
+    const last = others.at(-1);
+    if (!first || !last || last.clockMs - first.clockMs <= CLOCKS_MAY_DIFFER_MS) return [];
+    const ahead = seconds(last.clockMs - first.clockMs);
+    return [
+      {
+        nodes: [first.node, last.node],
+        message: `the clock of ${last.node} is ${ahead} ahead of that of ${first.node}: what their logs tell cannot be put in order`,
+        remedy: 'Have both follow a time server.',
+        commands: [first, last].map(({ node }) => ({ node, command: 'timedatectl set-ntp true' })),
+      },
+    ];
+  },
+};
+
+export const NAMES_AND_CLOCKS = {
+  'name-unknown': nameUnknown,
+  'name-elsewhere': nameElsewhere,
+  'clock-differs': clockDiffers,
+} as const satisfies Readonly<Record<string, FindingKind>>;

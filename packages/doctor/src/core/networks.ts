@@ -1,0 +1,235 @@
+/** Findings about the links between the hosts, and what goes through them. */
+
+import { listed } from '@nyx/foundation';
+import type { PeerAddress } from './facts.ts';
+import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
+import { pairs } from './finding-kind.ts';
+
+const hostOf = ({ hosts }: Examined, node: string): ExaminedHost | undefined =>
+  hosts.find((host) => host.node === node);
+
+/** What lets packets for a port pass at a host, before any rule that would not. */
+const acceptAt = (host: ExaminedHost | undefined, packets: string): Occurrence['commands'] =>
+  host?.facts.inputChains.map((chain) => ({
+    node: host.node,
+    command: `nft insert rule ${chain} ${packets} accept`,
+  })) ?? [];
+
+const KEEP_RULES = 'Let them pass, and write the rule where the host keeps its rules, such as /etc/nftables.conf.';
+
+const interfaceDown: FindingKind = {
+  severity: 'fault',
+  commands: 'tried',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      facts.links.flatMap(({ link, address, interface: own }): readonly Occurrence[] => {
+        if (own?.isUp) return [];
+        const [message, commands] =
+          own === null
+            ? [`no interface of ${node} has ${address}, the address of its link ${link}`, []]
+            : [
+                `${own.name} of ${node}, the interface of its link ${link}, is down`,
+                [{ node, command: `ip link set dev ${own.name} up` }],
+              ];
+        const remedy = 'See that the interface is configured at each boot, such as in /etc/network/interfaces.';
+        return [{ nodes: [node], message, remedy, commands }];
+      }),
+    ),
+};
+
+/** Links between two members that do not work, each once. */
+function deadLinks({ hosts }: Examined) {
+  return pairs(hosts).flatMap(([one, other]) => {
+    const told = [
+      ...(one.facts.ring?.links.filter(({ peer }) => peer === other.node) ?? []),
+      ...(other.facts.ring?.links.filter(({ peer }) => peer === one.node) ?? []),
+    ];
+    const dead = [...new Set(told.filter(({ isUp }) => !isUp).map(({ link }) => link))];
+    return dead.flatMap((link) => {
+      const isUsable = (host: ExaminedHost): boolean =>
+        host.facts.links.find((own) => own.link === link)?.interface?.isUp === true;
+      if (!isUsable(one) || !isUsable(other)) return [];
+      const seen = [...one.facts.peers, ...other.facts.peers].filter(
+        (peer) => peer.link === link && [one.node, other.node].includes(peer.node),
+      );
+      return [{ one, other, link, answers: seen.some(({ answers }) => answers === true) }];
+    });
+  });
+}
+
+const heartbeatsFiltered: FindingKind = {
+  severity: 'fault',
+  commands: 'tried',
+  look(examined) {
+    const first = examined.configuration?.ports.ring ?? 0;
+    return deadLinks(examined)
+      .filter(({ answers }) => answers)
+      .map(({ one, other, link }) => ({
+        nodes: [one.node, other.node],
+        message: `link ${link} between ${one.node} and ${other.node} does not work, although both answer there: something keeps UDP port ${first + link} from passing`,
+        remedy: KEEP_RULES,
+        commands: [one, other].flatMap((host) => acceptAt(host, `udp dport ${first + link}`)),
+      }));
+  },
+};
+
+const linkDead: FindingKind = {
+  severity: 'fault',
+  commands: 'none',
+  look: (examined) =>
+    deadLinks(examined)
+      .filter(({ answers }) => !answers)
+      .map(({ one, other, link }) => ({
+        nodes: [one.node, other.node],
+        message: `link ${link} between ${one.node} and ${other.node} does not work: nothing comes through`,
+        remedy: 'Look at its cables and at what is between them.',
+        commands: [],
+      })),
+};
+
+const ways = ({ hosts }: Examined): readonly { readonly host: ExaminedHost; readonly peer: PeerAddress }[] =>
+  hosts.flatMap((host) => host.facts.peers.map((peer) => ({ host, peer })));
+
+const longPacketsLost: FindingKind = {
+  severity: 'fault',
+  commands: 'tried',
+  look: (examined) =>
+    ways(examined).flatMap(({ host: { node, facts }, peer }): readonly Occurrence[] => {
+      const own = facts.links.find(({ link }) => link === peer.link)?.interface;
+      if (!own || peer.longestPacket === null || peer.longestPacket >= own.mtu) return [];
+      return [
+        {
+          nodes: [node],
+          message: `packets of more than ${peer.longestPacket} bytes get lost from ${node} to ${peer.node} on link ${peer.link}, and ${own.name} sends up to ${own.mtu}: heartbeats pass, and long messages do not`,
+          remedy: 'Have every interface and switch of the link take the same, also after the next boot.',
+          commands: [{ node, command: `ip link set dev ${own.name} mtu ${peer.longestPacket}` }],
+        },
+      ];
+    }),
+};
+
+const apiUnreachable: FindingKind = {
+  severity: 'warning',
+  commands: 'tried',
+  look(examined) {
+    const port = examined.configuration?.ports.api ?? 0;
+    // Only of members that have looked is it known that their API runs.
+    const closed = ways(examined).filter(
+      ({ peer }) => peer.api !== 'open' && peer.answers === true && hostOf(examined, peer.node),
+    );
+    const targets = [...new Set(closed.map(({ peer }) => peer.node))];
+    return targets.map((target) => {
+      const from = closed.filter(({ peer }) => peer.node === target);
+      const isSilent = from.some(({ peer }) => peer.api === 'silent');
+      const askers = [...new Set(from.map(({ host }) => host.node))];
+      const what = isSilent ? 'something keeps the packets from passing' : 'nothing of Nyx listens there';
+      return {
+        nodes: askers,
+        message: `${listed(askers)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
+        remedy: isSilent ? KEEP_RULES : `See on ${target} who has the port: ss -ltnp 'sport = :${port}'`,
+        commands: isSilent ? acceptAt(hostOf(examined, target), `tcp dport ${port}`) : [],
+      };
+    });
+  },
+};
+
+/** Two links of a host that have something in common. */
+function linksAlike(
+  { hosts }: Examined,
+  alike: (one: NonNullable<LinkOf['interface']>, other: NonNullable<LinkOf['interface']>) => boolean,
+) {
+  return hosts.flatMap(({ node, facts }) =>
+    pairs(facts.links).flatMap(([one, other]) =>
+      one.interface && other.interface && alike(one.interface, other.interface)
+        ? [{ node, links: `links ${one.link} and ${other.link} of ${node}`, on: one.interface }]
+        : [],
+    ),
+  );
+}
+type LinkOf = ExaminedHost['facts']['links'][number];
+
+const linksSharePort: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: (examined) =>
+    linksAlike(examined, (one, other) => new Set([...one.ports, ...other.ports]).size === 1).map(
+      ({ node, links, on }) => ({
+        nodes: [node],
+        message: `${links} go through the same port, ${on.ports[0]}: one cable that breaks ends both`,
+        remedy: 'Give one of them an interface of its own, best with a switch of its own or none.',
+        commands: [],
+      }),
+    ),
+};
+
+const linksShareNetwork: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: (examined) =>
+    linksAlike(examined, (one, other) => one.name !== other.name && one.network === other.network).map(
+      ({ node, links, on }) => ({
+        nodes: [node],
+        message: `${links} are in one network, ${on.network}: the kernel sends both through one interface`,
+        remedy: 'Give each link a network of its own.',
+        commands: [],
+      }),
+    ),
+};
+
+/** Who is heard on one link by an address of another one is behind the same switch. Where nobody is, there is no saying. */
+const linksShareSwitch: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look({ hosts }) {
+    const links = hosts.flatMap(({ node, facts }) =>
+      facts.links.flatMap(({ link, interface: own }) => (own ? [{ node, link, own }] : [])),
+    );
+    const numbers = [...new Set(links.map(({ link }) => link))].sort((one, other) => one - other);
+    return pairs(numbers).flatMap(([first, second]): readonly Occurrence[] => {
+      const hears = (on: number, other: number): boolean => {
+        const addresses = links.filter(({ link }) => link === other).flatMap(({ own }) => own.linkLocal);
+        const own = links.filter(({ link }) => link === on).flatMap(({ own }) => own.linkLocal);
+        const heard = links.filter(({ link }) => link === on).flatMap((each) => each.own.heard);
+        return heard.some((address) => addresses.includes(address) && !own.includes(address));
+      };
+      if (!hears(first, second) && !hears(second, first)) return [];
+      return [
+        {
+          nodes: hosts.map(({ node }) => node),
+          message: `links ${first} and ${second} end in the same switch, or in switches that are connected: one that fails ends both`,
+          remedy: 'Have one of them go through another switch, or from host to host.',
+          commands: [],
+        },
+      ];
+    });
+  },
+};
+
+const singleLink: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look({ configuration }) {
+    const nodes = configuration?.nodes ?? [];
+    if (nodes.length < 2 || nodes.some(({ links }) => links.length > 1)) return [];
+    return [
+      {
+        nodes: nodes.map(({ name }) => name),
+        message: 'the nodes have one link: when it breaks they lose each other, and one of them is switched off',
+        remedy: 'Add a second one on another network, such as a cable between two hosts, to `links` of each node.',
+        commands: [],
+      },
+    ];
+  },
+};
+
+export const NETWORKS = {
+  'interface-down': interfaceDown,
+  'heartbeats-filtered': heartbeatsFiltered,
+  'link-dead': linkDead,
+  'long-packets-lost': longPacketsLost,
+  'api-unreachable': apiUnreachable,
+  'links-share-port': linksSharePort,
+  'links-share-network': linksShareNetwork,
+  'links-share-switch': linksShareSwitch,
+  'single-link': singleLink,
+} as const satisfies Readonly<Record<string, FindingKind>>;

@@ -1,0 +1,7 @@
+/** Looks at hosts: what is so, what would come of it, and what to type. */
+export { FINDING_KINDS } from './core/findings.ts';
+export { examineAlone } from './io/examine-alone.ts';
+export { Examiner } from './io/examiner.ts';
+export { hostFiles } from './io/host-files.ts';
+export { agentsBy } from './io/known-agents.ts';
+export { secretsIn } from './io/secrets.ts';

@@ -1,0 +1,159 @@
+/** Looks at this host's interfaces, and how far it comes on each link. */
+
+import { execFile } from 'node:child_process';
+import { lookup } from 'node:dns/promises';
+import { readdirSync } from 'node:fs';
+import { connect, isIPv6 } from 'node:net';
+import { parseAddress } from '@nyx/crm/configuration';
+import { within } from '@nyx/foundation';
+import type { LinkInterface, PeerAddress } from '../core/facts.ts';
+
+const COMMAND_LIMIT_MS = 10_000;
+const CONNECT_LIMIT_MS = 3000;
+const LOOKUP_LIMIT_MS = 5000;
+
+/** What packets are commonly cut to by tunnels, PPPoE and virtual networks, and the least that IPv6 and IPv4 take. */
+const PACKET_BYTES = [9000, 4000, 1500, 1492, 1480, 1460, 1450, 1420, 1400, 1380, 1350, 1300, 1280, 1000, 576];
+/** Headers of IP and ICMP. */
+const headerBytes = (address: string): number => (isIPv6(address) ? 48 : 28);
+
+/** What the program printed; `null` where it is not there or did not end well. */
+const printed = (file: string, ...args: readonly string[]): Promise<string | null> =>
+  new Promise((resolve) => {
+    execFile(file, args, { timeout: COMMAND_LIMIT_MS, maxBuffer: 1 << 24 }, (error, stdout) =>
+      resolve(error === null ? stdout : null),
+    );
+  });
+
+async function parsed<Value>(file: string, ...args: readonly string[]): Promise<Value | null> {
+  const text = await printed(file, ...args);
+  return text === null || text.trim() === '' ? null : (JSON.parse(text) as Value);
+}
+
+interface ListedInterface {
+  readonly ifname: string;
+  readonly flags: readonly string[];
+  readonly mtu: number;
+  readonly addr_info: readonly { readonly local?: string; readonly prefixlen?: number }[];
+}
+
+/** The interfaces below, down to those that nothing is below: a VLAN on a bond goes through the ports of the bond. */
+function portsOf(name: string): readonly string[] {
+  let entries: readonly string[];
+  try {
+    entries = readdirSync(`/sys/class/net/${name}`);
+  } catch {
+    return [name];
+  }
+  const below = entries.flatMap((entry) => (entry.startsWith('lower_') ? [entry.slice('lower_'.length)] : []));
+  return below.length === 0 ? [name] : [...new Set(below.flatMap(portsOf))].sort();
+}
+
+/** `12.0.1.7` with a prefix of 24 bits is in `12.0.1.0/24`. */
+export function networkOf(address: string, prefixLength: number): string {
+  const canonical = parseAddress(address)?.canonical ?? '';
+  const [separator, base, width] = isIPv6(address) ? ([':', 16, 16] as const) : (['.', 10, 8] as const);
+  const parts = canonical.split(separator).map((part, index) => {
+    const kept = Math.min(Math.max(prefixLength - index * width, 0), width);
+    const mask = 2 ** width - 2 ** (width - kept);
+    return (Number.parseInt(part, base) & mask).toString(base);
+  });
+  return `${parts.join(separator)}/${prefixLength}`;
+}
+
+/** An interface of this host, before anybody was asked on it. */
+export type OwnAddressInterface = Omit<LinkInterface, 'heard'>;
+
+/** This host's own addresses with the interface of each; `null` where that cannot be found out. */
+export async function addressesHere(): Promise<ReadonlyMap<string, OwnAddressInterface> | null> {
+  const listed = await parsed<readonly ListedInterface[]>('ip', '-json', 'address', 'show');
+  return listed && new Map(listed.flatMap(addressesOn));
+}
+
+function addressesOn({ ifname: name, flags, mtu, addr_info }: ListedInterface) {
+  const addresses = addr_info.flatMap(({ local, prefixlen = 0 }) =>
+    local === undefined ? [] : [{ local, prefixlen }],
+  );
+  const linkLocal = addresses.flatMap(({ local }) => (local.startsWith('fe80:') ? [local] : []));
+  const same = { name, isUp: flags.includes('UP'), mtu, ports: [...portsOf(name)], linkLocal };
+  return addresses.map(({ local, prefixlen }) => [local, { ...same, network: networkOf(local, prefixlen) }] as const);
+}
+
+/** The same with the link-local addresses of all who answer there: every host does that has IPv6, whatever its other addresses are. */
+export async function withNeighbours(own: OwnAddressInterface): Promise<LinkInterface> {
+  const answers = await printed('ping', '-6', '-n', '-c', '2', '-i', '0.3', '-W', '1', `ff02::1%${own.name}`);
+  const heard = [...(answers ?? '').matchAll(/ from (fe80:[0-9a-f:]+)/g)].flatMap(([, address]) => address ?? []);
+  return { ...own, heard: [...new Set(heard)] };
+}
+
+/** What the name means to the programs of this host; `null` where that is not known in time. */
+export const addressesNamed = (name: string): Promise<readonly string[] | null> =>
+  within(
+    lookup(name, { all: true }).then(
+      (found) => [...new Set(found.map(({ address }) => address))],
+      () => [],
+    ),
+    LOOKUP_LIMIT_MS,
+  );
+
+/** Whether a packet of so many bytes arrives and is answered, without being cut into pieces; `null` where it cannot be tried. */
+const arrives = (address: string, bytes: number): Promise<boolean | null> =>
+  new Promise((resolve) => {
+    const size = String(bytes - headerBytes(address));
+    const args = ['-n', '-q', '-c', '2', '-i', '0.2', '-W', '2', '-M', 'do', '-s', size, address];
+    execFile('ping', args, { timeout: COMMAND_LIMIT_MS }, (error, _stdout, stderr) => {
+      if (error === null) resolve(true);
+      // 1: nobody answered. 2 also where this host itself has learnt that the way takes less.
+      else resolve(error.code === 1 || /message too long/i.test(stderr) ? false : null);
+    });
+  });
+
+async function longestPacket(address: string, mtu: number): Promise<number | null> {
+  if (await arrives(address, mtu)) return mtu;
+  const shorter = PACKET_BYTES.filter((bytes) => bytes < mtu);
+  const answers = await Promise.all(shorter.map((bytes) => arrives(address, bytes)));
+  const longest = shorter.find((_, index) => answers[index] === true) ?? null;
+  // A busy host may have let the first ones wait for too long.
+  return longest !== null && (await arrives(address, mtu)) ? mtu : longest;
+}
+
+const apiAt = (address: string, port: number): Promise<PeerAddress['api']> =>
+  new Promise((resolve) => {
+    const socket = connect({ host: address, port, timeout: CONNECT_LIMIT_MS });
+    const settle = (answer: PeerAddress['api']): void => {
+      socket.destroy();
+      resolve(answer);
+    };
+    socket.on('connect', () => settle('open'));
+    socket.on('timeout', () => settle('silent'));
+    socket.on('error', ({ code }: NodeJS.ErrnoException) => settle(code === 'ECONNREFUSED' ? 'refused' : 'silent'));
+  });
+
+/** How far this host comes with an address of a peer; `own` is the interface of the same link here. */
+export async function wayTo(
+  peer: Pick<PeerAddress, 'node' | 'link' | 'address'>,
+  own: LinkInterface | null,
+  apiPort: number,
+): Promise<PeerAddress> {
+  const { address } = peer;
+  // This process may have been held up for as long as it waits: only a second silence counts.
+  const tryApi = async (): Promise<PeerAddress['api']> => {
+    const first = await apiAt(address, apiPort);
+    return first === 'silent' ? apiAt(address, apiPort) : first;
+  };
+  const [answers, api] = await Promise.all([arrives(address, headerBytes(address)), tryApi()]);
+  const longest = answers === true && own !== null ? await longestPacket(address, own.mtu) : null;
+  return { ...peer, answers, api, longestPacket: longest };
+}
+
+interface ListedChain {
+  readonly chain?: { readonly family: string; readonly table: string; readonly name: string; readonly hook?: string };
+}
+
+/** The chains that every packet to this host passes. */
+export async function inputChains(): Promise<readonly string[]> {
+  const listed = await parsed<{ readonly nftables: readonly ListedChain[] }>('nft', '--json', 'list', 'chains');
+  return (listed?.nftables ?? []).flatMap(({ chain }) =>
+    chain?.hook === 'input' ? [`${chain.family} ${chain.table} ${chain.name}`] : [],
+  );
+}

@@ -1,0 +1,205 @@
+/**
+ * Gathers what this host can tell. Every part has its own limit of time, and one that fails leaves its facts out: a host that is
+ * ill is the one that must answer.
+ */
+import { createHmac } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { statfs } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { AgentCatalogue, FenceExecutor } from '@nyx/agents/contract';
+import { type ClusterConfiguration, type DeviceUse, nodeOfHost, secretsNamed, useOf } from '@nyx/crm/configuration';
+import type { ConfigurationProblem } from '@nyx/crm/contract';
+import { isNyxError, within } from '@nyx/foundation';
+import type { RingStatus } from '@nyx/membership/client';
+import { readKeyFile } from '@nyx/membership/key-file';
+import type { HostFacts, PeerAddress } from '../core/facts.ts';
+import { EXAMINED_UNITS } from '../core/services.ts';
+import {
+  addressesHere,
+  addressesNamed,
+  inputChains,
+  type OwnAddressInterface,
+  wayTo,
+  withNeighbours,
+} from './host-networks.ts';
+
+/** A device that says nothing for so long is told as one that does not work. */
+const DEVICE_LIMIT_MS = 15_000;
+const PART_LIMIT_MS = 20_000;
+
+export interface HostLook {
+  readonly hostName: string;
+  readonly version: string;
+  /** `/var/lib/nyx`, whether it is there or not. */
+  readonly stateDirectory: string;
+  readonly catalogue: AgentCatalogue;
+  readonly fencing: FenceExecutor;
+  resolveSecret(name: string): Promise<string>;
+  /** What a check of the document says on this host. */
+  problemsOf(document: string): Promise<readonly ConfigurationProblem[]>;
+  /** Null where no ring runs. */
+  ringStatus(): Promise<RingStatus | null>;
+}
+
+/** What the cluster is to be: the document, and the same as it was read; null where there is none or it has mistakes. */
+export interface Intent {
+  readonly document: string;
+  readonly configuration: ClusterConfiguration | null;
+}
+
+let checks = 0;
+
+/** Never rejects. */
+export async function lookAtHost(look: HostLook, { document, configuration }: Intent): Promise<HostFacts> {
+  const self = nodeOfHost(configuration?.nodes ?? [], look.hostName);
+  const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
+  const own = await addressesHere().catch(() => null);
+  const missed = own === null ? ['its interfaces'] : [];
+  const links = own === null ? [] : await linksOf(self?.links ?? [], own);
+  const part = async <Value>(what: string, promise: Promise<Value>, instead: Value): Promise<Value> => {
+    const answer = await within(
+      promise.then((value) => ({ value })),
+      PART_LIMIT_MS,
+    );
+    if (answer === null) missed.push(what);
+    return answer === null ? instead : answer.value;
+  };
+  const [names, peers, units, chains, problems, secrets, devices, ring, disk] = await Promise.all([
+    Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
+    part('its way to the others', peersOf(others, links, configuration), []),
+    part('its services', look.catalogue.units(...EXAMINED_UNITS), null),
+    part('its packet filter', inputChains(), []),
+    part('its agents and files', document === '' ? Promise.resolve([]) : look.problemsOf(document), []),
+    part('its secrets', secretDigests(look, document, configuration), []),
+    deviceAnswers(look, configuration, self?.name ?? ''),
+    part('its ring', look.ringStatus(), null),
+    part('its disk', freeSpace(look.stateDirectory), null),
+  ]);
+  return {
+    hostName: look.hostName,
+    version: look.version,
+    addresses: [...(own?.keys() ?? [])],
+    names: names.flatMap(({ node, addresses }) => (addresses === null ? [] : [{ node, addresses: [...addresses] }])),
+    links,
+    peers: [...peers],
+    units: units?.map((unit) => ({ ...unit })) ?? null,
+    inputChains: [...chains],
+    problems: [...problems],
+    secrets: [...secrets],
+    devices: [...devices],
+    ring: ring && ringFacts(ring),
+    hasWatchdogDevice: existsSync('/dev/watchdog'),
+    disk,
+    missed,
+  };
+}
+
+const linksOf = (
+  addresses: readonly string[],
+  own: ReadonlyMap<string, OwnAddressInterface>,
+): Promise<HostFacts['links']> =>
+  Promise.all(
+    addresses.map(async (address, link) => {
+      const found = own.get(address);
+      return { link, address, interface: found ? await withNeighbours(found) : null };
+    }),
+  );
+
+const peersOf = (
+  others: ClusterConfiguration['nodes'],
+  links: HostFacts['links'],
+  configuration: ClusterConfiguration | null,
+): Promise<readonly PeerAddress[]> =>
+  Promise.all(
+    others.flatMap(({ name, links: addresses }) =>
+      addresses.map((address, link) =>
+        wayTo({ node: name, link, address }, links[link]?.interface ?? null, configuration?.ports.api ?? 0),
+      ),
+    ),
+  );
+
+/** Nobody learns a secret from its digest who has not the cluster's key, and whoever has it has the secrets too. */
+async function secretDigests(
+  { resolveSecret }: HostLook,
+  document: string,
+  configuration: ClusterConfiguration | null,
+): Promise<HostFacts['secrets']> {
+  if (configuration === null) return [];
+  const key = keyIn(configuration.keyFile);
+  if (key === null) return [];
+  const told = secretsNamed(document).map(async (name) => {
+    const value = await resolveSecret(name).catch(() => null);
+    if (value === null) return [];
+    return [{ name, digest: createHmac('sha256', key).update(`nyx-secret\0${name}\0${value}`).digest('hex') }];
+  });
+  return (await Promise.all(told)).flat();
+}
+
+/** What is wrong with the file is said by the check of the configuration. */
+function keyIn(path: string): Uint8Array | null {
+  try {
+    return readKeyFile(path)[0] ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/** Asks every device for the power of every peer that it is for: from here, where it would be used. */
+async function deviceAnswers(
+  look: HostLook,
+  configuration: ClusterConfiguration | null,
+  self: string,
+): Promise<HostFacts['devices']> {
+  const uses = (configuration?.fencing.devices ?? []).flatMap((device) =>
+    device.targets
+      .filter((target) => target !== self)
+      .map((target) => ({ target: target as string, use: configuration && useOf(configuration, device, target) })),
+  );
+  const asked = uses.flatMap(({ target, use }) => (use === null ? [] : [askDevice(look, use, target)]));
+  return Promise.all(asked);
+}
+
+async function askDevice(
+  { fencing, resolveSecret }: HostLook,
+  { device, agent, plug, targetId, parameters, secrets, timeoutMs }: DeviceUse,
+  target: string,
+): Promise<HostFacts['devices'][number]> {
+  const told = { device, agent, target };
+  try {
+    const values = Object.entries(secrets).map(async ([name, secret]) => [name, await resolveSecret(secret)] as const);
+    const known = Object.fromEntries(await Promise.all(values));
+    checks += 1;
+    const { succeeded, power, exitReason, status, durationMs } = await fencing.execute({
+      operationId: `doctor-${device}-${target}-${checks}`,
+      device,
+      agent,
+      action: 'status',
+      target,
+      ...(plug === null ? {} : { plug }),
+      ...(targetId === null ? {} : { targetId }),
+      parameters: { ...parameters, ...known },
+      secretParameters: Object.keys(secrets),
+      timeoutMs: Math.min(timeoutMs, DEVICE_LIMIT_MS),
+    });
+    const isKnown = succeeded && power !== 'unknown';
+    const trouble = isKnown ? '' : exitReason || `it ended as ${status} and did not say whether there is power`;
+    return { ...told, trouble, durationMs };
+  } catch (error) {
+    return { ...told, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
+  }
+}
+
+function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<HostFacts['ring']> {
+  return {
+    links: links.map(({ peer, link, state }) => ({ peer, link, isUp: state === 'up' })),
+    refused: refusedPeers.map(({ peer, reason }) => ({ peer, reason })),
+    watchdogTrouble: watchdog.state === 'unusable' ? watchdog.reason : '',
+  };
+}
+
+/** Of the file system that has the directory, or is to have it. */
+async function freeSpace(path: string): Promise<HostFacts['disk']> {
+  if (!existsSync(path) && path !== dirname(path)) return freeSpace(dirname(path));
+  const { bavail, bsize } = await statfs(path);
+  return { path, freeBytes: bavail * bsize };
+}

@@ -1,0 +1,244 @@
+/** What the facts mean: two hosts of which nothing can be said, and each finding by the one fact that leads to it. */
+import { readFileSync } from 'node:fs';
+import { readConfiguration } from '@nyx/crm/configuration';
+import { describe, expect, it, test } from 'vitest';
+import type { HostFacts } from '../src/core/facts.ts';
+import type { Examined } from '../src/core/finding-kind.ts';
+import { FINDING_KINDS, judge } from '../src/core/findings.ts';
+
+const DOCUMENT = `cluster: nyx
+nodes:
+  alpha: { id: 1, links: [12.0.1.1, 10.77.1.1] }
+  beta: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+fencing:
+  power-alpha: { agent: fence_ipmilan, targets: [alpha], parameters: { ip: 10.0.9.1 } }
+  power-beta: { agent: fence_ipmilan, targets: [beta], parameters: { ip: 10.0.9.2 } }
+`;
+
+function configurationOf(document: string): NonNullable<Examined['configuration']> {
+  const reading = readConfiguration(document, 'nyx.yaml', {});
+  if (!reading.ok) throw new Error(reading.errors.map(({ rendered }) => rendered).join('\n'));
+  return reading.configuration;
+}
+
+type Changeable<Value> = Value extends readonly (infer Item)[]
+  ? Changeable<Item>[]
+  : Value extends object
+    ? { -readonly [Key in keyof Value]: Changeable<Value[Key]> }
+    : Value;
+
+/** A host that has nothing to say; of the two its id tells the addresses. */
+function healthy(id: 1 | 2): Changeable<HostFacts> {
+  const [self, peer, peerId] = id === 1 ? ['alpha', 'beta', 2] : ['beta', 'alpha', 1];
+  const networks = ['12.0.1', '10.77.1'];
+  return {
+    hostName: self,
+    version: '1.0.0',
+    addresses: [...networks.map((network) => `${network}.${id}`), `192.168.2.${id}`],
+    names: [{ node: peer, addresses: [`192.168.2.${peerId}`] }],
+    links: networks.map((network, link) => ({
+      link,
+      address: `${network}.${id}`,
+      interface: {
+        name: `eth${link}`,
+        isUp: true,
+        mtu: 1500,
+        ports: [`eth${link}`],
+        network: `${network}.0/24`,
+        linkLocal: [`fe80::${id}:${link}`],
+        heard: [`fe80::${id}:${link}`, `fe80::${peerId}:${link}`],
+      },
+    })),
+    peers: networks.map((network, link) => ({
+      node: peer,
+      link,
+      address: `${network}.${peerId}`,
+      answers: true,
+      longestPacket: 1500,
+      api: 'open',
+    })),
+    units: [{ unit: 'nyxd.service', isEnabled: true, isActive: true }],
+    inputChains: ['inet filter input'],
+    problems: [],
+    secrets: [{ name: 'bmc', digest: 'a1' }],
+    devices: [{ device: `power-${peer}`, agent: 'fence_ipmilan', target: peer, trouble: '', durationMs: 1500 }],
+    ring: { links: [0, 1].map((link) => ({ peer, link, isUp: true })), refused: [], watchdogTrouble: '' },
+    hasWatchdogDevice: false,
+    disk: { path: '/var/lib/nyx', freeBytes: 2 ** 34 },
+    missed: [],
+  };
+}
+
+interface Cluster {
+  alpha: Changeable<HostFacts>;
+  beta: Changeable<HostFacts>;
+  clocksMs: [number, number];
+  document: string;
+  silent: Examined['silent'];
+  lastRehearsal: Examined['lastRehearsal'];
+}
+
+function examined(change: (cluster: Cluster) => void): Examined {
+  const cluster: Cluster = {
+    alpha: healthy(1),
+    beta: healthy(2),
+    clocksMs: [1_000_000, 1_000_200],
+    document: DOCUMENT,
+    silent: [],
+    lastRehearsal: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', awayMs: 3400, isBack: true },
+  };
+  change(cluster);
+  const { alpha, beta, clocksMs, document, silent, lastRehearsal } = cluster;
+  const hosts = [alpha, beta].map((facts, index) => ({
+    node: facts.hostName,
+    facts,
+    clockMs: clocksMs[index] ?? null,
+  }));
+  const answered = hosts.filter(({ node }) => !silent.some((each) => each.node === node));
+  return { configuration: configurationOf(document), hosts: answered, silent, lastRehearsal };
+}
+
+const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
+  const item = items?.[index];
+  if (item === undefined) throw new Error('there is no such item');
+  return item;
+};
+const withWatchdog = `${DOCUMENT}watchdog: { device: /dev/watchdog, timeout: 10s }\n`;
+
+/** The fact that leads to each kind and to no other. */
+const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
+  'node-absent': (cluster) => {
+    cluster.silent = [{ node: 'beta', how: 'absent' }];
+  },
+  'node-mute': (cluster) => {
+    cluster.silent = [{ node: 'beta', how: 'mute' }];
+  },
+  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its key is another' }),
+  'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its disk'),
+  'rival-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
+  'rival-enabled': ({ beta }) => beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
+  'nyx-not-enabled': ({ alpha }) => {
+    of(alpha.units).isEnabled = false;
+  },
+  'version-differs': ({ beta }) => {
+    beta.version = '1.1.0';
+  },
+  'interface-down': ({ beta }) => {
+    of(beta.links).interface = null;
+  },
+  'heartbeats-filtered': ({ alpha }) => {
+    of(alpha.ring?.links ?? null, 1).isUp = false;
+  },
+  'link-dead': ({ alpha, beta }) => {
+    of(alpha.ring?.links ?? null, 1).isUp = false;
+    for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });
+  },
+  'long-packets-lost': ({ beta }) => {
+    of(beta.peers, 1).longestPacket = 1400;
+  },
+  'api-unreachable': ({ alpha }) => {
+    of(alpha.peers).api = 'refused';
+  },
+  'links-share-port': ({ alpha }) => {
+    for (const link of alpha.links) if (link.interface) link.interface.ports = ['enp1s0'];
+  },
+  'links-share-network': ({ alpha }) => {
+    for (const link of alpha.links) if (link.interface) link.interface.network = '12.0.0.0/8';
+  },
+  'links-share-switch': ({ alpha }) => alpha.links[0]?.interface?.heard.push('fe80::2:1'),
+  'single-link': (cluster) => {
+    cluster.document = DOCUMENT.replace(/, 10\.77\.1\.\d/g, '');
+  },
+  'fencing-fails': ({ alpha }) => {
+    of(alpha.devices).trouble = 'Unable to obtain correct plug status or plug is not available';
+  },
+  'not-fenced': (cluster) => {
+    cluster.document = DOCUMENT.replace(/fencing:.*/s, 'fencing: unfenced\n');
+  },
+  'secret-differs': ({ beta }) => {
+    of(beta.secrets).digest = 'b2';
+  },
+  'watchdog-unusable': (cluster) => {
+    cluster.document = withWatchdog;
+    if (cluster.beta.ring) cluster.beta.ring.watchdogTrouble = 'there is no /dev/watchdog';
+  },
+  'disk-nearly-full': ({ beta }) => {
+    beta.disk = { path: '/var/lib/nyx', freeBytes: 3_000_000 };
+  },
+  'fencing-slow': ({ beta }) => {
+    of(beta.devices).durationMs = 6200;
+  },
+  'watchdog-unused': ({ alpha }) => {
+    alpha.hasWatchdogDevice = true;
+  },
+  'never-rehearsed': (cluster) => {
+    cluster.lastRehearsal = null;
+  },
+  'name-unknown': ({ alpha }) => {
+    of(alpha.names).addresses = [];
+  },
+  'name-elsewhere': ({ alpha }) => {
+    of(alpha.names).addresses = ['10.9.9.9'];
+  },
+  'clock-differs': (cluster) => {
+    cluster.clocksMs = [1_000_000, 1_003_400];
+  },
+};
+
+describe('the facts of two hosts', () => {
+  it('say nothing where all is well', () => {
+    expect(judge(examined(() => {}))).toMatchObject({
+      findings: [],
+      fine: expect.arrayContaining([expect.anything()]),
+    });
+  });
+
+  it.each(Object.keys(FINDING_KINDS))('lead to %s, and to nothing else', (kind) => {
+    const cause = CAUSES[kind];
+    expect(cause, 'no fact is known that leads there').toBeDefined();
+    expect(judge(examined((cluster) => cause?.(cluster))).findings.map((finding) => finding.kind)).toEqual([kind]);
+  });
+
+  it('are told in sentences that somebody reads at night', async () => {
+    const told = Object.values(CAUSES).flatMap((cause) =>
+      judge(examined(cause)).findings.flatMap(({ severity, message, remedy, commands }) => [
+        `${severity}: ${message}`,
+        `  ${remedy}`,
+        ...commands.map(({ node, command }) => `  ${node}# ${command}`),
+        '',
+      ]),
+    );
+    await expect(told.join('\n')).toMatchFileSnapshot('golden/findings.txt');
+  });
+});
+
+it('a problem of the configuration is told once for all hosts that have it', () => {
+  const problem = {
+    severity: 'warning',
+    code: 'NYX_CONFIG_STARTED_AT_BOOT',
+    line: 1,
+    column: 1,
+    message: 'this host starts `ocf:heartbeat:nginx` at boot',
+    remedy: 'Disable it.',
+    command: 'systemctl disable nginx.service',
+    rendered: '',
+  } as const;
+  const { findings } = judge(
+    examined(({ alpha, beta }) => [alpha, beta].map(({ problems }) => problems.push(problem))),
+  );
+  expect(findings).toEqual([
+    {
+      kind: problem.code,
+      severity: 'warning',
+      nodes: ['alpha', 'beta'],
+      message: `on alpha and beta ${problem.message}`,
+      remedy: problem.remedy,
+      commands: ['alpha', 'beta'].map((node) => ({ node, command: problem.command })),
+    },
+  ]);
+});
+
+test('the page on the doctor names every kind of finding', () => {
+  const page = readFileSync(new URL('../../../docs/doctor.md', import.meta.url), 'utf8');
+  expect(Object.keys(FINDING_KINDS).filter((kind) => !page.includes(`\`${kind}\``))).toEqual([]);
+});
