@@ -1,0 +1,71 @@
+/** The console: a client of the API and nothing more. */
+import './style/index.css';
+import type { StatusView } from '@nyx/crm/contract';
+import { render } from 'preact';
+import { followCluster, picture, silentS } from './live.ts';
+import { ActDialog } from './parts/act-dialog.tsx';
+import { Keys } from './parts/keys.tsx';
+import { Old } from './parts/old.tsx';
+import { Panel } from './parts/panel.tsx';
+import { TopBar } from './parts/top-bar.tsx';
+import { place } from './place.ts';
+import { ClusterScreen } from './screens/cluster.tsx';
+import { Later } from './screens/later.tsx';
+import { SignInScreen } from './screens/sign-in.tsx';
+import { StoriesScreen } from './screens/stories.tsx';
+import { comesByLink, session } from './session.ts';
+import { speakAsBefore, texts } from './texts/index.ts';
+
+function Screen({ view }: { readonly view: StatusView }) {
+  switch (place.value.screen) {
+    case 'cluster':
+      return <ClusterScreen status={view} />;
+    case 'stories':
+      return <StoriesScreen />;
+    case 'try':
+      return <Later key="try" load={async () => (await import('./screens/try.tsx')).TryScreen} status={view} />;
+    case 'configuration':
+      return (
+        <Later
+          key="configuration"
+          load={async () => (await import('./screens/configuration.tsx')).ConfigurationScreen}
+          status={view}
+        />
+      );
+    case 'health':
+      return (
+        <Later key="health" load={async () => (await import('./screens/health.tsx')).HealthScreen} status={view} />
+      );
+  }
+}
+
+function Page() {
+  const view = picture.value;
+  if (session.value === null || comesByLink.value) return <SignInScreen />;
+  if (view === null) return <p class="waiting">{texts().page.loading}</p>;
+  return (
+    <>
+      <a class="skip" href="#content">
+        {texts().page.skip}
+      </a>
+      <TopBar status={view} />
+      <Old status={view} />
+      <div class="body" data-old={silentS.value > 0} data-panel={place.value.panel !== null}>
+        <main id="content" tabIndex={-1}>
+          <Screen view={view} />
+        </main>
+        <Panel status={view} />
+      </div>
+      <ActDialog />
+      <Keys />
+    </>
+  );
+}
+
+// A link that is opened where the page is already changes nothing but the address, in which the code must not stay.
+addEventListener('hashchange', () => {
+  if (location.hash.startsWith('#code=')) location.reload();
+});
+await speakAsBefore();
+followCluster();
+render(<Page />, document.body);

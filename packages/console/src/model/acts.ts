@@ -1,0 +1,117 @@
+/** What people can have done from here: what it is as a request, as an assumption, and on a command line. */
+
+/** `light`: undone as easily. `moving`: clients notice it. `grave`: ends something for good, so its name has to be typed. */
+export type Weight = 'light' | 'moving' | 'grave';
+
+export interface Act {
+  readonly name:
+    | 'standby'
+    | 'unstandby'
+    | 'move'
+    | 'restart'
+    | 'stop'
+    | 'start'
+    | 'cleanup'
+    | 'leave-alone'
+    | 'look-after'
+    | 'fence'
+    | 'confirm-off';
+  readonly weight: Weight;
+  /** The node or resource that it is done to; empty for the whole cluster. */
+  readonly target: string;
+  /** Where to, of a move. */
+  readonly to: string | null;
+  /** In the words of `what-if`, or `null` where nothing would follow. */
+  readonly assume: string | null;
+  readonly path: string;
+  readonly body: unknown;
+  /** The line that does the same. */
+  readonly command: string;
+}
+
+const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
+  `${collection}/${encodeURIComponent(name)}/${verb}`;
+
+type Rest = Pick<Act, 'assume' | 'path' | 'body' | 'command'> & Partial<Pick<Act, 'to'>>;
+const act = (name: Act['name'], weight: Weight, target: string, rest: Rest): Act => ({
+  name,
+  weight,
+  target,
+  to: null,
+  ...rest,
+});
+
+export const ACTS = {
+  standby: (node: string, stopServices: boolean): Act =>
+    act('standby', stopServices ? 'grave' : 'moving', node, {
+      assume: `node ${node} standby`,
+      path: at('nodes', node, 'standby'),
+      body: { stopServices },
+      command: `nyxctl standby ${node}${stopServices ? ' --yes' : ''}`,
+    }),
+  unstandby: (node: string): Act =>
+    act('unstandby', 'light', node, {
+      assume: `node ${node} unstandby`,
+      path: at('nodes', node, 'unstandby'),
+      body: undefined,
+      command: `nyxctl unstandby ${node}`,
+    }),
+  move: (resource: string, to: string): Act =>
+    act('move', 'moving', resource, {
+      to,
+      assume: `move ${resource} to ${to}`,
+      path: at('resources', resource, 'move'),
+      body: { node: to },
+      command: `nyxctl move ${resource} ${to}`,
+    }),
+  restart: (resource: string): Act =>
+    act('restart', 'moving', resource, {
+      assume: null,
+      path: at('resources', resource, 'restart'),
+      body: undefined,
+      command: `nyxctl restart ${resource}`,
+    }),
+  stop: (resource: string): Act =>
+    act('stop', 'grave', resource, {
+      assume: `set ${resource} target-role=Stopped`,
+      path: at('resources', resource, 'stop'),
+      body: undefined,
+      command: `nyxctl stop ${resource}`,
+    }),
+  start: (resource: string): Act =>
+    act('start', 'light', resource, {
+      assume: null,
+      path: at('resources', resource, 'start'),
+      body: undefined,
+      command: `nyxctl start ${resource}`,
+    }),
+  cleanup: (resource: string): Act =>
+    act('cleanup', 'light', resource, {
+      assume: `cleanup ${resource}`,
+      path: at('resources', resource, 'cleanup'),
+      body: undefined,
+      command: `nyxctl cleanup ${resource}`,
+    }),
+  /** Of a resource, a node, or with neither the whole cluster. */
+  maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
+    act(on ? 'leave-alone' : 'look-after', on ? 'moving' : 'light', target, {
+      assume: null,
+      path: 'maintenance',
+      body: { on, ...(kind === null ? {} : { [kind]: [target] }) },
+      command: `nyxctl maintenance ${on ? 'on' : 'off'}${target === '' ? '' : ` ${target}`}`,
+    }),
+  fence: (node: string): Act =>
+    act('fence', 'grave', node, {
+      assume: `node ${node} fenced`,
+      path: at('nodes', node, 'fence'),
+      body: { confirm: node },
+      command: `nyxctl fence ${node} --confirm=${node}`,
+    }),
+  confirmOff: (node: string): Act =>
+    act('confirm-off', 'grave', node, {
+      assume: null,
+      path: 'recovery',
+      body: { confirm: [node] },
+      command: `nyxctl recover --confirm=${node}`,
+    }),
+} as const;

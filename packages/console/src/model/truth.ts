@@ -1,0 +1,55 @@
+/** The one sentence that is true of the cluster now, and how much it matters. */
+import type { JournalEntry, StatusView } from '@nyx/crm/contract';
+import { type Service, servicesOf } from './services.ts';
+
+/** What there is to say first; the texts make the sentence of it. */
+export type Truth =
+  | { readonly type: 'runs'; readonly tone: 'good' | 'warn'; readonly services: readonly Service[] }
+  | {
+      readonly type: 'down';
+      readonly tone: 'bad' | 'busy';
+      readonly services: readonly Service[];
+      readonly sinceMs: number | null;
+    }
+  | { readonly type: 'apart'; readonly tone: 'warn' | 'bad'; readonly reason: string }
+  | { readonly type: 'stopped'; readonly tone: 'warn'; readonly services: readonly Service[] }
+  | { readonly type: 'left-alone'; readonly tone: 'warn' }
+  | { readonly type: 'empty'; readonly tone: 'good' };
+
+/** When the service was last there, by the journal: the last sign of life of a node, or the failure itself. */
+export function awaySinceMs(journal: readonly JournalEntry[], services: readonly Service[]): number | null {
+  const names = services.flatMap(({ id, members }) => [id, ...members.map((member) => member.id)]);
+  const back = journal.findLastIndex(({ kind }) => kind === 'settled');
+  const cause = journal
+    .slice(back + 1)
+    .find(
+      ({ kind, resource, data }) =>
+        kind === 'node-lost' ||
+        (resource !== null && names.includes(resource) && (kind === 'failure' || data.operation === 'stop')),
+    );
+  if (!cause) return null;
+  const { silentMs = 0 } = cause.data;
+  return Date.parse(cause.at) - (typeof silentMs === 'number' ? silentMs : 0);
+}
+
+export function truthOf(status: StatusView, journal: readonly JournalEntry[]): Truth {
+  const { manager, quorum, holds, nodes } = status;
+  const services = servicesOf(status);
+  if (manager.state === 'down' || manager.state === 'refused')
+    return { type: 'apart', tone: 'bad', reason: manager.reason };
+  if (manager.state === 'joining') return { type: 'apart', tone: 'warn', reason: manager.reason };
+  if (!quorum.quorate) return { type: 'apart', tone: 'bad', reason: quorum.reason };
+  const missing = services.filter(({ state }) => state === 'down' || state === 'changing');
+  if (missing.length > 0) {
+    const tone = missing.every(({ state }) => state === 'changing') ? 'busy' : 'bad';
+    return { type: 'down', tone, services: missing, sinceMs: awaySinceMs(journal, missing) };
+  }
+  if (holds.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null)) {
+    return { type: 'left-alone', tone: 'warn' };
+  }
+  if (services.length === 0) return { type: 'empty', tone: 'good' };
+  const running = services.filter(({ state }) => state !== 'stopped');
+  if (running.length === 0) return { type: 'stopped', tone: 'warn', services };
+  const isSafe = nodes.every(({ state }) => state === 'online') && status.takeoverGaps?.length === 0;
+  return { type: 'runs', tone: isSafe && status.warnings.length === 0 ? 'good' : 'warn', services: running };
+}

@@ -1,0 +1,138 @@
+/**
+ * Every act says first what would follow from it. What cannot be taken back wants the name typed, and the button that does nothing has the
+ * keyboard first.
+ */
+import type { CommandAcceptance, WhatIfAnswer } from '@nyx/crm/contract';
+import { signal } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Act } from '../model/acts.ts';
+import { ApiRefusal, post, session } from '../session.ts';
+import { texts } from '../texts/index.ts';
+
+const asked = signal<Act | null>(null);
+
+/** Opens the dialog of the act. */
+export const askFor = (act: Act): void => {
+  asked.value = act;
+};
+
+/** A button that asks; none for who may only look. */
+export const ActButton = ({ act, quiet = false }: { readonly act: Act; readonly quiet?: boolean }) =>
+  session.value?.scope === 'admin' ? (
+    <button type="button" class={quiet ? 'quiet' : ''} data-weight={act.weight} onClick={() => askFor(act)}>
+      {texts().actWords(act)}
+      {act.weight === 'light' ? '' : '…'}
+    </button>
+  ) : null;
+
+const refusalOf = (error: unknown): ApiRefusal =>
+  error instanceof ApiRefusal ? error : new ApiRefusal(0, texts().page.failed);
+
+function Consequences({ act }: { readonly act: Act }) {
+  const t = texts();
+  const [answer, setAnswer] = useState<WhatIfAnswer | ApiRefusal | null>(null);
+  useEffect(() => {
+    if (act.assume === null) return;
+    const own = new AbortController();
+    post<WhatIfAnswer>('what-if', { assume: [act.assume] }, own.signal).then(setAnswer, (error) => {
+      if (!own.signal.aborted) setAnswer(refusalOf(error));
+    });
+    return () => own.abort();
+  }, [act]);
+  if (act.assume === null) return null;
+  if (answer === null) return <p class="muted">{t.page.loading}</p>;
+  if (answer instanceof ApiRefusal) return <p class="muted">{answer.message}</p>;
+  const { changes, blocked } = answer;
+  return (
+    <section class="consequences">
+      <h3>{t.ask.follows}</h3>
+      {changes.length + blocked.length === 0 ? (
+        <p>{t.ask.nothingFollows}</p>
+      ) : (
+        <ul>
+          {changes.map((change) => (
+            <li key={change}>{change}</li>
+          ))}
+          {blocked.map(({ resource, sentence }) => (
+            <li key={resource} data-tone="bad">
+              {t.ask.stays(resource, sentence)}
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+function Question({ act }: { readonly act: Act }) {
+  const t = texts();
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [typed, setTyped] = useState('');
+  const [reason, setReason] = useState('');
+  const [state, setState] = useState<'asked' | 'working' | ApiRefusal>('asked');
+  useEffect(() => dialog.current?.showModal(), []);
+  const close = (): void => dialog.current?.close();
+  const mayGo = act.weight !== 'grave' || typed === act.target;
+  const detail = t.ask.detail(act);
+  const carryOut = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (!mayGo || state === 'working') return;
+    setState('working');
+    const why = reason.trim() === '' ? '' : `?reason=${encodeURIComponent(reason.trim())}`;
+    await post<CommandAcceptance>(act.path + why, act.body).then(close, (error) => setState(refusalOf(error)));
+  };
+  return (
+    <dialog
+      ref={dialog}
+      aria-labelledby="question"
+      data-weight={act.weight}
+      onClose={() => {
+        asked.value = null;
+      }}
+    >
+      <form onSubmit={carryOut}>
+        <h2 id="question">{t.ask.title(act)}</h2>
+        {detail === '' ? null : <p>{detail}</p>}
+        <Consequences act={act} />
+        {act.weight === 'grave' ? (
+          <label>
+            {t.ask.type(act.target)}
+            <input
+              value={typed}
+              autocomplete="off"
+              autocapitalize="off"
+              spellcheck={false}
+              onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+            />
+          </label>
+        ) : null}
+        {act.weight === 'light' ? null : (
+          <label>
+            {t.ask.reason}
+            <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
+          </label>
+        )}
+        {state instanceof ApiRefusal ? (
+          <p role="alert" class="refusal">
+            {state.message} {state.remedy}
+          </p>
+        ) : null}
+        <footer>
+          <button type="button" class="quiet" autofocus onClick={close}>
+            {t.page.cancel}
+          </button>
+          <button type="submit" class="main" disabled={!mayGo || state === 'working'}>
+            {t.actWords(act)}
+          </button>
+        </footer>
+        <p class="command">
+          {t.ask.same}
+          <code>{act.command}</code>
+        </p>
+      </form>
+    </dialog>
+  );
+}
+
+/** The dialog, where something has been asked for. */
+export const ActDialog = () => (asked.value === null ? null : <Question key={asked.value.command} act={asked.value} />);

@@ -1,0 +1,76 @@
+/** The keyboard: `g` and a letter for a screen, `/` to find, `?` for the list. Nothing that changes anything has a key. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { closePanel, linkTo, place, type Screen } from '../place.ts';
+import { texts } from '../texts/index.ts';
+
+const LETTERS: Readonly<Record<string, Screen>> = {
+  c: 'cluster',
+  s: 'stories',
+  t: 'try',
+  e: 'configuration',
+  h: 'health',
+};
+const isTyping = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement &&
+  (target.isContentEditable || ['INPUT', 'SELECT', 'TEXTAREA'].includes(target.tagName));
+
+export function Keys() {
+  const t = texts().keys;
+  const list = useRef<HTMLDialogElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    let isGoing = false;
+    const press = (event: KeyboardEvent): void => {
+      const { key, target } = event;
+      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(target) || document.querySelector('dialog[open]'))
+        return;
+      const screen = isGoing ? LETTERS[key] : undefined;
+      isGoing = key === 'g';
+      if (screen !== undefined) location.hash = linkTo(screen);
+      else if (key === '?') setOpen(true);
+      else if (key === 'Escape' && place.value.panel !== null) closePanel();
+      else if (key === '/') {
+        event.preventDefault();
+        location.hash = linkTo('stories');
+        requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('find')?.focus()));
+      }
+    };
+    addEventListener('keydown', press);
+    return () => removeEventListener('keydown', press);
+  }, []);
+  useEffect(() => {
+    if (isOpen) list.current?.showModal();
+  }, [isOpen]);
+  return !isOpen ? null : (
+    <dialog ref={list} aria-labelledby="keys" onClose={() => setOpen(false)}>
+      <h2 id="keys">{t.title}</h2>
+      <dl class="keys">
+        {Object.entries(LETTERS).map(([letter, screen]) => (
+          <>
+            <dt>
+              <kbd>g</kbd> <kbd>{letter}</kbd>
+            </dt>
+            <dd>{texts().screens[screen]}</dd>
+          </>
+        ))}
+        <dt>
+          <kbd>/</kbd>
+        </dt>
+        <dd>{t.find}</dd>
+        <dt>
+          <kbd>?</kbd>
+        </dt>
+        <dd>{t.help}</dd>
+        <dt>
+          <kbd>Esc</kbd>
+        </dt>
+        <dd>{t.escape}</dd>
+      </dl>
+      <form method="dialog">
+        <button type="submit" class="quiet">
+          {texts().page.close}
+        </button>
+      </form>
+    </dialog>
+  );
+}

@@ -1,0 +1,17 @@
+/** Light or dark: as the system has it, or as somebody chose here. */
+import { signal } from '@preact/signals';
+
+export const LOOKS = ['system', 'light', 'dark'] as const;
+export type Look = (typeof LOOKS)[number];
+
+const KEY = 'nyx-look';
+export const look = signal<Look>(LOOKS.find((each) => each === localStorage.getItem(KEY)) ?? 'system');
+
+export function wear(wanted: Look): void {
+  localStorage.setItem(KEY, wanted);
+  look.value = wanted;
+}
+
+look.subscribe((worn) => {
+  document.documentElement.dataset.look = worn;
+});

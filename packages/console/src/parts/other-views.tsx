@@ -1,0 +1,67 @@
+/** While something is amiss the other nodes are asked too, and what they say is shown where it differs. */
+import type { PeerView } from '@nyx/api/client';
+import type { StatusView } from '@nyx/crm/contract';
+import { useEffect, useState } from 'preact/hooks';
+import { differingBeliefs } from '../model/beliefs.ts';
+import { get } from '../session.ts';
+import { texts } from '../texts/index.ts';
+
+const ASK_EVERY_MS = 5000;
+
+function useViews(isWanted: boolean): readonly PeerView[] {
+  const [views, setViews] = useState<readonly PeerView[]>([]);
+  useEffect(() => {
+    setViews([]);
+    if (!isWanted) return;
+    const own = new AbortController();
+    const ask = (): void => void get<readonly PeerView[]>('views', own.signal).then(setViews, () => {});
+    ask();
+    const timer = setInterval(ask, ASK_EVERY_MS);
+    return () => {
+      clearInterval(timer);
+      own.abort();
+    };
+  }, [isWanted]);
+  return views;
+}
+
+export function OtherViews({ status }: { readonly status: StatusView }) {
+  const t = texts();
+  const isAmiss = !status.quorum.quorate || status.nodes.some(({ state }) => state === 'lost' || state === 'fencing');
+  const views = useViews(isAmiss);
+  const beliefs = differingBeliefs(status, views);
+  if (beliefs.length === 0) return null;
+  const nodes = [status.seenBy, ...views.flatMap(({ node, status: view }) => (view === null ? [] : [node]))];
+  const words = (belief: string | null | undefined): string => {
+    if (belief === undefined) return '';
+    if (belief === null) return t.node.nowhere;
+    return (t.nodeStates as Readonly<Record<string, string>>)[belief] ?? belief;
+  };
+  return (
+    <section class="beliefs">
+      <h2>{t.beliefs}</h2>
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {nodes.map((node) => (
+              <th key={node} scope="col">
+                {t.page.seenBy(node)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {beliefs.map(({ subject, by }) => (
+            <tr key={subject}>
+              <th scope="row">{subject}</th>
+              {nodes.map((node) => (
+                <td key={node}>{words(by.get(node))}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

@@ -1,0 +1,219 @@
+/** A node or a resource beside the screen: why it is as it is, what happened to it, and what can be done. */
+import type { ResourceStatus, StatusView, WhyAnswer } from '@nyx/crm/contract';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { journal, minuteMs } from '../live.ts';
+import { ACTS } from '../model/acts.ts';
+import { isPlain } from '../model/stories.ts';
+import { closePanel, place } from '../place.ts';
+import { ApiRefusal, get } from '../session.ts';
+import { texts } from '../texts/index.ts';
+import { moment } from '../texts/times.ts';
+import { ActButton } from './act-dialog.tsx';
+import { Icon } from './icon.tsx';
+
+const RECENT = 12;
+
+function Why({ resource }: { readonly resource: string }) {
+  const t = texts();
+  const [answer, setAnswer] = useState<WhyAnswer | ApiRefusal | null>(null);
+  useEffect(() => {
+    const own = new AbortController();
+    get<WhyAnswer>(`resources/${encodeURIComponent(resource)}/why`, own.signal).then(setAnswer, (error) => {
+      if (error instanceof ApiRefusal) setAnswer(error);
+    });
+    return () => own.abort();
+  }, [resource]);
+  if (answer === null) return <p class="muted">{t.page.loading}</p>;
+  if (answer instanceof ApiRefusal) return <p class="muted">{answer.message}</p>;
+  const { sentence, reasons, because, remarks } = answer;
+  const facts = because?.sets.flatMap((set) => set.facts) ?? [];
+  return (
+    <>
+      <p>{sentence}.</p>
+      <ul>
+        {[...reasons, ...facts].map((reason) => (
+          <li key={reason.sentence}>{reason.sentence}</li>
+        ))}
+        {remarks.map((remark) => (
+          <li key={remark}>{remark}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Recent({
+  of,
+}: {
+  readonly of: (entry: { readonly node: string | null; readonly resource: string | null }) => boolean;
+}) {
+  const entries = journal.value
+    .filter((entry) => of(entry) && !isPlain(entry))
+    .slice(-RECENT)
+    .reverse();
+  return entries.length === 0 ? null : (
+    <section>
+      <h3>{texts().latest}</h3>
+      <ol class="recent">
+        {entries.map(({ seq, at, message }) => (
+          <li key={seq}>
+            <time dateTime={at}>{moment(at, minuteMs.value)}</time>
+            <span>{message}</span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+interface ResourceProperties {
+  readonly status: StatusView;
+  readonly resource: ResourceStatus;
+}
+
+function ResourceFacts({ status, resource }: ResourceProperties) {
+  const t = texts();
+  const failures = status.failures.filter((failure) => failure.resource === resource.id);
+  const copies = status.copies.filter((copy) => copy.resource === resource.id);
+  return (
+    <>
+      {failures.length === 0 ? null : (
+        <section>
+          <h3>{t.resource.failures}</h3>
+          <ul>
+            {failures.map(({ node, operation, reason, at }) => (
+              <li key={`${node} ${operation}`} data-tone="bad">
+                {moment(at, minuteMs.value)}, {operation}, {node}: {reason}
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {copies.length === 0 ? null : (
+        <section>
+          <h3>{t.resource.data}</h3>
+          <ul>
+            {copies.map(({ node, disk, connection, donePercent }) => (
+              <li key={node}>
+                {node}: {disk}, {connection}
+                {donePercent === null ? '' : `, ${Math.floor(donePercent)} %`}
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      <dl>
+        <dt>{t.resource.runsWith}</dt>
+        <dd>{resource.agent}</dd>
+        {resource.detection === null ? null : (
+          <>
+            <dt>{t.resource.noticed}</dt>
+            <dd>{resource.detection}</dd>
+          </>
+        )}
+      </dl>
+    </>
+  );
+}
+
+function ResourceActs({ status, resource }: ResourceProperties) {
+  const { id, group, state, node } = resource;
+  const service = group ?? id;
+  const isHeldBy = (kind: 'stop' | 'maintenance'): boolean =>
+    status.holds.some((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
+  const elsewhere = status.nodes.filter((each) => each.state === 'online' && each.name !== node);
+  const hasFailed = status.failures.some((failure) => failure.resource === id);
+  return (
+    <div class="acts">
+      {isHeldBy('stop') ? <ActButton act={ACTS.start(service)} /> : null}
+      {state === 'started'
+        ? elsewhere.map(({ name }) => <ActButton key={name} act={ACTS.move(service, name)} />)
+        : null}
+      {state === 'started' ? <ActButton act={ACTS.restart(id)} /> : null}
+      {hasFailed ? <ActButton act={ACTS.cleanup(id)} /> : null}
+      <ActButton act={ACTS.maintenance(!isHeldBy('maintenance'), service, 'resources')} />
+      {isHeldBy('stop') ? null : <ActButton act={ACTS.stop(service)} />}
+    </div>
+  );
+}
+
+function ResourcePanel({ status, name }: { readonly status: StatusView; readonly name: string }) {
+  const t = texts();
+  const resource = status.resources.find(({ id }) => id === name);
+  if (!resource) return null;
+  const words = [t.resourceStates[resource.state], resource.node].filter((word) => word !== null);
+  return (
+    <>
+      <p class="muted">{words.join(', ')}</p>
+      <section>
+        <h3>{t.resource.why}</h3>
+        <Why key={`${resource.id} ${resource.node}`} resource={resource.id} />
+      </section>
+      <ResourceFacts status={status} resource={resource} />
+      <ResourceActs status={status} resource={resource} />
+      <Recent of={(entry) => entry.resource === resource.id} />
+    </>
+  );
+}
+
+function NodePanel({ status, name }: { readonly status: StatusView; readonly name: string }) {
+  const t = texts();
+  const node = status.nodes.find((each) => each.name === name);
+  if (!node) return null;
+  const isPresent = ['online', 'standby', 'joining'].includes(node.state);
+  const endsService = status.takeoverGaps?.some((gap) => gap.node === name) ?? false;
+  const isAlone = status.holds.some((hold) => hold.kind === 'maintenance' && hold.node === name);
+  const isAwaited = node.state === 'lost' || node.state === 'fencing';
+  return (
+    <>
+      <p class="muted">{t.nodeStates[node.state]}</p>
+      {node.awaiting === null ? null : <p>{node.awaiting}</p>}
+      <ul>
+        {node.links.map(({ link, localAddress, peerAddress, state }) => (
+          <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>
+            {t.node.link(link)}: {localAddress} → {peerAddress}, {state === 'up' ? t.health.up : t.health.down}
+          </li>
+        ))}
+      </ul>
+      <div class="acts">
+        {node.standby ? (
+          <ActButton act={ACTS.unstandby(name)} />
+        ) : isPresent ? (
+          <ActButton act={ACTS.standby(name, endsService)} />
+        ) : null}
+        {isPresent ? <ActButton act={ACTS.maintenance(!isAlone, name, 'nodes')} /> : null}
+        {isAwaited ? <ActButton act={ACTS.confirmOff(name)} /> : null}
+        <ActButton act={ACTS.fence(name)} />
+      </div>
+      <Recent of={(entry) => entry.node === name && entry.resource === null} />
+    </>
+  );
+}
+
+const Frame = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <aside class="panel" aria-labelledby="panel-title">
+    <header>
+      <h2 id="panel-title">{title}</h2>
+      <button type="button" class="quiet" aria-label={texts().page.close} onClick={closePanel}>
+        <Icon name="cross" />
+      </button>
+    </header>
+    {children}
+  </aside>
+);
+
+/** The panel, where one is open. */
+export function Panel({ status }: { readonly status: StatusView }) {
+  const { panel } = place.value;
+  if (panel === null) return null;
+  return (
+    <Frame key={`${panel.kind} ${panel.name}`} title={panel.name}>
+      {panel.kind === 'node' ? (
+        <NodePanel status={status} name={panel.name} />
+      ) : (
+        <ResourcePanel status={status} name={panel.name} />
+      )}
+    </Frame>
+  );
+}

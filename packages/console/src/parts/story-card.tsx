@@ -1,0 +1,78 @@
+/** One story: what began it, how long clients were without, the tape, and every step on request. */
+import type { JournalEntry } from '@nyx/crm/contract';
+import { useState } from 'preact/hooks';
+import { minuteMs } from '../live.ts';
+import { isPlain, type Story } from '../model/stories.ts';
+import { texts } from '../texts/index.ts';
+import { duration, moment, secondsOf } from '../texts/times.ts';
+import { Tape } from './tape.tsx';
+
+const TONES: Partial<Record<JournalEntry['kind'], string>> = {
+  'node-lost': 'bad',
+  failure: 'bad',
+  'operation-failed': 'bad',
+  'fencing-failed': 'bad',
+  'service-down': 'bad',
+  divergence: 'bad',
+  'link-down': 'warn',
+  'redundancy-lost': 'warn',
+  'node-left': 'warn',
+  network: 'warn',
+  'service-back': 'good',
+  'node-joined': 'good',
+  'link-up': 'good',
+  failover: 'good',
+  'redundancy-back': 'good',
+};
+
+const since = (entry: JournalEntry, first: JournalEntry): string =>
+  `+${duration(Math.max(0, Date.parse(entry.at) - Date.parse(first.at)))}`;
+
+/** For an incident report. */
+const textOf = ({ first, entries }: Story): string =>
+  entries.map((entry) => `${entry.at}  ${since(entry, first).padStart(8)}  ${entry.message}`).join('\n');
+
+export function StoryCard({ story, isOpen = false }: { readonly story: Story; readonly isOpen?: boolean }) {
+  const t = texts().story;
+  const [isWhole, setWhole] = useState(false);
+  const [isCopied, setCopied] = useState(false);
+  const { first, entries, awayMs, isEstimated, parts } = story;
+  const last = entries.at(-1) ?? first;
+  const following = entries.slice(1);
+  const shown = isWhole ? following : following.filter((entry) => !isPlain(entry));
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(textOf(story));
+    setCopied(true);
+  };
+  return (
+    <details class="story" data-tone={TONES[first.kind] ?? 'none'} open={isOpen}>
+      <summary>
+        <span class="title">{first.message}</span>
+        {awayMs === null ? null : <span class="away">{t.away(duration(awayMs), isEstimated)}</span>}
+        <time dateTime={first.at}>{moment(first.at, minuteMs.value)}</time>
+      </summary>
+      <Tape parts={parts} />
+      <ol class="steps">
+        {shown.map((entry) => (
+          <li key={entry.seq} data-tone={TONES[entry.kind] ?? 'none'}>
+            <time dateTime={entry.at} title={secondsOf(entry.at)}>
+              {since(entry, first)}
+            </time>
+            <span>{entry.message}</span>
+          </li>
+        ))}
+      </ol>
+      <footer>
+        <span class="muted">{t.steps(entries.length, duration(Date.parse(last.at) - Date.parse(first.at)))}</span>
+        {shown.length < following.length ? (
+          <button type="button" class="quiet" onClick={() => setWhole(true)}>
+            {t.allSteps}
+          </button>
+        ) : null}
+        <button type="button" class="quiet" onClick={copy}>
+          {isCopied ? t.copied : t.copy}
+        </button>
+      </footer>
+    </details>
+  );
+}

@@ -1,0 +1,26 @@
+/** An outage as a tape: each part as long as it took. */
+import type { Part } from '../model/stories.ts';
+import { texts } from '../texts/index.ts';
+import { duration } from '../texts/times.ts';
+
+const labelOf = ({ kind, subject, operation }: Part): string => {
+  const { noticed, isolated } = texts().story;
+  if (kind === 'noticed') return noticed;
+  return kind === 'isolated' ? isolated : `${operation === 'start' ? '' : `${operation} `}${subject}`;
+};
+
+export const Tape = ({ parts }: { readonly parts: readonly Part[] }) =>
+  parts.length < 2 ? null : (
+    <ol class="tape">
+      {parts.map((part, index) => (
+        <li
+          key={`${part.kind} ${part.subject} ${part.operation} ${index}`}
+          data-kind={part.kind}
+          style={{ flexGrow: Math.max(1, part.durationMs) }}
+        >
+          <span>{labelOf(part)}</span>
+          <b>{duration(part.durationMs)}</b>
+        </li>
+      ))}
+    </ol>
+  );

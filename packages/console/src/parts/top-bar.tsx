@@ -1,0 +1,76 @@
+/** The cluster's name, the way to the screens, whose view this is, and what is the visitor's own. */
+import type { StatusView } from '@nyx/crm/contract';
+import { nodeMs } from '../live.ts';
+import { linkTo, place, SCREENS } from '../place.ts';
+import { keepSession, send, session } from '../session.ts';
+import { LANGUAGES, type Language, language, speak, texts } from '../texts/index.ts';
+import { secondsOf } from '../texts/times.ts';
+import { LOOKS, type Look, look, wear } from './look.ts';
+
+function Own() {
+  const t = texts().page;
+  const own = session.value;
+  if (own === null) return null;
+  const everywhere = async (): Promise<void> => {
+    await send('DELETE', 'session').catch(() => {});
+    keepSession(null);
+  };
+  return (
+    <details class="own">
+      <summary>{own.name}</summary>
+      <div class="sheet">
+        <p class="muted">{t.signedInAs(own.name, own.scope === 'admin')}</p>
+        <label>
+          {t.lookLabel}
+          <select value={look.value} onChange={({ currentTarget }) => wear(currentTarget.value as Look)}>
+            {LOOKS.map((each) => (
+              <option key={each} value={each}>
+                {t.look[each]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          {t.language}
+          <select value={language.value} onChange={({ currentTarget }) => void speak(currentTarget.value as Language)}>
+            {Object.entries(LANGUAGES).map(([code, name]) => (
+              <option key={code} value={code} lang={code}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+        <button type="button" class="quiet" onClick={() => keepSession(null)}>
+          {t.signOut}
+        </button>
+        <button type="button" class="quiet" onClick={everywhere}>
+          {t.signOutEverywhere}
+        </button>
+      </div>
+    </details>
+  );
+}
+
+const Seen = ({ node }: { readonly node: string }) => (
+  <p class="seen">
+    {texts().page.seenBy(node)}, <time>{secondsOf(new Date(nodeMs.value).toISOString())}</time>
+  </p>
+);
+
+export const TopBar = ({ status }: { readonly status: StatusView }) => (
+  <header class="top">
+    <a class="brand" href={linkTo('cluster')}>
+      <img src="/icon.svg" alt="Nyx" width="26" height="26" />
+      <b>{status.cluster}</b>
+    </a>
+    <nav>
+      {SCREENS.map((screen) => (
+        <a key={screen} href={linkTo(screen)} aria-current={place.value.screen === screen ? 'page' : undefined}>
+          {texts().screens[screen]}
+        </a>
+      ))}
+    </nav>
+    <Seen node={status.seenBy} />
+    <Own />
+  </header>
+);

@@ -1,0 +1,19 @@
+/** The links between the node that answers and another one, as lines. */
+import type { NodeStatus } from '@nyx/crm/contract';
+import { texts } from '../texts/index.ts';
+
+const roundTrip = (us: number | null): string => (us === null ? '' : `${(us / 1000).toFixed(1)} ms`);
+
+export const Wires = ({ node }: { readonly node: NodeStatus }) => {
+  const t = texts().node;
+  return (
+    <ul class="wires" aria-label={`${t.links}: ${node.name}`}>
+      {node.links.map(({ link, state, roundTripUs }) => (
+        <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>
+          <span>{t.link(link)}</span>
+          <b>{state === 'up' ? roundTrip(roundTripUs) : t.linkDown}</b>
+        </li>
+      ))}
+    </ul>
+  );
+};

@@ -1,0 +1,156 @@
+/** The first screen: what is true now, the nodes as they are connected, and what happened lately. */
+import type { StatusView } from '@nyx/crm/contract';
+import { useEffect, useState } from 'preact/hooks';
+import { journal, minuteMs, nodeMs } from '../live.ts';
+import type { Service } from '../model/services.ts';
+import { storiesOf } from '../model/stories.ts';
+import { type Truth, truthOf } from '../model/truth.ts';
+import { OtherViews } from '../parts/other-views.tsx';
+import { Stage } from '../parts/stage.tsx';
+import { StoryCard } from '../parts/story-card.tsx';
+import { linkTo } from '../place.ts';
+import { texts } from '../texts/index.ts';
+import { moment, stopwatch } from '../texts/times.ts';
+
+const LATEST = 3;
+
+function Headline({ truth }: { readonly truth: Truth }) {
+  const t = texts().truth;
+  switch (truth.type) {
+    case 'apart':
+      return <h1>{t.apart}</h1>;
+    case 'left-alone':
+      return <h1>{t.leftAlone}</h1>;
+    case 'stopped':
+      return <h1>{t.stopped(truth.services.map(({ id }) => id))}</h1>;
+    case 'empty':
+      return <h1>{t.empty}</h1>;
+    case 'down': {
+      const names = truth.services.map(({ id }) => id);
+      return <h1>{truth.tone === 'busy' ? t.moving(names) : t.down(names)}</h1>;
+    }
+    case 'runs': {
+      const whole = truth.services.filter(({ node }) => node !== null);
+      const [only] = whole;
+      if (whole.length === 1 && only?.node) {
+        const [service, between, node] = t.runs(only.id, only.node);
+        return (
+          <h1>
+            {service}
+            <span class="between">{between}</span>
+            {node}
+          </h1>
+        );
+      }
+      return <h1>{t.allRun(truth.services.length)}</h1>;
+    }
+  }
+}
+
+/** Whether another node could take over, always answered. */
+function takeoverWords(status: StatusView, services: readonly Service[]): readonly string[] {
+  const t = texts().truth;
+  const { takeoverGaps, nodes } = status;
+  if (takeoverGaps === null) return [t.unknownTakesOver];
+  if (takeoverGaps.length > 0) return takeoverGaps.map(({ node, why }) => t.nobodyTakesOver(node, `${why}.`));
+  const holders = [...new Set(services.flatMap(({ node }) => node ?? []))];
+  return holders.map((holder) => {
+    const others = nodes.filter(({ name, state }) => name !== holder && state === 'online');
+    const [other] = others;
+    if (!other) return t.nobodyTakesOver(holder, t.noOther);
+    return others.length === 1 ? t.takesOver(holder, other.name) : t.takesOverOther(holder);
+  });
+}
+
+const CLOCK_TICK_MS = 100;
+
+/** For how long clients have been without the service. */
+function Clock({ sinceMs }: { readonly sinceMs: number }) {
+  const [begun] = useState(() => ({ awayMs: nodeMs.peek() - sinceMs, atMs: performance.now() }));
+  const [, draw] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => draw(performance.now()), CLOCK_TICK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <p class="clock" role="timer">
+      <b>{stopwatch(begun.awayMs + performance.now() - begun.atMs)}</b> {texts().truth.away}
+    </p>
+  );
+}
+
+function Detail({ status, truth }: { readonly status: StatusView; readonly truth: Truth }) {
+  const t = texts().truth;
+  if (truth.type === 'apart') return <p>{truth.reason}</p>;
+  if (truth.type === 'down') {
+    const awaited = status.nodes.flatMap(({ name, awaiting }) => (awaiting === null ? [] : [`${name}: ${awaiting}`]));
+    const missing = truth.services.flatMap(({ members }) => members.filter(({ state }) => state !== 'started'));
+    const reasons = new Set(
+      missing.map(({ id, operation, why }) => (operation === null ? why : `${id}: ${operation}`)),
+    );
+    return (
+      <>
+        {truth.sinceMs === null ? null : <Clock sinceMs={truth.sinceMs} />}
+        {(awaited.length > 0 ? awaited : [...reasons].slice(0, 2)).map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+      </>
+    );
+  }
+  if (truth.type !== 'runs') return null;
+  const [since] = truth.services
+    .flatMap((service) => service.since ?? [])
+    .toSorted()
+    .reverse();
+  return (
+    <>
+      {since === undefined ? null : <p>{t.since(moment(since, minuteMs.value))}</p>}
+      {takeoverWords(status, truth.services).map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+    </>
+  );
+}
+
+function Warnings({ status }: { readonly status: StatusView }) {
+  return status.warnings.length === 0 ? null : (
+    <section class="warnings">
+      <h2>{texts().warnings}</h2>
+      <ul>
+        {status.warnings.map(({ code, message, remedy }) => (
+          <li key={`${code} ${message}`}>
+            <p>{message}</p>
+            <p class="muted">{remedy}</p>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function ClusterScreen({ status }: { readonly status: StatusView }) {
+  const t = texts();
+  const truth = truthOf(status, journal.value);
+  const latest = storiesOf(journal.value).slice(0, LATEST);
+  return (
+    <>
+      <section class="verdict" data-tone={truth.tone} aria-live="polite">
+        <p class="mood">{t.truth[truth.tone]}</p>
+        <Headline truth={truth} />
+        <Detail status={status} truth={truth} />
+      </section>
+      <Stage status={status} />
+      <OtherViews status={status} />
+      <Warnings status={status} />
+      {latest.length === 0 ? null : (
+        <section class="latest">
+          <h2>{t.latest}</h2>
+          {latest.map((story) => (
+            <StoryCard key={story.first.seq} story={story} />
+          ))}
+          <a href={linkTo('stories')}>{t.allStories}</a>
+        </section>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,204 @@
+/**
+ * The document in force, and a draft of the next one: mistakes where they are, what it changes, and what the cluster would do. Nothing happens
+ * before it is put in force.
+ */
+import type { ConfigurationInForce } from '@nyx/api/client';
+import type { ConfigurationEdition, ConfigurationPlan, EditionWithDocument, StatusView } from '@nyx/crm/contract';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { minuteMs } from '../live.ts';
+import { type Editor, openEditor } from '../parts/editor.ts';
+import { ApiRefusal, get, post, send, session } from '../session.ts';
+import { texts } from '../texts/index.ts';
+import { moment } from '../texts/times.ts';
+
+/** So long after the last key the draft is looked at. */
+const PAUSE_MS = 500;
+const ORIGIN = 'the console';
+
+function Consequences({ plan }: { readonly plan: ConfigurationPlan }) {
+  const t = texts().configuration;
+  const { check, refusal, consequences } = plan;
+  const mistakes = check.problems.filter(({ severity }) => severity === 'error');
+  if (mistakes.length > 0) {
+    return (
+      <ul>
+        {check.problems.map(({ line, column, message, remedy }) => (
+          <li key={`${line}:${column} ${message}`} data-tone="bad">
+            {line}: {message} <span class="muted">{remedy}</span>
+          </li>
+        ))}
+      </ul>
+    );
+  }
+  if (refusal) {
+    return (
+      <p class="refusal">
+        {refusal.message} {refusal.remedy}
+      </p>
+    );
+  }
+  const { changes = [], blocked = [] } = consequences ?? {};
+  return changes.length + blocked.length === 0 ? (
+    <p>{t.nothing}</p>
+  ) : (
+    <ul>
+      {changes.map(({ sentence, interrupts }) => (
+        <li key={sentence} data-tone={interrupts ? 'warn' : undefined}>
+          {sentence}
+          {interrupts ? <b> ({t.interrupts})</b> : null}
+        </li>
+      ))}
+      {blocked.map(({ resource, sentence }) => (
+        <li key={resource} data-tone="bad">
+          {texts().ask.stays(resource, sentence)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
+  const t = texts().configuration;
+  const [editions, setEditions] = useState<readonly ConfigurationEdition[]>([]);
+  useEffect(() => {
+    get<readonly ConfigurationEdition[]>('configuration/versions').then(setEditions, () => {});
+  }, [current]);
+  return (
+    <section class="versions">
+      <h2>{t.versions}</h2>
+      <ol>
+        {editions.map(({ version, by, at, reason }) => (
+          <li key={version}>
+            <span>
+              {t.versionLine(version, by, moment(at, minuteMs.value))}
+              {reason === '' ? null : <em> {reason}</em>}
+            </span>
+            <button
+              type="button"
+              class="quiet"
+              onClick={async () => take((await get<EditionWithDocument>(`configuration/versions/${version}`)).document)}
+            >
+              {t.take}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** What the cluster says of the draft, once nobody has typed for a moment; `null` until then. */
+function usePlan(draft: string, isChanged: boolean): ConfigurationPlan | ApiRefusal | null {
+  const [plan, setPlan] = useState<ConfigurationPlan | ApiRefusal | null>(null);
+  useEffect(() => {
+    setPlan(null);
+    if (!isChanged) return;
+    const own = new AbortController();
+    const timer = setTimeout(() => {
+      post<ConfigurationPlan>('configuration/plan', { document: draft, origin: ORIGIN }, own.signal).then(
+        setPlan,
+        (error) => {
+          if (error instanceof ApiRefusal) setPlan(error);
+        },
+      );
+    }, PAUSE_MS);
+    return () => {
+      clearTimeout(timer);
+      own.abort();
+    };
+  }, [draft, isChanged]);
+  return plan;
+}
+
+interface FollowsProperties {
+  readonly draft: string;
+  readonly isChanged: boolean;
+  readonly plan: ConfigurationPlan | ApiRefusal | null;
+  readonly revert: () => void;
+}
+
+/** What the draft would do, and the way to have it done. */
+function Follows({ draft, isChanged, plan, revert }: FollowsProperties) {
+  const t = texts().configuration;
+  const [refused, setRefused] = useState<ApiRefusal | null>(null);
+  useEffect(() => setRefused(null), [draft]);
+  const usable = plan !== null && !(plan instanceof ApiRefusal) && plan.check.valid && !plan.refusal ? plan : null;
+  const apply = async (): Promise<void> => {
+    if (!usable) return;
+    await send('PUT', 'configuration', { document: draft, origin: ORIGIN, base: usable.version }).catch((error) => {
+      if (error instanceof ApiRefusal) setRefused(error);
+    });
+  };
+  const said = refused ?? (plan instanceof ApiRefusal ? plan : null);
+  return (
+    <section class="follows" aria-live="polite">
+      <h2>{t.consequences}</h2>
+      {isChanged ? null : <p class="muted">{t.noChange}</p>}
+      {isChanged && plan === null ? <p class="muted">{texts().page.loading}</p> : null}
+      {said === null ? null : (
+        <p class="refusal">
+          {said.message} {said.remedy}
+        </p>
+      )}
+      {plan === null || plan instanceof ApiRefusal ? null : <Consequences plan={plan} />}
+      {session.value?.scope !== 'admin' ? (
+        <p class="muted">{t.readOnly}</p>
+      ) : (
+        <div class="acts">
+          <button type="button" class="main" disabled={!isChanged || !usable} onClick={apply}>
+            {t.apply}
+          </button>
+          {isChanged ? (
+            <button type="button" class="quiet" onClick={revert}>
+              {t.revert}
+            </button>
+          ) : null}
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function ConfigurationScreen({ status }: { readonly status: StatusView }) {
+  const t = texts().configuration;
+  const place = useRef<HTMLDivElement>(null);
+  const editor = useRef<Editor | null>(null);
+  const [inForce, setInForce] = useState<ConfigurationInForce | null>(null);
+  const [draft, setDraft] = useState('');
+  const { version, author } = status.configuration;
+  const isChanged = inForce !== null && draft !== inForce.document;
+  const plan = usePlan(draft, isChanged);
+  useEffect(() => {
+    get<ConfigurationInForce>('configuration').then(setInForce, () => {});
+  }, [version]);
+  useEffect(() => {
+    if (!inForce || !place.current) return;
+    // A draft stays while others bring another version into force; it is then shown against that one.
+    const text = editor.current?.text() ?? '';
+    const isTouched = editor.current !== null && text !== editor.current.original;
+    const own = openEditor(place.current, inForce.document, isTouched ? text : inForce.document, setDraft);
+    editor.current = own;
+    return () => own.close();
+  }, [inForce]);
+  useEffect(() => {
+    editor.current?.mark(plan === null || plan instanceof ApiRefusal ? [] : plan.check.problems);
+  }, [plan]);
+  return (
+    <>
+      <header class="screen-head">
+        <h1>{t.title}</h1>
+        <p class="muted">{t.inForce(version, author)}</p>
+      </header>
+      <div class="draft">
+        <div class="editor" ref={place} />
+        <Follows
+          draft={draft}
+          isChanged={isChanged}
+          plan={plan}
+          revert={() => editor.current?.replace(inForce?.document ?? '')}
+        />
+      </div>
+      <Versions current={version} take={(document) => editor.current?.replace(document)} />
+    </>
+  );
+}

@@ -1,0 +1,15 @@
+/** A screen whose code is loaded when it is looked at. */
+import type { StatusView } from '@nyx/crm/contract';
+import type { ComponentType } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { texts } from '../texts/index.ts';
+
+type Loaded = ComponentType<{ readonly status: StatusView }>;
+
+export function Later({ load, status }: { readonly load: () => Promise<Loaded>; readonly status: StatusView }) {
+  const [Screen, setScreen] = useState<Loaded | null>(null);
+  useEffect(() => {
+    void load().then((loaded) => setScreen(() => loaded));
+  }, []);
+  return Screen === null ? <p class="muted">{texts().page.loading}</p> : <Screen status={status} />;
+}

@@ -1,0 +1,87 @@
+/** Signs in by name and password, or by the link that `nyxctl console` prints. */
+import { useEffect, useState } from 'preact/hooks';
+import { ApiRefusal, comesByLink, signIn } from '../session.ts';
+import { texts } from '../texts/index.ts';
+
+/** The code of the link, taken out of the address at once: it must not stay in the history. */
+function takeCode(): string | null {
+  const [, code] = /^#code=([\w-]+)$/.exec(location.hash) ?? [];
+  if (code !== undefined) history.replaceState(null, '', '#/');
+  return code ?? null;
+}
+
+/** Signs in by the code, where there is one. Resolves with whether it has been used or is too old. */
+async function arriveBy(code: string | null): Promise<boolean> {
+  const isOver =
+    code !== null &&
+    (await signIn({ code }).then(
+      () => false,
+      () => true,
+    ));
+  comesByLink.value = false;
+  return isOver;
+}
+
+export function SignInScreen() {
+  const t = texts();
+  const [name, setName] = useState('hacluster');
+  const [password, setPassword] = useState('');
+  const [state, setState] = useState<'asked' | 'working' | 'over' | ApiRefusal>('asked');
+  useEffect(() => {
+    const code = takeCode();
+    if (code !== null) setState('working');
+    void arriveBy(code).then((isOver) => setState(isOver ? 'over' : 'asked'));
+  }, []);
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    setState('working');
+    await signIn({ name, password }).catch((error) => {
+      setState(error instanceof ApiRefusal ? error : new ApiRefusal(0, t.page.failed));
+      setPassword('');
+    });
+  };
+  return (
+    <main class="sign-in">
+      <form onSubmit={submit}>
+        <img src="/icon.svg" alt="" width="56" height="56" />
+        <h1>{t.signIn.title}</h1>
+        <label>
+          {t.signIn.name}
+          <input
+            name="username"
+            autocomplete="username"
+            autocapitalize="off"
+            spellcheck={false}
+            required
+            value={name}
+            onInput={({ currentTarget }) => setName(currentTarget.value)}
+          />
+        </label>
+        <label>
+          {t.signIn.password}
+          <input
+            name="password"
+            type="password"
+            autocomplete="current-password"
+            required
+            autofocus
+            value={password}
+            onInput={({ currentTarget }) => setPassword(currentTarget.value)}
+          />
+        </label>
+        {state instanceof ApiRefusal ? (
+          <p role="alert" class="refusal">
+            {state.message}
+          </p>
+        ) : null}
+        <button type="submit" class="main" disabled={state === 'working'}>
+          {state === 'working' ? t.signIn.working : t.signIn.act}
+        </button>
+        <p class="muted">
+          {state === 'over' ? t.signIn.over : t.signIn.hint}
+          <code>{state === 'over' ? 'nyxctl console' : 'nyxctl passwd'}</code>
+        </p>
+      </form>
+    </main>
+  );
+}

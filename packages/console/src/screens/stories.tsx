@@ -1,0 +1,53 @@
+/** The journal by first cause, the newest first. */
+import { useState } from 'preact/hooks';
+import { fetchOlder, hasOlder, journal } from '../live.ts';
+import { storiesOf } from '../model/stories.ts';
+import { StoryCard } from '../parts/story-card.tsx';
+import { texts } from '../texts/index.ts';
+
+const AT_ONCE = 60;
+
+export function StoriesScreen() {
+  const t = texts();
+  const [wanted, setWanted] = useState('');
+  const [count, setCount] = useState(AT_ONCE);
+  const word = wanted.trim().toLowerCase();
+  const stories = storiesOf(journal.value).filter(
+    ({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)),
+  );
+  // The latest outage is what most people come for.
+  const outage = word === '' ? stories.find(({ awayMs }) => awayMs !== null) : undefined;
+  return (
+    <>
+      <header class="screen-head">
+        <h1>{t.screens.stories}</h1>
+        <input
+          type="search"
+          id="find"
+          aria-label={t.story.filter}
+          placeholder={t.story.filter}
+          value={wanted}
+          onInput={({ currentTarget }) => setWanted(currentTarget.value)}
+        />
+      </header>
+      {stories.length === 0 ? <p class="muted">{word === '' ? t.story.empty : t.story.none}</p> : null}
+      <div class="stories">
+        {stories.slice(0, count).map((story) => (
+          <StoryCard key={story.first.seq} story={story} isOpen={story === outage} />
+        ))}
+      </div>
+      {hasOlder.value || stories.length > count ? (
+        <button
+          type="button"
+          class="quiet"
+          onClick={() => {
+            if (stories.length > count) setCount(count + AT_ONCE);
+            else void fetchOlder();
+          }}
+        >
+          {t.story.older}
+        </button>
+      ) : null}
+    </>
+  );
+}

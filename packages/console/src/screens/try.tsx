@@ -1,0 +1,167 @@
+/** What would follow if something happened. Nothing is done. */
+import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
+import { useEffect, useState } from 'preact/hooks';
+import { assumedStatus } from '../model/assumed.ts';
+import { type Service, servicesOf } from '../model/services.ts';
+import { Stage } from '../parts/stage.tsx';
+import { ApiRefusal, post } from '../session.ts';
+import { texts } from '../texts/index.ts';
+
+interface Question {
+  readonly title: string;
+  readonly assume: string;
+}
+
+const ask = (assume: string, signal: AbortSignal): Promise<WhatIfAnswer> =>
+  post('what-if', { assume: [assume] }, signal);
+
+/** What people fear first: a node that dies, then what runs failing where it runs. */
+function failuresOf({ nodes }: StatusView, services: readonly Service[]): readonly Question[] {
+  const t = texts().try;
+  const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
+  return [
+    ...present.map(({ name }) => ({ title: t.dies(name), assume: `node ${name} lost` })),
+    ...services.flatMap(({ members }) =>
+      members.flatMap(({ id, node, state }) =>
+        node === null || state !== 'started' ? [] : [{ title: t.fails(id, node), assume: `${id} failed on ${node}` }],
+      ),
+    ),
+    { title: t.quorum, assume: 'quorum lost' },
+  ];
+}
+
+/** The services that would run nowhere although they run now. */
+const lostBy = ({ differences }: WhatIfAnswer): readonly string[] =>
+  differences
+    .filter(({ before, after }) => before.startsWith('on ') && !after.startsWith('on '))
+    .map(({ resource }) => resource);
+
+type Answers = ReadonlyMap<string, WhatIfAnswer | ApiRefusal>;
+
+/** The answers as they come, one question after the other: planning costs the cluster time. */
+function useAnswers(questions: readonly Question[], version: number): Answers {
+  const [answers, setAnswers] = useState<Answers>(new Map());
+  const asked = questions.map(({ assume }) => assume).join('\n');
+  useEffect(() => {
+    const own = new AbortController();
+    const askAll = async (): Promise<void> => {
+      for (const assume of asked.split('\n')) {
+        const answer = await ask(assume, own.signal).catch((error) => {
+          if (error instanceof ApiRefusal) return error;
+          throw error;
+        });
+        setAnswers((before) => new Map(before).set(assume, answer));
+      }
+    };
+    setAnswers(new Map());
+    askAll().catch(() => {});
+    return () => own.abort();
+  }, [asked, version]);
+  return answers;
+}
+
+interface RowProperties {
+  readonly title: string;
+  readonly answer: WhatIfAnswer | ApiRefusal | undefined;
+  readonly isChosen: boolean;
+  readonly choose: () => void;
+}
+
+function Row({ title, answer, isChosen, choose }: RowProperties) {
+  const t = texts().try;
+  const lost = answer === undefined || answer instanceof ApiRefusal ? [] : lostBy(answer);
+  const words = (): string => {
+    if (answer === undefined) return '';
+    if (answer instanceof ApiRefusal) return answer.message;
+    return lost.length > 0 ? `${lost.join(', ')} ${t.stops}` : t.survives;
+  };
+  return (
+    <tr>
+      <th scope="row">
+        <button type="button" aria-pressed={isChosen} onClick={choose}>
+          {title}
+        </button>
+      </th>
+      <td data-tone={answer === undefined || answer instanceof ApiRefusal ? 'none' : lost.length > 0 ? 'bad' : 'good'}>
+        {words()}
+      </td>
+    </tr>
+  );
+}
+
+const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
+  const t = texts();
+  const { assumed, differences, changes, blocked } = answer;
+  return (
+    <section class="answer" aria-live="polite">
+      <h2>{assumed.join('; ')}</h2>
+      {differences.length === 0 ? <p>{t.try.unchanged}</p> : null}
+      <ul class="moves">
+        {differences.map(({ resource, before, after }) => (
+          <li key={resource} data-tone={after.startsWith('on ') ? 'good' : 'bad'}>
+            <b>{resource}</b>
+            <span>{before}</span>
+            <span aria-hidden="true">→</span>
+            <span>{after}</span>
+          </li>
+        ))}
+      </ul>
+      {changes.length === 0 ? null : (
+        <>
+          <h3>{t.try.then}</h3>
+          <ol class="plan">
+            {changes.map((change) => (
+              <li key={change}>{change}</li>
+            ))}
+          </ol>
+        </>
+      )}
+      {blocked.map(({ resource, sentence }) => (
+        <p key={resource} class="refusal">
+          {t.ask.stays(resource, sentence)}
+        </p>
+      ))}
+    </section>
+  );
+};
+
+export function TryScreen({ status }: { readonly status: StatusView }) {
+  const t = texts().try;
+  const questions = failuresOf(status, servicesOf(status));
+  const answers = useAnswers(questions, status.configuration.version);
+  const [chosen, setChosen] = useState('');
+  const answer = answers.get(chosen);
+  const drawn = answer === undefined || answer instanceof ApiRefusal ? null : answer;
+  return (
+    <>
+      <header class="screen-head">
+        <div>
+          <h1>{t.title}</h1>
+          <p class="muted">{t.intro}</p>
+        </div>
+      </header>
+      <div class="assumed" data-assumed={drawn !== null}>
+        <Stage status={drawn === null ? status : assumedStatus(status, drawn)} />
+      </div>
+      <div class="trial">
+        <section>
+          <h2>{t.matrix}</h2>
+          <table>
+            <tbody>
+              {questions.map(({ title, assume }) => (
+                <Row
+                  key={assume}
+                  title={title}
+                  answer={answers.get(assume)}
+                  isChosen={chosen === assume}
+                  choose={() => setChosen(chosen === assume ? '' : assume)}
+                />
+              ))}
+            </tbody>
+          </table>
+        </section>
+        {drawn === null ? <p class="muted">{t.choose}</p> : <Answer answer={drawn} />}
+      </div>
+    </>
+  );
+}

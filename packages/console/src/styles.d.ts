@@ -1,0 +1,2 @@
+/** The bundler takes style sheets by their path. */
+declare module '*.css';

@@ -1,0 +1,20 @@
+/** What nodes tell is shown as it is meant, whoever wrote into it. */
+import { expect, it } from 'vitest';
+import { readTold } from '../src/model/told.ts';
+
+const TURNED = 'start failed:\u202edekrow ti\u202c\u0007\n\u200b<b>';
+
+it('has no text with marks that nobody sees, however deep it lies', () => {
+  const told = { message: TURNED, failures: [{ reason: TURNED, count: 2 }], node: null };
+  const shown = 'start failed: dekrow ti <b>';
+  expect(readTold(JSON.stringify(told))).toEqual({
+    message: shown,
+    failures: [{ reason: shown, count: 2 }],
+    node: null,
+  });
+});
+
+it('has documents as they were written', () => {
+  const edition = { version: 3, document: 'cluster: nyx\n# \u202e\n' };
+  expect(readTold(JSON.stringify(edition))).toEqual(edition);
+});
