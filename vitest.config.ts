@@ -1,7 +1,19 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
-const packages = ['foundation', 'membership', 'scheduler', 'agents', 'crm', 'api', 'cli', 'daemon', 'simulator'];
+const packages = [
+  'foundation',
+  'membership',
+  'scheduler',
+  'agents',
+  'crm',
+  'doctor',
+  'api',
+  'console',
+  'cli',
+  'daemon',
+  'simulator',
+];
 
 /**
  * Files share their worker's modules: loading them anew for each file cost more than many a file itself. No module here has

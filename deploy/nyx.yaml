@@ -56,4 +56,4 @@ resources:
 defaults: { stickiness: 100, migration-threshold: 3 }
 
 alerts:
-  chat: { to: mattermost, webhook: { secret: mattermost }, events: [failover, fencing, failure] }
+  chat: { to: mattermost, webhook: { secret: mattermost } }

@@ -2,7 +2,7 @@
  * Prints the licence of everything that is installed with Nyx and comes from others: the npm packages in its bundles, and those that are
  * laid beside them.
  *
- *   node deploy/build/licences.ts METAFILE PACKAGE_DIRECTORY...
+ *   node deploy/build/licences.ts METAFILE.json... PACKAGE_DIRECTORY...
  *
  * METAFILE is what `esbuild --metafile` has written. Fails where a package names no licence.
  */
@@ -15,9 +15,11 @@ interface Manifest {
   readonly license?: string;
 }
 
-const [metafile, ...beside] = process.argv.slice(2);
-if (metafile === undefined) throw new Error('it needs the metafile of the bundles');
-const { inputs } = JSON.parse(readFileSync(metafile, 'utf8')) as { readonly inputs: Readonly<Record<string, unknown>> };
+const given = process.argv.slice(2);
+const metafiles = given.filter((path) => path.endsWith('.json'));
+if (metafiles.length === 0) throw new Error('it needs the metafiles of the bundles');
+const inputsOf = (metafile: string): readonly string[] =>
+  Object.keys(JSON.parse(readFileSync(metafile, 'utf8')).inputs);
 
 const packageOf = (file: string): string[] => {
   const [directory] = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/u.exec(file) ?? [];
@@ -32,7 +34,10 @@ function licenceOf(directory: string): readonly [title: string, text: string] {
   return [`${name} ${version} (${license ?? 'see below'})`, texts.join('\n\n')];
 }
 
-const directories = new Set([...Object.keys(inputs).flatMap(packageOf), ...beside]);
+const directories = new Set([
+  ...metafiles.flatMap(inputsOf).flatMap(packageOf),
+  ...given.filter((path) => !metafiles.includes(path)),
+]);
 const licences = new Map([...directories].filter((each) => existsSync(join(each, 'package.json'))).map(licenceOf));
 for (const [title, text] of [...licences].toSorted(([left], [right]) => (left < right ? -1 : 1))) {
   process.stdout.write(`${'='.repeat(80)}\n${title}\n\n${text}\n\n`);

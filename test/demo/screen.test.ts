@@ -38,6 +38,7 @@ const status = {
     operation: null,
     failCounts: { 'nyx-primary': 1 },
     detection: null,
+    implementation: null,
     why: 'It runs here.',
   })),
 } as unknown as StatusView;

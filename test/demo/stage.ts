@@ -15,15 +15,31 @@ export interface Stage {
   close(): void;
 }
 
-/** One line each, without colours and without a cursor that moves. */
-export function lineStage(write: (line: string) => void): Stage {
+const SILENCE_MS = 10_000;
+
+/** One line each, without colours and without a cursor that moves. After a while without news a line says that it goes on. */
+export function lineStage(print: (line: string) => void): Stage {
+  let doing = '';
+  let saidMs = performance.now();
+  const write = (line: string): void => {
+    saidMs = performance.now();
+    print(line);
+  };
+  const patience = setInterval(() => {
+    const silentMs = performance.now() - saidMs;
+    if (silentMs >= SILENCE_MS) print(`  (no news for ${Math.round(silentMs / 1000)} s: ${doing})`);
+  }, SILENCE_MS);
+  patience.unref();
   return {
-    title: (text) => write(`== ${text}`),
+    title: (text) => {
+      doing = text;
+      write(`== ${text}`);
+    },
     command: (text) => write(`$ ${text}`),
     event: (text) => write(`  ${text}`),
     result: (text) => write(`  ${text}`),
     footer: () => {},
     show: () => {},
-    close: () => {},
+    close: () => clearInterval(patience),
   };
 }

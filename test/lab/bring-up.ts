@@ -3,7 +3,16 @@
  */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { chmodSync, copyFileSync, mkdirSync, openSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership';
@@ -79,12 +88,21 @@ function writeFiles(directory: LabDirectory, options: BringUpOptions, specificat
   writeFileSync(directory.specificationFile, JSON.stringify(specification));
   writeFileSync(directory.hostsFile, hostsFile(options.nodes));
   writePrograms(directory, specification);
+  writeNodeDisks(directory, options);
+}
+
+/** Gives every node an empty disk with the files of a new cluster. No node may be on. */
+export function writeNodeDisks(
+  directory: LabDirectory,
+  options: ClusterOptions & Pick<BringUpOptions, 'configuration'>,
+): void {
   const key = formatKeyFile([generateKey()]);
-  for (const machine of machinesOf(options.nodes)) {
-    const etc = join(directory.diskOf(machine.name), 'etc-nyx');
+  for (const { name, kind } of machinesOf(options.nodes)) {
+    if (kind !== 'node') continue;
+    const disk = directory.diskOf(name);
+    const etc = join(disk, 'etc-nyx');
+    rmSync(disk, { recursive: true, force: true });
     mkdirSync(etc, { recursive: true });
-    mkdirSync(join(directory.diskOf(machine.name), 'var-lib-nyx'), { recursive: true });
-    if (machine.kind !== 'node') continue;
     writeFileSync(join(etc, 'nyx.yaml'), options.configuration ?? clusterConfiguration(options));
     writeFileSync(join(etc, 'cluster.key'), key, { mode: 0o600 });
     mkdirSync(join(etc, 'secrets'), { mode: 0o700 });

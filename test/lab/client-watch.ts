@@ -6,7 +6,7 @@
  *     E SENTENCE    something that keeps the watch from working
  *
  * with AT in milliseconds since the epoch, as this machine's clock shows them at that moment: where the clock is set
- * during the watch, the times still agree with those of everybody else. A ping goes out every 9 ms and an HTTP request
+ * during the watch, the times still agree with those of everybody else. A ping goes out every 16 ms and an HTTP request
  * every 10 ms, each on a connection of its own; none waits for another. A right page has status 200 and names in its
  * text the node that its header names.
  */
@@ -15,8 +15,8 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 
 const INTERVAL_MS = 10;
-/** From 10 ms on `ping` rounds its interval up to 16 ms. */
-const PING_INTERVAL_S = '0.009';
+/** `ping` makes 16 ms of it. Below 10 ms it does not sleep between its packets, and takes half a processor from those who are measured. */
+const PING_INTERVAL_S = '0.011';
 /** A request that had no answer by then gets none: longer than any outage worth measuring would fill the table of sockets. */
 const REQUEST_TIMEOUT_MS = 5_000;
 const ANSWER_CHARACTERS_MAX = 16_384;

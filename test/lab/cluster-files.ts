@@ -8,10 +8,14 @@ export interface ClusterOptions {
   readonly nodes: number;
   /** How many whole seconds power control takes beyond what it needs. */
   readonly fencingTakesSeconds: number;
+  /** The timing profile of the ring; `default` unless given. */
+  readonly timing?: 'default' | 'fast';
+  /** Whether the scripts of the OCF agents run also where Nyx has the agents built in. */
+  readonly scripts?: boolean;
 }
 
 /** A configuration of the lab's nodes, with power control for each, that runs nothing yet. */
-export function nodesConfiguration({ nodes, fencingTakesSeconds }: ClusterOptions): string {
+export function nodesConfiguration({ nodes, fencingTakesSeconds, timing = 'default' }: ClusterOptions): string {
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
   const linksOf = (member: (typeof members)[number]) =>
     member.interfaces.filter(({ network }) => network !== 'service').map(({ address }) => address);
@@ -21,7 +25,7 @@ export function nodesConfiguration({ nodes, fencingTakesSeconds }: ClusterOption
     'nodes:',
     ...members.map((member) => `  ${member.name}: { id: ${member.id}, links: [${linksOf(member).join(', ')}] }`),
     'key: /etc/nyx/cluster.key',
-    'timing: default',
+    `timing: ${timing}`,
     ...(nodes === 2 ? ['quorum: { two-node: true }'] : []),
     'fencing:',
     ...members.map(
@@ -34,20 +38,24 @@ export function nodesConfiguration({ nodes, fencingTakesSeconds }: ClusterOption
 
 /** The configuration of the lab's cluster: its nodes, and the reference group without its DRBD device. */
 export function clusterConfiguration(options: ClusterOptions): string {
+  const scripts = options.scripts ? ['        built-in: false'] : [];
   return [
     `${nodesConfiguration(options)}resources:`,
     '  nyx-service:',
     '    group:',
     '      res_filesystem:',
     '        agent: ocf:heartbeat:Filesystem',
+    ...scripts,
     '        parameters: { device: /srv/nyx-lab/page, directory: /srv/nyx, fstype: none, options: bind }',
     '        operations: { monitor: [{ interval: 2s }] }',
     '      res_ip:',
     '        agent: ocf:heartbeat:IPaddr2',
+    ...scripts,
     `        parameters: { ip: ${SERVICE_ADDRESS}, cidr_netmask: 24, nic: enp2s0 }`,
     '        operations: { monitor: [{ interval: 2s }] }',
     '      res_nginx:',
     '        agent: ocf:heartbeat:nginx',
+    ...scripts,
     '        parameters: { configfile: /etc/nyx-lab/nginx.conf }',
     '        operations: { monitor: [{ interval: 1s }] }',
     '      res_mattermost:',

@@ -34,7 +34,8 @@ export class ClusterSession {
   readonly watch: WatchSession;
   readonly nodes: readonly string[];
 
-  private constructor(lab: Lab, watch: WatchSession, nodes: readonly string[]) {
+  /** A session in a lab that is up, with the names of its nodes. `watch` watches the service there. */
+  constructor(lab: Lab, watch: WatchSession, nodes: readonly string[]) {
     this.lab = lab;
     this.watch = watch;
     this.nodes = nodes;

@@ -68,7 +68,9 @@ export type LabRequest =
       readonly oneWay: boolean;
     }
   | { readonly command: 'heal' | 'boot' | 'status' }
-  | { readonly command: 'fencing'; readonly works: boolean };
+  | { readonly command: 'fencing'; readonly works: boolean }
+  /** How long power control takes for an answer at least, whatever it is asked. */
+  | { readonly command: 'power-answers'; readonly afterMs: number };
 
 /** The answer to every request but `status`. */
 export interface LabOutcome {

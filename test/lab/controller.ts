@@ -9,6 +9,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { connect, createServer as createSocketServer, type Socket } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
 import type { LabOutcome, LabRefusal, LabRequest, LabSpecification, LabStatus } from './contract.ts';
 import { type Fault, faultsBetween, withFaults } from './faults.ts';
@@ -23,6 +24,7 @@ class Controller {
   readonly #machines: readonly RunningMachine[];
   #faults: readonly Fault[] = [];
   #fencingWorks = true;
+  #powerAnswersAfterMs = 0;
 
   constructor(directory: LabDirectory, specification: LabSpecification) {
     this.#directory = directory;
@@ -131,30 +133,36 @@ class Controller {
       case 'fencing':
         this.#fencingWorks = request.works;
         return outcome(request.works ? 'power control works again' : 'power control fails from now on');
+      case 'power-answers':
+        this.#powerAnswersAfterMs = request.afterMs;
+        return outcome(`power control takes ${request.afterMs} ms for an answer`);
     }
   }
 
   /** The power controller's own small protocol, answered in words that a shell script can use. */
   async #answerPower(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [, , name, action] = (request.url ?? '').split('/');
-    const say = (status: number, text: string) =>
+    const earliest = pause(this.#powerAnswersAfterMs);
+    const say = async (status: number, text: string): Promise<void> => {
+      await earliest;
       response.writeHead(status, { 'content-type': 'text/plain' }).end(`${text}\n`);
-    if (!this.#fencingWorks) return void say(503, 'the power controller does not answer (pnpm lab mend-fencing)');
+    };
+    if (!this.#fencingWorks) return say(503, 'the power controller does not answer (pnpm lab mend-fencing)');
     if (name === undefined) {
       const nodes = this.#machines.filter(({ machine }) => machine.kind === 'node');
-      return void say(200, nodes.map(({ machine }) => `${machine.name},${machine.id}`).join('\n'));
+      return say(200, nodes.map(({ machine }) => `${machine.name},${machine.id}`).join('\n'));
     }
     const machine = this.#machines.find((each) => each.machine.name === name && each.machine.kind === 'node');
-    if (!machine) return void say(404, `there is no plug ${name}`);
-    if (request.method === 'GET') return void say(200, machine.isSeenOff(await portsUp()) ? 'OFF' : 'ON');
+    if (!machine) return say(404, `there is no plug ${name}`);
+    if (request.method === 'GET') return say(200, machine.isSeenOff(await portsUp()) ? 'OFF' : 'ON');
     if (action === 'on') {
       if (machine.power === 'off') await machine.switchOn();
-      return void say(200, `${name} is on`);
+      return say(200, `${name} is on`);
     }
-    if (action !== 'off' && action !== 'reboot') return void say(404, `there is no action ${action}`);
+    if (action !== 'off' && action !== 'reboot') return say(404, `there is no action ${action}`);
     await machine.cutPower();
-    if (!machine.isSeenOff(await portsUp())) return void say(500, `${name} is not seen to be off`);
-    say(200, `${name} is off: its ports are down and none of its processes is left`);
+    if (!machine.isSeenOff(await portsUp())) return say(500, `${name} is not seen to be off`);
+    await say(200, `${name} is off: its ports are down and none of its processes is left`);
     if (action === 'reboot') await machine.switchOn();
   }
 

@@ -2,17 +2,21 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
 
+/** How long a state may take to come about: generous, because a slow machine is no failure. `NYX_TEST_PATIENCE` times that on a busier one. */
+export const DEADLINE_MS = 120_000 * Number(process.env.NYX_TEST_PATIENCE ?? 1);
+
 const LOOK_EVERY_MS = 20;
 
 /**
  * Resolves with the first result of `look` that is neither `null`, `undefined` nor `false`. Rejects with
- * NYX_LAB_DEADLINE after `deadlineMs`; `what` then names what was awaited, and `instead` what was there.
+ * NYX_LAB_DEADLINE after `deadlineMs`; `what` then names what was awaited, and `instead` what was there. `everyMs` is for looks that cost what is looked at its time.
  */
 export async function waitFor<Result>(
   what: string,
   deadlineMs: number,
   look: () => Promise<Result | null | undefined | false> | Result | null | undefined | false,
   instead: () => Promise<string> | string = () => '',
+  everyMs = LOOK_EVERY_MS,
 ): Promise<Result> {
   const until = performance.now() + deadlineMs;
   for (;;) {
@@ -22,6 +26,6 @@ export async function waitFor<Result>(
       const seen = await instead();
       throw new NyxError('NYX_LAB_DEADLINE', `${what}: not within ${deadlineMs / 1000} s${seen ? `; ${seen}` : ''}`);
     }
-    await pause(LOOK_EVERY_MS);
+    await pause(everyMs);
   }
 }

@@ -3,8 +3,12 @@
  * The command line, the demo, the measurement and the tests are all written against this.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { createReadStream, readFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { join } from 'node:path';
 import { type ApiClient, createApiClient } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
 import type { LabOutcome, LabRefusal, LabRequest, LabSpecification, LabStatus, MachineStatus } from './contract.ts';
@@ -91,6 +95,35 @@ export class Lab {
     );
   }
 
+  /**
+   * Lets programs of this host reach what the client reaches: gives the port of 127.0.0.1 that leads to `host` and `port` there. The door is open until
+   * `signal` aborts.
+   */
+  async openDoor(host: string, port: number, signal: AbortSignal): Promise<number> {
+    const path = `/run/door-${randomUUID()}.sock`;
+    const keeper = join(import.meta.dirname, 'door-keeper.ts');
+    const client = await this.machine('client');
+    const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
+    if (!inside) throw this.#notUp();
+    const options: SpawnOptions = { stdio: ['pipe', 'pipe', 'inherit'] };
+    const child = await this.spawnIn('client', [process.execPath, keeper, path, host, String(port)], options);
+    if (child.stdout) await once(child.stdout, 'data');
+    const server = createServer((outer) => {
+      const inner = connect({ path: `/proc/${inside.pid}/root/proc/${client.pid}/root${path}` });
+      for (const socket of [outer, inner]) socket.on('error', () => outer.destroy());
+      outer.on('close', () => inner.destroy());
+      inner.on('close', () => outer.destroy());
+      outer.pipe(inner).pipe(outer);
+    });
+    server.listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    signal.addEventListener('abort', () => {
+      server.close();
+      child.stdin?.end();
+    });
+    return (server.address() as AddressInfo).port;
+  }
+
   /** Runs a command inside a machine to its end. */
   async exec(machine: string, command: readonly string[], input = ''): Promise<CommandResult> {
     const child = await this.spawnIn(machine, command, { stdio: ['pipe', 'pipe', 'pipe'] });
@@ -135,7 +168,13 @@ export class Lab {
   async #call(request: LabRequest): Promise<unknown> {
     this.#requireRecord();
     const { status, body } = await new Promise<{ status: number; body: string }>((resolve, reject) => {
-      const outgoing = httpRequest({ socketPath: this.directory.controlSocket, path: '/', method: 'POST' });
+      // A connection of its own: one that is kept for the next request may be closed by the controller just then.
+      const outgoing = httpRequest({
+        socketPath: this.directory.controlSocket,
+        path: '/',
+        method: 'POST',
+        agent: false,
+      });
       outgoing.on('response', (answer) => {
         let text = '';
         answer.on('data', (chunk) => {

@@ -59,7 +59,9 @@ async function carryOut(invocation: Exclude<Invocation, { command: 'exec' | 'hel
       await requirePackages({ ask: true });
       // Loaded when needed: it brings the ring's sources with it, which would slow every other command down.
       const { bringUp } = await import('./bring-up.ts');
+      const { buildConsole } = await import('../../deploy/build/console.ts');
       const { nodes, fencingTakesSeconds } = invocation;
+      await buildConsole();
       await bringUp(directory, { nodes, fencingTakesSeconds, owned: false, ...configuration, ...service });
       const status = await lab.status();
       return { value: status, words: `${describeStatus(status)}\nnext: pnpm lab exec nyx-primary -- nyxctl status` };

@@ -2,10 +2,13 @@
  * A lab that belongs to one run of a script: it ends with the script, whatever ends that, and what an
  * earlier run left is cleared first.
  */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { waitFor } from './deadline.ts';
 import { Lab } from './lab-client.ts';
-import type { LabDirectory } from './lab-directory.ts';
+import { LabDirectory } from './lab-directory.ts';
 import { ancestors, commandLineOf, isRunning, signalProcess } from './processes.ts';
 
 const PREDECESSOR_DEADLINE_MS = 10_000;
@@ -55,6 +58,26 @@ export function leaveNothing(directory: LabDirectory, first: () => void): () => 
   }
   process.on('exit', first);
   return leave;
+}
+
+/**
+ * Runs `act` with a directory for a lab of its own, so that a lab that is up goes on beside it, and takes that lab down afterwards,
+ * whatever ends this process. `purpose` is a word for the directory's name.
+ */
+export async function withOwnLab<Result>(
+  purpose: string,
+  act: (directory: LabDirectory) => Promise<Result>,
+): Promise<Result> {
+  endWithParents();
+  const parent = mkdtempSync(join(tmpdir(), `nyx-${purpose}-`));
+  const directory = new LabDirectory(join(parent, 'lab'));
+  const leave = leaveNothing(directory, () => {});
+  process.on('exit', () => rmSync(parent, { recursive: true, force: true }));
+  try {
+    return await act(directory);
+  } finally {
+    await leave();
+  }
 }
 
 /**

@@ -49,9 +49,30 @@ const SOFTWARE: readonly Need[] = [
   { package: 'apache2', programs: ['apache2'] },
   { package: 'pacemaker-resource-agents', programs: ['/usr/lib/ocf/resource.d/pacemaker/ping'] },
   { package: 'bc', programs: ['bc'] },
+  // Hosts of their own, with power control as in the field.
+  { package: 'systemd', programs: ['/lib/systemd/systemd'] },
+  { package: 'fence-agents', programs: ['fence_ipmilan'] },
+  { package: 'ipmitool', programs: ['ipmitool'] },
+  { package: 'openipmi', programs: ['ipmi_sim'] },
+  // Who looks at the console.
+  { package: 'chromium', programs: ['chromium'] },
+  // What reads the metrics and the alert rules.
+  { package: 'prometheus', programs: ['promtool'] },
   // What the package of Nyx is built with.
   { package: 'debhelper', programs: ['dh'] },
   { package: 'lintian', programs: ['lintian'] },
+  { package: 'rpm', programs: ['rpmbuild'] },
+  // Nodes in containers, where there is no registry with an image of Debian.
+  { package: 'docker.io', programs: ['docker', 'dockerd'] },
+  { package: 'debootstrap', programs: ['debootstrap'] },
+];
+
+/** What Nyx is measured beside. */
+const PEERS: readonly Need[] = [
+  { package: 'keepalived', programs: ['keepalived'] },
+  { package: 'corosync', programs: ['corosync'] },
+  { package: 'pacemaker', programs: ['pacemakerd'] },
+  { package: 'pacemaker-cli-utils', programs: ['crm_mon', 'crm_resource', 'crm_standby'] },
 ];
 
 const SEARCH_PATH = [
@@ -83,8 +104,8 @@ export function findProgram(name: string): string | null {
 }
 
 /** The Debian packages with programs that this machine lacks, in a fixed order; with `software`, of what the tests run too. */
-export function missingPackages(software = false): readonly string[] {
-  return [...NEEDS, ...(software ? SOFTWARE : [])]
+export function missingPackages(software = false, peers = false): readonly string[] {
+  return [...NEEDS, ...(software ? SOFTWARE : []), ...(peers ? PEERS : [])]
     .filter(({ programs }) => programs.some((program) => findProgram(program) === null))
     .map((need) => need.package);
 }
@@ -107,12 +128,12 @@ export function missingPackagesError(packages: readonly string[]): NyxError {
 }
 
 /**
- * Makes sure that every package is there. As root on Debian it installs what is missing, after a question
+ * Makes sure that every package is there, with `peers` those of other cluster managers too. As root on Debian it installs what is missing, after a question
  * where `ask` is set and both ends are a terminal. Otherwise rejects with NYX_LAB_MISSING_PACKAGES, whose remedy is the
  * line to run. Speaks on standard error alone.
  */
-export async function requirePackages(options: { readonly ask: boolean }): Promise<void> {
-  const missing = missingPackages();
+export async function requirePackages(options: { readonly ask: boolean; readonly peers?: boolean }): Promise<void> {
+  const missing = missingPackages(false, options.peers);
   if (missing.length === 0) return;
   if (process.getuid?.() !== 0 || findProgram('apt-get') === null) throw missingPackagesError(missing);
   process.stderr.write(`The lab needs these Debian packages: ${missing.join(' ')}\n`);

@@ -24,7 +24,8 @@ export class WatchSession {
   #pages: PageAnswer[] = [];
   #complaint: string | null = null;
 
-  private constructor(child: ChildProcess) {
+  /** `child` prints what `client-watch.ts` does, until its standard input is closed. */
+  constructor(child: ChildProcess) {
     this.#child = child;
     child.stdin?.on('error', () => {});
     if (child.stdout) createInterface({ input: child.stdout }).on('line', (line) => this.#take(line));

@@ -34,7 +34,7 @@ const PATIENT_TIMING = {
   'token-timeout': '90s',
   'token-retransmit': '15s',
   'join-timeout': '5s',
-  'consensus-timeout': '120s',
+  'consensus-timeout': '100s',
   'merge-interval': '20s',
 };
 

@@ -37,6 +37,7 @@ const PACKAGES = [
   'psmisc',
   'kmod',
   'curl',
+  'dmsetup',
   'drbd-utils',
   'e2fsprogs',
   'fence-agents',
@@ -57,6 +58,7 @@ const TOOLS = {
   depmod: 'kmod',
   ssh: 'openssh-client',
   busybox: 'busybox-static',
+  curl: 'curl',
   ipmi_sim: 'openipmi',
 };
 
@@ -80,6 +82,13 @@ export interface Image {
   /** The private key that root of every machine accepts. */
   readonly sshKey: string;
 }
+
+/** The networks that a machine may have an adapter for, as its interfaces are called. */
+const INTERFACES = ['management', 'link0', 'link1', 'service', 'boards'] as const;
+
+/** The address of the adapter, by which its interface gets its name. `index` is the machine's. */
+export const macAddress = (network: (typeof INTERFACES)[number], index: 0 | 1): string =>
+  `52:54:00:00:0${INTERFACES.indexOf(network)}:0${index + 1}`;
 
 const ERROR_LINES = 15;
 
@@ -191,7 +200,13 @@ function configureRoot(root: string, publicKey: string): void {
     writeFileSync(join(root, path), text);
   };
   write('etc/fstab', '');
-  write('etc/systemd/network/10-management.network', '[Match]\nName=eth0\n[Network]\nAddress=10.0.2.15/24\n');
+  for (const name of INTERFACES) {
+    const addresses = `${macAddress(name, 0)} ${macAddress(name, 1)}`;
+    write(`etc/systemd/network/50-${name}.link`, `[Match]\nMACAddress=${addresses}\n[Link]\nName=${name}\n`);
+  }
+  // The emulated USB adapter is known to two drivers, and this one gives it another address each time.
+  write('etc/modprobe.d/usb-adapter.conf', 'blacklist cdc_subset\n');
+  write('etc/systemd/network/10-management.network', '[Match]\nName=management\n[Network]\nAddress=10.0.2.15/24\n');
   mkdirSync(join(root, 'root/.ssh'), { recursive: true, mode: 0o700 });
   write('root/.ssh/authorized_keys', publicKey);
   write('etc/ssh/sshd_config.d/machines.conf', 'UseDNS no\nPrintMotd no\n');

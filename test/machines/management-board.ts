@@ -3,11 +3,10 @@
  * `fence_ipmilan` and `ipmitool` are the real ones. The power itself is switched by the power control.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CACHE, REPOSITORY } from './image.ts';
 
-const CHASSIS_CONTROL = join(REPOSITORY, 'test/machines/chassis-control');
+const CHASSIS_CONTROL = join(import.meta.dirname, 'chassis-control');
 
 /** A board whose only part is its controller. */
 const CONTROLLER = `mc_setbmc 0x20
@@ -18,18 +17,22 @@ mc_enable 0x20
 export interface BoardOptions {
   /** The name of the machine. */
   readonly name: string;
-  /** On the loopback address. */
+  readonly address: string;
   readonly port: number;
-  /** Where the power control listens on the loopback address. */
-  readonly powerPort: number;
+  /** The power of the machine: options of `curl`, and the address at which the power control knows it. */
+  readonly power: string;
+  /** A directory of its own. */
+  readonly directory: string;
+  /** The words that run what follows them where the address is. */
+  readonly enter?: readonly string[];
   readonly user: string;
   readonly password: string;
 }
 
-const configuration = ({ name, port, powerPort, user, password }: BoardOptions): string => `name "${name}"
+const configuration = ({ name, address, port, power, user, password }: BoardOptions): string => `name "${name}"
 set_working_mc 0x20
   startlan 1
-    addr 127.0.0.1 ${port}
+    addr ${address} ${port}
     priv_limit admin
     allowed_auths_callback none md2 md5 straight
     allowed_auths_user none md2 md5 straight
@@ -37,28 +40,26 @@ set_working_mc 0x20
     allowed_auths_admin none md2 md5 straight
     guid a123456789abcdefa123456789abcde1
   endlan
-  chassis_control "${CHASSIS_CONTROL} http://127.0.0.1:${powerPort}/machines/${name}"
+  chassis_control "${CHASSIS_CONTROL} '${power}'"
   user 1 true "" "" user 10 none md2 md5 straight
   user 2 true "${user}" "${password}" admin 10 none md2 md5 straight
 `;
 
 export class ManagementBoard {
   readonly #process: ChildProcess;
-  readonly #directory: string;
-
   constructor(options: BoardOptions) {
-    this.#directory = join(CACHE, 'run', `board-${options.name}-${process.pid}`);
-    mkdirSync(this.#directory, { recursive: true });
-    const [settings, parts] = [join(this.#directory, 'board.conf'), join(this.#directory, 'board.emu')];
+    const { directory, enter = [] } = options;
+    mkdirSync(directory, { recursive: true });
+    const [settings, parts] = [join(directory, 'board.conf'), join(directory, 'board.emu')];
     writeFileSync(settings, configuration(options));
     writeFileSync(parts, CONTROLLER);
-    const words = ['--nostdio', '--nopersist', '-c', settings, '-f', parts, '-s', this.#directory];
-    this.#process = spawn('ipmi_sim', words, { stdio: 'ignore' });
+    const words = ['ipmi_sim', '--nostdio', '--nopersist', '-c', settings, '-f', parts, '-s', directory];
+    const [program = '', ...rest] = [...enter, ...words];
+    this.#process = spawn(program, rest, { stdio: 'ignore' });
     process.once('exit', () => this.#process.kill('SIGKILL'));
   }
 
   close(): void {
     this.#process.kill('SIGKILL');
-    rmSync(this.#directory, { recursive: true, force: true });
   }
 }

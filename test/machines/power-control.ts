@@ -1,28 +1,42 @@
 /**
- * Switches virtual machines off and on for the fence agent inside them, as a management board does for a host. A machine
+ * Switches machines off and on for the fence agents inside them, as a management board does for a host. A machine
  * counts as off once its process has ended: that was seen, not assumed.
  */
 import { createServer, type Server } from 'node:http';
-import type { VirtualMachine } from './virtual-machine.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+
+/** What has power that can be cut. */
+export interface PoweredMachine {
+  readonly name: string;
+  readonly isRunning: boolean;
+  powerOn(): void;
+  /** Settles once nothing of it runs any more. */
+  powerOff(): Promise<void>;
+}
 
 export class PowerControl {
-  readonly #machines = new Map<string, VirtualMachine>();
+  readonly #machines = new Map<string, PoweredMachine>();
   readonly #server: Server;
+  /** How long each answer takes: management boards are slow. */
+  answersAfterMs = 0;
 
-  /** Answers on the loopback address at `port`. */
-  constructor(port: number) {
+  /** Answers at a port of the loopback address, or at a path. */
+  constructor(at: number | string) {
     this.#server = createServer(async (request, response) => {
+      await pause(this.answersAfterMs);
       const [, first = '', name = '', action = ''] = (request.url ?? '').split('/');
       const { status, text } = await this.#answer(first, name, action).catch((error: unknown) => ({
         status: 500,
         text: String(error),
       }));
       response.writeHead(status, { 'content-type': 'text/plain', connection: 'close' }).end(`${text}\n`);
-    }).listen(port, '127.0.0.1');
+    });
+    if (typeof at === 'number') this.#server.listen(at, '127.0.0.1');
+    else this.#server.listen(at);
   }
 
   /** Gives power over a machine, in the place of an earlier one of its name. */
-  take(machine: VirtualMachine): void {
+  take(machine: PoweredMachine): void {
     this.#machines.set(machine.name, machine);
   }
 

@@ -8,6 +8,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { StatusView } from '@nyx/crm/contract';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { REPOSITORY } from './image.ts';
 import { installNyx } from './installed-machine.ts';
@@ -39,7 +40,7 @@ resources:
         ${SLOW_OPERATIONS}
       res_ip:
         agent: ocf:heartbeat:IPaddr2
-        parameters: { ip: ${SERVICE_ADDRESS}, cidr_netmask: "24", nic: eth3 }
+        parameters: { ip: ${SERVICE_ADDRESS}, cidr_netmask: "24", nic: service }
         ${SLOW_OPERATIONS}
       res_nginx:
         agent: ocf:heartbeat:nginx
@@ -84,11 +85,11 @@ async function setUp(machine: VirtualMachine, index: number, key: Buffer): Promi
   await installNyx(machine, CONFIGURATION, key);
   await machine.must('mkdir -p /srv/nyx /srv/page; hostname >/srv/page/index.html');
   for (const [link, network] of [
-    ['eth1', '12.0.1'],
-    ['eth2', '10.77.1'],
-    ['eth3', '192.168.2'],
+    ['link0', '12.0.1'],
+    ['link1', '10.77.1'],
+    ['service', '192.168.2'],
   ]) {
-    const host = link === 'eth3' ? 121 + index : 1 + index;
+    const host = link === 'service' ? 121 + index : 1 + index;
     await machine.must(`ip link set ${link} up; ip address add ${network}.${host}/24 dev ${link}`);
   }
   await machine.write('/etc/hosts', '127.0.0.1 localhost\n12.0.1.1 nyx-primary\n12.0.1.2 nyx-secondary\n');
@@ -188,12 +189,14 @@ async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine)
   report('nobody was fenced', !(await other.must('nyxctl events --json')).includes('fencing-started'));
 }
 
+/** Both rings are one, and both managers have the state: one that has not waits for the other before it does anything alone. */
 const bothMembers = (machine: VirtualMachine): Promise<void> =>
   eventually('both are members', async () => {
-    const { status, stdout } = await machine.run('nyxctl ring --json');
+    const { status, stdout } = await machine.run('nyxctl status --json');
     if (status !== 0) return false;
-    const ring = JSON.parse(stdout) as { state: string; membership: { configuration: { members: unknown[] } | null } };
-    return ring.state === 'operational' && ring.membership.configuration?.members.length === 2;
+    const { manager, nodes } = JSON.parse(stdout) as StatusView;
+    const takesPart = manager.state === 'in-charge' || manager.state === 'member';
+    return takesPart && nodes.length === 2 && nodes.every(({ state }) => state === 'online');
   });
 
 /** A machine that stands still is fenced, and its service is taken over; the journal tells of both. */

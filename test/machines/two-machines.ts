@@ -52,6 +52,8 @@ export async function runOnTwoMachines(
   }
   if (failureCount() > 0) {
     for (const each of booted.filter((machine) => machine.isRunning)) {
+      // One that was frozen would not answer.
+      each.thaw();
       const { stdout } = await each.run('journalctl -b -u nyxd --no-pager | tail -n 60');
       process.stderr.write(`--- ${each.name}\n${stdout}`);
     }

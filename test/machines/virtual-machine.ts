@@ -1,11 +1,14 @@
 /** Boots virtual machines from an image, joins them by networks of their own, and runs commands in them. */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, openSync, rmSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CACHE, type Image } from './image.ts';
+import { CACHE, type Image, macAddress } from './image.ts';
+import { MachineMonitor } from './machine-monitor.ts';
 
-/** The networks that join the machines: two links and the service's, as `eth1`, `eth2` and `eth3`. */
-export const NETWORKS = ['link0', 'link1', 'service'] as const;
+/** The networks that join the machines: two links and the service's. */
+const NETWORKS = ['link0', 'link1', 'service'] as const;
+/** The second link's adapter is on USB, and may be pulled out. */
+const USB_NETWORK = 'link1';
 
 /** Where a machine finds its power control, on its management network. */
 export const POWER_ADDRESS = '10.0.2.100';
@@ -55,6 +58,7 @@ let sequence = 0;
 /** From one power-on to the next. */
 interface Boot {
   readonly process: ChildProcess;
+  readonly monitor: MachineMonitor;
   readonly sshArguments: readonly string[];
 }
 
@@ -79,9 +83,10 @@ export class VirtualMachine {
   #start(): Boot {
     const sshPort = this.#options.portBase + this.#options.index;
     const console = openSync(this.consoleLog, 'a');
-    const child = spawn('qemu-system-x86_64', qemuArguments(this.#options, this.#overlay, sshPort), {
-      stdio: ['ignore', console, console],
+    const child = spawn('qemu-system-x86_64', qemuArguments(this.#options, this.#overlay, sshPort, this.consoleLog), {
+      stdio: ['pipe', 'pipe', console],
     });
+    closeSync(console);
     // However this process ends, no machine outlives it.
     process.once('exit', () => child.kill('SIGKILL'));
     const options = [
@@ -99,7 +104,7 @@ export class VirtualMachine {
       ...options.flatMap((option) => ['-o', option]),
       'root@127.0.0.1',
     ];
-    return { process: child, sshArguments };
+    return { process: child, monitor: new MachineMonitor(child), sshArguments };
   }
 
   /** Where what the machine prints is kept while it runs. */
@@ -157,6 +162,21 @@ export class VirtualMachine {
     this.#boot.process.kill('SIGSTOP');
   }
 
+  /** Lets it go on, as if no time had passed. */
+  thaw(): void {
+    this.#boot.process.kill('SIGCONT');
+  }
+
+  /** Pulls the adapter of the second link out. */
+  async unplugUsb(): Promise<void> {
+    await this.#boot.monitor.execute('device_del', { id: USB_NETWORK });
+  }
+
+  /** Plugs the same adapter in again. */
+  async plugUsbIn(): Promise<void> {
+    await this.#boot.monitor.execute('device_add', usbAdapter(this.#options.index));
+  }
+
   /** Ends the machine as a power cut does; settles once its process is gone. */
   async powerOff(): Promise<void> {
     if (!this.isRunning) return;
@@ -177,22 +197,27 @@ export class VirtualMachine {
   }
 }
 
-function qemuArguments(options: MachineOptions, overlay: string, sshPort: number): string[] {
+const usbAdapter = (index: 0 | 1): Readonly<Record<string, string>> => ({
+  ...{ driver: 'usb-net', id: USB_NETWORK, netdev: USB_NETWORK, mac: macAddress(USB_NETWORK, index) },
+});
+
+function qemuArguments(options: MachineOptions, overlay: string, sshPort: number, consoleLog: string): string[] {
   const { name, index, image, secondDisk, portBase } = options;
   const kernelLine = `console=ttyS0 net.ifnames=0 mitigations=off quiet systemd.hostname=${name}`;
   const networks = NETWORKS.flatMap((network, position) => {
     // Datagrams need no connection: either side may come, go and be replaced.
     const port = (side: number): string => `127.0.0.1:${portBase + 10 + 2 * position + side}`;
     const sides = `udp=${port(1 - index)},localaddr=${port(index)}`;
-    const address = `52:54:00:00:0${position + 1}:0${index + 1}`;
-    return [
-      ...['-netdev', `socket,id=${network},${sides}`],
-      ...['-device', `virtio-net-pci,netdev=${network},mac=${address}`],
-    ];
+    const adapter =
+      network === USB_NETWORK
+        ? JSON.stringify(usbAdapter(index))
+        : `virtio-net-pci,netdev=${network},mac=${macAddress(network, index)}`;
+    return [...['-netdev', `socket,id=${network},${sides}`], ...['-device', adapter]];
   });
   return [
     ...['-accel', 'tcg', '-m', String(MEMORY_MB), '-smp', '1', '-display', 'none', '-monitor', 'none'],
-    ...['-serial', 'stdio', '-no-reboot'],
+    ...['-qmp', 'stdio', '-chardev', `file,id=console,path=${consoleLog},append=on`, '-serial', 'chardev:console'],
+    ...['-no-reboot', '-device', 'qemu-xhci'],
     ...['-kernel', image.kernel, '-initrd', image.initialRamDisk, '-append', kernelLine],
     ...['-drive', `file=${overlay},if=virtio,format=qcow2,cache=unsafe`],
     ...['-drive', `file=${secondDisk},if=virtio,format=raw,readonly=on`],
@@ -201,7 +226,7 @@ function qemuArguments(options: MachineOptions, overlay: string, sshPort: number
       `user,id=management,restrict=on,hostfwd=tcp:127.0.0.1:${sshPort}-10.0.2.15:22,` +
         `guestfwd=tcp:${POWER_ADDRESS}:80-cmd:busybox nc 127.0.0.1 ${options.powerPort}`,
     ],
-    ...['-device', 'virtio-net-pci,netdev=management'],
+    ...['-device', `virtio-net-pci,netdev=management,mac=${macAddress('management', index)}`],
     ...networks,
     ...(options.devices ?? []),
   ];

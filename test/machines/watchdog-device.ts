@@ -66,7 +66,7 @@ async function scenario(machine: VirtualMachine): Promise<void> {
   report('the driver is there', true, await ofDevice(machine, 'identity'));
   await installNyx(machine, CONFIGURATION, clusterKey());
   await machine.write('/etc/systemd/system/nyxd.service.d/no-watchdog.conf', NO_SERVICE_WATCHDOG);
-  await machine.must('systemctl daemon-reload; ip link set eth1 up; ip address add 12.0.1.1/24 dev eth1');
+  await machine.must('systemctl daemon-reload; ip link set link0 up; ip address add 12.0.1.1/24 dev link0');
   const { status, stderr } = await machine.run('systemctl start nyxd.service');
   report('the service starts', status === 0, stderr.trim());
   await isArmed(machine);

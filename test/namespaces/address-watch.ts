@@ -2,8 +2,9 @@
  * Watches on which nodes the service's address is, by the kernel's own notifications, so that two holders at
  * one moment cannot go unseen between two looks.
  */
-import type { ChildProcess } from 'node:child_process';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import { endCommand } from '../lab/lab-client.ts';
 import { SERVICE_ADDRESS } from '../lab/topology.ts';
@@ -15,28 +16,47 @@ export interface Holding {
   toMs: number | null;
 }
 
+/** Where commands run among the network interfaces of a node. */
+export interface WatchedNodes {
+  readonly nodes: readonly string[];
+  spawnIn(node: string, command: readonly string[], options: SpawnOptions): Promise<ChildProcess> | ChildProcess;
+  /** When the power of the node was last cut without anybody taking its addresses away, in milliseconds since the epoch. */
+  offAtMs(node: string): Promise<number | null>;
+}
+
 export class AddressWatch {
-  readonly #session: ClusterSession;
+  readonly #watched: WatchedNodes;
   readonly #children: ChildProcess[] = [];
   readonly #holdings: Holding[] = [];
 
-  private constructor(session: ClusterSession) {
-    this.#session = session;
+  private constructor(watched: WatchedNodes) {
+    this.#watched = watched;
   }
 
-  /** Watches every node that is on; a node that boots later is not watched. */
-  static async begin(session: ClusterSession): Promise<AddressWatch> {
-    const watch = new AddressWatch(session);
-    for (const node of session.nodes) await watch.#watchNode(node);
+  /** Watches every node of the lab that is on; a node that boots later is not watched. */
+  static begin({ lab, nodes }: ClusterSession): Promise<AddressWatch> {
+    return AddressWatch.on({
+      nodes,
+      spawnIn: (node, command, options) => lab.spawnIn(node, command, options),
+      offAtMs: async (node) => {
+        const { offAtMs, boots } = await lab.machine(node);
+        return boots > 0 ? offAtMs : null;
+      },
+    });
+  }
+
+  static async on(watched: WatchedNodes): Promise<AddressWatch> {
+    const watch = new AddressWatch(watched);
+    for (const node of watched.nodes) await watch.#watchNode(node);
     return watch;
   }
 
   /** The pairs of holdings on two nodes that overlapped in time: empty where all is well. Ends the watch. */
   async overlaps(): Promise<readonly (readonly [Holding, Holding])[]> {
     for (const holding of this.#holdings) {
-      const { offAtMs, boots } = await this.#session.lab.machine(holding.node);
+      const offAtMs = await this.#watched.offAtMs(holding.node);
       // What a node had when its power was cut it has no more, although its kernel told nobody.
-      if (holding.toMs === null && offAtMs !== null && offAtMs >= holding.fromMs && boots > 0) holding.toMs = offAtMs;
+      if (holding.toMs === null && offAtMs !== null && offAtMs >= holding.fromMs) holding.toMs = offAtMs;
     }
     for (const child of this.#children) endCommand(child);
     const end = ({ toMs }: Holding) => toMs ?? Number.POSITIVE_INFINITY;
@@ -50,13 +70,13 @@ export class AddressWatch {
 
   async #watchNode(node: string): Promise<void> {
     const monitor = ['ip', '-tshort', '-oneline', 'monitor', 'address'];
-    const child = await this.#session.lab.spawnIn(node, ['env', 'TZ=UTC', ...monitor], {
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
+    const read = { stdio: ['ignore', 'pipe', 'ignore'] } satisfies SpawnOptions;
+    const child = await this.#watched.spawnIn(node, ['env', 'TZ=UTC', ...monitor], read);
     this.#children.push(child);
     if (child.stdout) createInterface({ input: child.stdout }).on('line', (line) => this.#take(node, line));
-    const { stdout } = await this.#session.lab.exec(node, ['ip', '-oneline', '-4', 'address']);
-    if (stdout.includes(`${SERVICE_ADDRESS}/`)) this.#holdings.push({ node, fromMs: Date.now(), toMs: null });
+    const now = await this.#watched.spawnIn(node, ['ip', '-oneline', '-4', 'address'], read);
+    const addresses = now.stdout ? await text(now.stdout) : '';
+    if (addresses.includes(`${SERVICE_ADDRESS}/`)) this.#holdings.push({ node, fromMs: Date.now(), toMs: null });
   }
 
   #take(node: string, line: string): void {

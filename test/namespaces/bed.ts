@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import type { BringUpOptions } from '../lab/bring-up.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
+import { DEADLINE_MS } from '../lab/deadline.ts';
 import { LabDirectory } from '../lab/lab-directory.ts';
+import { HostSite } from './host-site.ts';
 
-/** How long a state may take to come about: generous, because a slow machine is no failure. `NYX_TEST_PATIENCE` times that on a busier one. */
-export const DEADLINE_MS = 120_000 * Number(process.env.NYX_TEST_PATIENCE ?? 1);
+export { DEADLINE_MS };
 
 // Longer than the deadlines of the states that a test waits for, so that it is they who say what was missing.
 vi.setConfig({ testTimeout: 10 * DEADLINE_MS, hookTimeout: 5 * DEADLINE_MS });
@@ -39,6 +40,34 @@ export function useCluster(
     if (!session) throw new Error('the cluster is not up');
     return session;
   };
+}
+
+/** Returns how to get at hosts with systemd from within a test. They are off, and there for one `describe`. */
+export function useHosts(hostCount = 2): () => HostSite {
+  let site: HostSite | null = null;
+  beforeAll(async () => {
+    site = await HostSite.begin(hostCount);
+  });
+  afterAll(() => site?.end());
+  return () => {
+    if (!site) throw new Error('the hosts are not there');
+    return site;
+  };
+}
+
+/** Cuts all links between two nodes, and mends them after so long: how long it lasts is what such a fault is. */
+export async function cutLinksFor({ lab, nodes }: ClusterSession, durationMs: number): Promise<void> {
+  const [node = '', peer = ''] = nodes;
+  await lab.request({
+    command: 'fault',
+    node,
+    peer,
+    networks: ['link-0', 'link-1'],
+    percent: 100,
+    oneWay: false,
+  });
+  await new Promise((resolve) => setTimeout(resolve, durationMs));
+  await lab.heal();
 }
 
 /** The node that is not `node`, of two. */

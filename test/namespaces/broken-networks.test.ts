@@ -1,29 +1,39 @@
 import { describe, expect, it } from 'vitest';
+import { clusterConfiguration } from '../lab/cluster-files.ts';
+import type { ClusterSession } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
 import { NETWORKS } from '../lab/topology.ts';
 import { AddressWatch } from './address-watch.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
+const untilAllWarn = (session: ClusterSession, expected: boolean) =>
+  waitFor(`${expected ? 'a' : 'no'} warning about the networks on every node`, DEADLINE_MS, async () => {
+    const statuses = await session.statuses();
+    const warned = statuses.map(({ warnings }) => warnings.some(({ code }) => code === 'NYX_CLUSTER_NETWORK_BROKEN'));
+    return warned.length === session.nodes.length && warned.every((each) => each === expected);
+  });
+
 describe.skipIf(!canMakeNodes)('a cluster whose active node has broken networks', () => {
   const cluster = useCluster();
 
-  it('says on every node that clients cannot reach the service, until they can', async () => {
+  it('says so on every node, serves from the other one, and has a way back once they are in order', async () => {
     const session = cluster();
     const active = await session.activeNode();
-    const untilAllWarn = (expected: boolean) =>
-      waitFor(`${expected ? 'a' : 'no'} warning about the networks on every node`, DEADLINE_MS, async () => {
-        const statuses = await session.statuses();
-        const warned = statuses.map(({ warnings }) =>
-          warnings.some(({ code }) => code === 'NYX_CLUSTER_NETWORK_BROKEN'),
-        );
-        return warned.length === session.nodes.length && warned.every((each) => each === expected);
-      });
-    await untilAllWarn(false);
+    const runsOn = (wanted: string) =>
+      session.untilStatus(`the service on ${wanted}`, DEADLINE_MS, ({ resources }) =>
+        resources.every(({ state, node }) => state === 'started' && node === wanted),
+      );
+    await untilAllWarn(session, false);
     await outputOf(session, active, 'ip', 'link', 'set', 'enp2s0', 'down');
-    await untilAllWarn(true);
+    await untilAllWarn(session, true);
+    await runsOn(otherThan(session, active));
     await outputOf(session, active, 'ip', 'link', 'set', 'enp2s0', 'up');
-    await untilAllWarn(false);
+    await untilAllWarn(session, false);
+    // What failed there meanwhile bars nothing, and nobody had to clean up.
+    await session.untilStatus('no failure on record', DEADLINE_MS, ({ failures }) => failures.length === 0);
+    await outputOf(session, active, 'nyxctl', 'move', 'nyx-service', active);
+    await runsOn(active);
     await session.untilServing();
   });
 
@@ -40,5 +50,24 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node has broken networks'
     expect(await addresses.overlaps()).toEqual([]);
     await session.lab.heal();
     await session.bringBack(active);
+  });
+});
+
+describe.skipIf(!canMakeNodes)('a cluster whose address finds its interface by itself', () => {
+  const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 }).replace(', nic: enp2s0', '');
+  const cluster = useCluster({ configuration });
+
+  it('knows an adapter again that comes back under another name', async () => {
+    const session = cluster();
+    const other = otherThan(session, await session.activeNode());
+    const rename = async (from: string, to: string): Promise<void> => {
+      await outputOf(session, other, 'ip', 'link', 'set', from, 'down');
+      await untilAllWarn(session, true);
+      await outputOf(session, other, 'ip', 'link', 'set', from, 'name', to);
+      await outputOf(session, other, 'ip', 'link', 'set', to, 'up');
+      await untilAllWarn(session, false);
+    };
+    await rename('enp2s0', 'eth7');
+    await rename('eth7', 'enp2s0');
   });
 });

@@ -78,7 +78,11 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     await runOn(session, first, 'ip link set enp2s0 down');
     const second = await untilAddressed(session, first);
     const name = 'ethmonitor-enp2s0';
-    expect([await attribute(session, first, name), await attribute(session, second, name)]).toEqual(['0', '1']);
+    // The kernel tells of the link at once, and the monitor when it looks next.
+    await waitFor('the attribute of each node', DEADLINE_MS, async () => {
+      const values = [await attribute(session, first, name), await attribute(session, second, name)];
+      return values.join() === '0,1';
+    });
     await runOn(session, first, 'ip link set enp2s0 up');
     await waitFor('a link', DEADLINE_MS, async () => (await attribute(session, first, name)) === '1');
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { waitFor } from '../lab/deadline.ts';
 import { AddressWatch } from './address-watch.ts';
-import { DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
+import { cutLinksFor, DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
@@ -25,6 +25,23 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     const kinds = (await session.eventsAfter(before)).map(({ kind }) => kind);
     expect(kinds).not.toContain('node-lost');
     expect(kinds).not.toContain('operation-started');
+  });
+
+  it.each([360, 900])('for %i ms switches nobody off, and the service runs on', async (cutMs) => {
+    const session = cluster();
+    await session.untilServing();
+    const active = await session.activeNode();
+    const before = (await session.status())?.lastEvent ?? 0;
+    await cutLinksFor(session, cutMs);
+    await session.untilStatus(
+      'both nodes together',
+      DEADLINE_MS,
+      ({ nodes, settled }) => settled && nodes.every(({ state }) => state === 'online'),
+    );
+    expect(await session.activeNode()).toBe(active);
+    const kinds = (await session.eventsAfter(before)).map(({ kind }) => kind);
+    expect(kinds).not.toContain('fencing-started');
+    expect(kinds).not.toContain('fencing-succeeded');
   });
 
   for (const serviceOn of ['nyx-primary', 'nyx-secondary']) {

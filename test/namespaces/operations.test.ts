@@ -88,6 +88,31 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
     await undisturbed();
   });
 
+  it('is trusted on every address by whoever trusts the authority that its key makes, and not by who trusts a former one', async () => {
+    const session = cluster();
+    const [first = '', second = ''] = session.nodes;
+    const authorityOf = (node: string): Promise<string> => outputOf(session, node, 'nyxctl', 'certificate');
+    const former = await authorityOf(first);
+    await outputOf(session, second, 'nyxctl', 'key', 'rotate');
+    const authority = await authorityOf(first);
+    expect(await authorityOf(second)).toBe(authority);
+    expect(authority).not.toBe(former);
+    const ask = (trusted: string, host: string): Promise<string> =>
+      outputOf(
+        session,
+        second,
+        'sh',
+        '-c',
+        'echo "$0" >/tmp/trusted.pem; curl -s --cacert /tmp/trusted.pem "$1" || echo refused',
+        trusted,
+        `https://${host}:2224/healthz`,
+      );
+    for (const host of ['12.0.1.1', '10.77.1.1', '192.168.2.235', 'localhost']) {
+      expect(await ask(authority, host)).toContain('ok');
+      expect(await ask(former, host)).toBe('refused');
+    }
+  });
+
   it('takes the addresses of a link over from the files, says so in the status, and lets a manager come back', async () => {
     const session = cluster();
     const [first = '', second = ''] = session.nodes;

@@ -2,13 +2,11 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { DEADLINE_MS } from './bed.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { useHosts } from './bed.ts';
+import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd, SystemdHost } from './systemd-host.ts';
-
-const REPOSITORY = join(import.meta.dirname, '..', '..');
-const BUILD_DEADLINE_MS = 1_200_000;
+import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
 
 const configuration = (nodes: string): string => `cluster: nyx
 nodes:
@@ -16,48 +14,40 @@ ${nodes}fencing: unfenced
 resources:
   web: { agent: systemd:web }
 `;
-const ALPHA = '  alpha: { id: 1, links: [10.77.1.1] }\n';
-const BETA = '  beta: { id: 2, links: [10.77.1.2] }\n';
+const ONE = '  nyx-primary: { id: 1, links: [192.168.2.121] }\n';
+const OTHER = '  nyx-secondary: { id: 2, links: [192.168.2.122] }\n';
 
-const hasTools = (): boolean => {
-  try {
-    execFileSync('dpkg', ['--status', 'debhelper', 'lintian'], { stdio: 'ignore' });
-    return true;
-  } catch {
-    return false;
-  }
-};
-const reason = reasonAgainstSystemd() ?? (hasTools() ? null : 'debhelper and lintian are not installed');
+const reason = reasonAgainstSystemd() ?? reasonAgainstPackage();
 if (reason !== null) process.stderr.write(`the tests of the package are skipped: ${reason}\n`);
 
 describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
+  const site = useHosts();
   let host: SystemdHost;
   const property = (name: string, unit: string): Promise<string> =>
     host.must(`systemctl show --value --property=${name} ${unit}`);
-  /** What it depends on needs a network, which the host has not: see the test that asks for nothing else. */
-  const install = (version: string): string => `dpkg --force-depends --install /mnt/shared/nyx-${version}.deb`;
+  const install = (version: string): string => `dpkg --install /mnt/shared/nyx-${version}.deb`;
 
   beforeAll(async () => {
-    host = new SystemdHost('alpha');
-    execFileSync(join(REPOSITORY, 'deploy/package'), { stdio: 'pipe', timeout: BUILD_DEADLINE_MS });
+    const built = currentPackage();
+    const { first, shared } = site();
+    host = first;
+    host.powerOn();
     execFileSync('sh', [
       '-euc',
-      `cp "$0"/dist/nyx_*_"$(dpkg --print-architecture)".deb "$1/nyx-now.deb"
+      `cp "$0" "$1/nyx-now.deb"
       dpkg-deb --raw-extract "$1/nyx-now.deb" "$1/later"
       sed -i 's/^Version: .*/Version: 99/' "$1/later/DEBIAN/control"
+      echo '# Another version' >>"$1/later/lib/systemd/system/nyxd.service"
       dpkg-deb -Znone --build "$1/later" "$1/nyx-later.deb"
       rm -r "$1/later"`,
-      REPOSITORY,
-      host.shared,
+      built,
+      shared,
     ]);
-    writeFileSync(join(host.shared, 'nyx.yaml'), configuration(ALPHA));
-    writeFileSync(join(host.shared, 'two.yaml'), configuration(ALPHA + BETA));
-    writeFileSync(join(host.shared, 'web.service'), '[Service]\nExecStart=/bin/sleep infinity\n');
-    await host.until('systemctl list-jobs', DEADLINE_MS);
-    // Machines in containers forbid what the installation of a package starts and stops.
-    await host.must('rm -f /usr/sbin/policy-rc.d');
+    writeFileSync(join(shared, 'nyx.yaml'), configuration(ONE));
+    writeFileSync(join(shared, 'two.yaml'), configuration(ONE + OTHER));
+    writeFileSync(join(shared, 'web.service'), '[Service]\nExecStart=/bin/sleep infinity\n');
+    await host.until('systemctl is-system-running');
   }, BUILD_DEADLINE_MS);
-  afterAll(() => host?.end());
 
   it('depends on nothing that Debian has not', async () => {
     expect(await host.must('apt-get --simulate install /mnt/shared/nyx-now.deb')).toContain('Inst nyx ');
@@ -77,11 +67,12 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
       nyxctl keygen
       systemctl daemon-reload
       systemctl start nyxd.service`);
-    await host.until('systemctl is-active web.service', DEADLINE_MS);
+    await host.until('systemctl is-active web.service');
     const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
     await host.must(install('later'));
     expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
-    await host.until(`nyxctl status --json | grep -q '"state": "started"'`, DEADLINE_MS);
+    expect(await property('NeedDaemonReload', 'nyxd.service')).toBe('no');
+    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
     expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
@@ -94,7 +85,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     const { status, stderr } = await host.run(install('now'));
     expect(status).not.toBe(0);
     expect(stderr).toContain('not in the cluster: ');
-    expect(stderr).toContain('beta');
+    expect(stderr).toContain('nyx-secondary');
     expect(await host.must('dpkg-query --show nyx')).toBe('nyx\t99');
     expect(await property('MainPID', 'nyxd.service')).toBe(daemon);
     await host.must(`NYX_UPGRADE_ALONE=1 ${install('now')}`);

@@ -1,37 +1,49 @@
 #!/bin/sh
-# Boots systemd as the first process of a host made of namespaces, with a copy of this machine's root that is memory
-# and ends with the host. Arguments: a directory that both see (there as /mnt/shared), this repository, the host's name.
+# Boots systemd as the first process of a host made of namespaces, in the network namespace in which this is started. Its disk begins as a copy
+# of this machine's root and keeps what is written from one boot to the next.
+#
+#   systemd-host.sh NAME DISK SHARED REPOSITORY
+#
+# DISK is a directory of a file system of its own. The host sees SHARED as /mnt/shared, and this repository where it is here.
 set -eu
-shared=$1 repository=$2 name=$3
+name=$1 disk=$2 shared=$3 repository=$4
 
-# The host's groups of processes are below its own.
+# The host's groups of processes are below its own, and begin with each boot.
 groups=$(awk '$3 == "cgroup2" { print $2; exit }' /proc/mounts)
-group=$groups/$(basename "$shared")
-mkdir "$group"
+group=$groups/$(basename "$shared")-$name
+[ ! -e "$group" ] || find "$group" -depth -mindepth 1 -type d -exec rmdir {} +
+mkdir -p "$group"
 echo 0 >"$group/cgroup.procs"
 
-exec unshare --net --pid --mount --uts --ipc --cgroup --fork --kill-child --propagation private \
+exec unshare --pid --mount --uts --ipc --cgroup --fork --kill-child --propagation private \
   sh -euc '
-shared=$0 repository=$1
-ip link set lo up
-ip link add link0 type veth peer name peer0
-ip address add 10.77.1.1/24 dev link0
-ip link set link0 up
-ip link set peer0 up
-disk=/mnt
-mount -t tmpfs tmpfs "$disk"
-mkdir "$disk/upper" "$disk/work" "$disk/root"
+name=$0 disk=$1 shared=$2 repository=$3
 root=$disk/root
+[ -e "$root" ] || new=yes
+mkdir -p "$disk/upper" "$disk/work" "$root"
 mount -t overlay -o "lowerdir=/,upperdir=$disk/upper,workdir=$disk/work" overlay "$root"
-echo "$2" >"$root/etc/hostname"
-# Mounts of this machine are not in the copy.
-mkdir -p "$root$repository" "$root/mnt/shared"
+if [ "${new:-}" ]; then
+  # As after the installation of Debian: what this machine starts, mounts and forbids is its own.
+  rm -rf "$root"/etc/systemd/system/*.wants "$root"/etc/rc?.d/S* "$root/usr/sbin/policy-rc.d" "$root/etc/nyx" "$root/var/lib/nyx"
+  : >"$root/etc/fstab"
+  tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
+  echo "$name" >"$root/etc/hostname"
+  ln -sf /dev/null "$root/etc/systemd/system/getty.target"
+  mkdir -p "$root/var/log/journal" "$root$repository" "$root/mnt/shared"
+fi
 mount --bind "$repository" "$root$repository"
 mount --bind "$shared" "$root/mnt/shared"
 mount -t proc proc "$root/proc"
+# The kernel is the one of this machine.
+mount --bind "$root/proc/sys" "$root/proc/sys"
+mount -o remount,bind,ro "$root/proc/sys"
+[ ! -e "$root/proc/sysrq-trigger" ] || mount --bind /dev/null "$root/proc/sysrq-trigger"
 mount -t sysfs -o ro sysfs "$root/sys"
 mount -t cgroup2 cgroup2 "$root/sys/fs/cgroup"
 for directory in dev run tmp; do mount -t tmpfs -o mode=755 tmpfs "$root/$directory"; done
+chmod 1777 "$root/tmp"
+cat /proc/sys/kernel/random/uuid >"$root/run/boot-id"
+mount --bind "$root/run/boot-id" "$root/proc/sys/kernel/random/boot_id"
 mkdir "$root/dev/pts" "$root/dev/shm" "$root/run/before"
 for device in null zero full random urandom tty; do
   : >"$root/dev/$device"
@@ -45,5 +57,5 @@ cd "$root"
 pivot_root . run/before
 umount -l /run/before
 exec env -i container=lxc PATH=/usr/sbin:/usr/bin:/sbin:/bin \
-  /lib/systemd/systemd --unit=sysinit.target --log-target=journal --show-status=0
-' "$shared" "$repository" "$name"
+  /lib/systemd/systemd --unit=multi-user.target --log-target=journal --show-status=0
+' "$name" "$disk" "$shared" "$repository"

@@ -1,14 +1,14 @@
 /** Units of systemd as resources, under a real systemd, with Nyx installed and run as its own unit. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { DEADLINE_MS } from './bed.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { useHosts } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd, SystemdHost } from './systemd-host.ts';
+import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
 
 const CONFIGURATION = `cluster: nyx
 nodes:
-  alpha: { id: 1, links: [10.77.1.1] }
+  nyx-primary: { id: 1, links: [192.168.2.121] }
 fencing: unfenced
 resources:
   web: { agent: systemd:web }
@@ -25,17 +25,21 @@ const reason = reasonAgainstSystemd();
 if (reason !== null) process.stderr.write(`the tests of systemd are skipped: ${reason}\n`);
 
 describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resource', () => {
+  const site = useHosts();
   let host: SystemdHost;
   const property = (name: string, unit = 'web.service'): Promise<string> =>
     host.must(`systemctl show --value --property=${name} ${unit}`);
-  const untilRuns = (): Promise<string> => host.until('systemctl is-active web.service', DEADLINE_MS);
-  const lastStop = (): string | undefined => readFileSync(join(host.shared, 'stops'), 'utf8').trim().split('\n').at(-1);
+  const untilRuns = (): Promise<string> => host.until('systemctl is-active web.service');
+  const lastStop = (): string | undefined =>
+    readFileSync(join(site().shared, 'stops'), 'utf8').trim().split('\n').at(-1);
 
   beforeAll(async () => {
-    host = new SystemdHost('alpha');
-    writeFileSync(join(host.shared, 'nyx.yaml'), CONFIGURATION);
-    writeFileSync(join(host.shared, 'web.service'), UNIT);
-    await host.until('systemctl list-jobs', DEADLINE_MS);
+    const { first, shared } = site();
+    host = first;
+    host.powerOn();
+    writeFileSync(join(shared, 'nyx.yaml'), CONFIGURATION);
+    writeFileSync(join(shared, 'web.service'), UNIT);
+    await host.until('systemctl is-system-running');
     await host.must(`${join(import.meta.dirname, '..', '..', 'deploy', 'install')}
       mkdir -p /etc/nyx
       cp /mnt/shared/nyx.yaml /etc/nyx/
@@ -44,7 +48,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
       systemctl daemon-reload
       systemctl start nyxd.service`);
   });
-  afterAll(() => host?.end());
 
   it('is started, stops after nyxd, and is restarted by nobody else', async () => {
     await untilRuns();
@@ -54,17 +57,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
 
   it('is started again when its process dies, which its control group tells', async () => {
     // The first monitor says whether the kernel tells of a death; one before that it notices by itself.
-    await host.until("nyxctl status | grep -q 'kernel event'", DEADLINE_MS);
+    await host.until("nyxctl status | grep -q 'kernel event'");
     const before = await property('MainPID');
     await host.must(`kill -KILL ${before}`);
-    await host.until(`test "$(systemctl show --value --property=MainPID web.service)" -gt ${before}`, DEADLINE_MS);
-    expect(await host.must('nyxctl events')).toContain("the kernel's notice");
+    await host.until(`test "$(systemctl show --value --property=MainPID web.service)" -gt ${before}`);
+    expect(await host.must('nyxctl events')).toContain("the kernel's own");
   });
 
   it('runs on while nyxd is restarted', async () => {
     const before = await property('MainPID');
     await host.must('systemctl restart nyxd.service');
-    await host.until(`nyxctl status --json | grep -q '"state": "started"'`, DEADLINE_MS);
+    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
     expect(await property('MainPID')).toBe(before);
   });
 
@@ -72,13 +75,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
     await host.must('systemctl stop nyxd.service');
     expect(await property('ActiveState')).toBe('inactive');
     expect(lastStop()).toBe('deactivating');
-    await host.until('test ! -e /run/systemd/system/web.service.d', DEADLINE_MS);
+    await host.until('test ! -e /run/systemd/system/web.service.d');
   });
 
   it('is stopped by nyxd when the host is switched off', async () => {
     await host.must('systemctl start nyxd.service');
     await untilRuns();
-    writeFileSync(join(host.shared, 'stops'), '');
+    writeFileSync(join(site().shared, 'stops'), '');
     await host.run('systemctl poweroff');
     await host.off;
     expect(lastStop()).toBe('deactivating');

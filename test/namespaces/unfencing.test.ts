@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clusterConfiguration } from '../lab/cluster-files.ts';
-import type { ClusterSession } from '../lab/cluster-session.ts';
+import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
@@ -41,8 +41,12 @@ describe.skipIf(!canMakeNodes)('a disk that shuts nodes out, with real nodes', (
     expect(await keysOf(session, other)).toHaveLength(1);
     const takenOver = (await session.status())?.lastEvent ?? before;
     await session.lab.request({ command: 'resume', node: frozen });
-    await session.untilServing(DEADLINE_MS);
-    expect(await session.activeNode()).toBe(other);
+    // Whoever wakes up believes for a moment what was true when it froze.
+    await session.untilStatus(
+      'both there, and the service still on the other node',
+      DEADLINE_MS,
+      (status) => isServing(status) && status.resources.every(({ node }) => node === other),
+    );
     expect(await keysOf(session, other)).toEqual(['1', '2']);
     const since = await session.eventsAfter(takenOver);
     const stops = since.filter(({ kind, data }) => kind === 'operation-started' && data.operation === 'stop');

@@ -1,20 +1,27 @@
 /**
  * `pnpm gen:readme`: runs a cluster in the lab, cuts the power of the active node, and writes what it saw
- * into README.md: the drawing of the parts and the journal of the failover.
+ * into README.md: the drawing of the parts, and the journal and the graph of the failover.
+ *
+ * `pnpm gen:readme --figures` runs the benchmark instead, with the options that follow, and writes its table. Both are for
+ * a machine that does nothing else.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { JournalEntry } from '@nyx/crm/contract';
+import { drawFailover, type PageColours } from '../bench/failover-drawing.ts';
+import { measureInTurns } from '../bench/measure.ts';
+import { type BenchOptions, parseOptions } from '../bench/options.ts';
+import { type Summary, summaryOf, tableOf } from '../bench/report.ts';
+import { accountOf, outageTimesOf } from '../bench/time-account.ts';
 import { wrap } from '../demo/wrap.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
-import { LabDirectory } from '../lab/lab-directory.ts';
-import { endWithParents, leaveNothing } from '../lab/ownership.ts';
+import type { LabDirectory } from '../lab/lab-directory.ts';
+import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { drawParts, type NodeParts } from './parts-drawing.ts';
 
 const README = fileURLToPath(new URL('../../README.md', import.meta.url));
+const graphOf = (page: PageColours): string => `docs/failover-${page}.svg`;
 const SETTLE_DEADLINE_MS = 30_000;
 const LINE_WIDTH = 96;
 
@@ -23,8 +30,10 @@ export function replaceSection(document: string, section: string, lines: readonl
   const [begin, end] = [`<!-- ${section}: begin -->`, `<!-- ${section}: end -->`];
   const [from, to] = [document.indexOf(begin), document.indexOf(end)];
   if (from < 0 || to < from) throw new Error(`README.md lacks the marks of the section "${section}"`);
-  return [document.slice(0, from), begin, '\n```text\n', lines.join('\n'), '\n```\n', document.slice(to)].join('');
+  return [document.slice(0, from), begin, '\n', lines.join('\n'), '\n', document.slice(to)].join('');
 }
+
+const asText = (lines: readonly string[]): readonly string[] => ['```text', ...lines, '```'];
 
 async function partsOf(session: ClusterSession, name: string): Promise<NodeParts> {
   const { stdout } = await session.lab.exec(name, ['ps', '-eo', 'cls,rtprio,args', '--no-headers']);
@@ -44,6 +53,57 @@ function transcript(entries: readonly JournalEntry[], cutAtMs: number): readonly
   });
 }
 
+/** Draws the failover from `deadNode`, and returns how the README shows the drawing. */
+async function writeGraph(
+  session: ClusterSession,
+  deadNode: string,
+  entries: readonly JournalEntry[],
+): Promise<readonly string[]> {
+  const { offAtMs } = await session.lab.machine(deadNode);
+  const { pages } = session.watch;
+  const times = outageTimesOf(pages, deadNode, offAtMs ?? 0);
+  if (!times) throw new Error('the client saw no failover');
+  const newNode = session.nodes.find((node) => node !== deadNode) ?? '';
+  const failover = { ...times, newNode, pages, parts: accountOf(entries, times) };
+  for (const page of ['light', 'dark'] as const) {
+    writeFileSync(new URL(`../../${graphOf(page)}`, import.meta.url), drawFailover(failover, page));
+  }
+  return [
+    '<picture>',
+    `  <source media="(prefers-color-scheme: dark)" srcset="${graphOf('dark')}">`,
+    `  <img alt="The same failover as a graph: what each part of the outage was spent on" src="${graphOf('light')}">`,
+    '</picture>',
+  ];
+}
+
+/** The benchmark's table, with what has to be known to read it. */
+function figuresOf(summary: Summary, { runs }: BenchOptions): readonly string[] {
+  const [headings = [], ...rows] = tableOf(summary);
+  const rowOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  return [
+    '## Beside others',
+    '',
+    'How long a client was without a page, in milliseconds: the median, and the least and the most. `12x` means that Pacemaker with its',
+    `defaults takes twelve times as long. ${runs} turns each on the same two nodes, in turns, with the load of the machine in the last column:`,
+    '',
+    rowOf(headings),
+    rowOf(headings.map(() => '---')),
+    ...rows.map(rowOf),
+    '',
+    '`pnpm bench:failover` measures that on your machine, and says what each part of a failover took.',
+  ];
+}
+
+async function measureFigures(words: readonly string[]): Promise<void> {
+  const options = parseOptions(words);
+  if (options === 'help') throw new Error('the options are those of pnpm bench:failover');
+  await requirePackages({ ask: false, peers: true });
+  const say = (line: string): void => void process.stderr.write(`${line}\n`);
+  const figures = await withOwnLab('readme', (directory) => measureInTurns(directory, options, say));
+  const section = figuresOf(summaryOf(figures), options);
+  writeFileSync(README, replaceSection(readFileSync(README, 'utf8'), 'figures', section));
+}
+
 async function observe(directory: LabDirectory): Promise<void> {
   const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
   const status = await session.untilServing();
@@ -57,23 +117,28 @@ async function observe(directory: LabDirectory): Promise<void> {
   const cutAtMs = Date.now();
   const { outage } = await session.measureTakeover(active);
   await session.untilStatus('everything settled', SETTLE_DEADLINE_MS, ({ settled }) => settled);
-  const journal = transcript(await session.eventsAfter(status.lastEvent), cutAtMs);
+  const entries = await session.eventsAfter(status.lastEvent);
+  const journal = transcript(entries, cutAtMs);
   const result = `The client was ${outage.httpOutageMs} ms without a page and ${outage.pingOutageMs} ms without a ping.`;
 
-  const withParts = replaceSection(readFileSync(README, 'utf8'), 'parts', drawing);
   const command = `$ pnpm lab kill ${active}`;
-  writeFileSync(README, replaceSection(withParts, 'failover', [command, ...journal, '', result]));
+  const sections = {
+    parts: asText(drawing),
+    failover: asText([command, ...journal, '', result]),
+    graph: await writeGraph(session, active, entries),
+  };
+  const document = Object.entries(sections).reduce(
+    (written, [section, lines]) => replaceSection(written, section, lines),
+    readFileSync(README, 'utf8'),
+  );
+  writeFileSync(README, document);
 }
 
-await requirePackages({ ask: false });
-endWithParents();
-const parent = mkdtempSync(join(tmpdir(), 'nyx-readme-'));
-const directory = new LabDirectory(join(parent, 'lab'));
-const leave = leaveNothing(directory, () => {});
-try {
-  await observe(directory);
-} finally {
-  await leave();
-  rmSync(parent, { recursive: true, force: true });
+const [first, ...words] = process.argv.slice(2);
+if (first === '--figures') {
+  await measureFigures(words);
+} else {
+  await requirePackages({ ask: false });
+  await withOwnLab('readme', observe);
 }
 process.exit(0);

@@ -1,4 +1,5 @@
 /** The faults of the soak: drawn from a seed, struck one after the other, each made good after a while. */
+import type { SeededNumbers } from '../seeded-numbers.ts';
 import type { SoakBed } from './bed.ts';
 
 /** A process that can be stopped, let go, killed and started anew. */
@@ -15,28 +16,8 @@ export interface Fault {
   readonly mend: () => void;
 }
 
-/** Numbers that follow from a seed alone (xorshift). */
-export class SoakRandom {
-  #state: number;
-
-  constructor(seed: number) {
-    this.#state = (Math.imul(seed, 0x9e3779b1) ^ 0x85ebca6b) >>> 0 || 1;
-  }
-
-  below(bound: number): number {
-    this.#state ^= this.#state << 13;
-    this.#state ^= this.#state >>> 17;
-    this.#state = (this.#state ^ (this.#state << 5)) >>> 0;
-    return this.#state % bound;
-  }
-
-  between(low: number, high: number): number {
-    return low + this.below(high - low + 1);
-  }
-}
-
 /** Draws the next fault. */
-export function drawFault(random: SoakRandom, bed: SoakBed, nodes: readonly SoakNode[]): Fault {
+export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly SoakNode[]): Fault {
   const index = random.below(nodes.length);
   const other = (index + 1 + random.below(nodes.length - 1)) % nodes.length;
   const node = nodes[index] as SoakNode;

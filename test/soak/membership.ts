@@ -12,9 +12,10 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { SeededNumbers } from '../seeded-numbers.ts';
 import { SoakBed } from './bed.ts';
 import type { ClientLine } from './client.ts';
-import { drawFault, type SoakNode, SoakRandom } from './faults.ts';
+import { drawFault, type SoakNode } from './faults.ts';
 import { OrderCheck } from './order-check.ts';
 import type { SoakNodeArguments } from './ring-node.ts';
 
@@ -116,7 +117,7 @@ function removeAll(): void {
 }
 
 async function strikeFaults(untilMs: number): Promise<number> {
-  const random = new SoakRandom(seed);
+  const random = new SeededNumbers(seed);
   let faults = 0;
   while (performance.now() < untilMs && check.violations.length === 0) {
     await delay(random.between(50, 2500));

@@ -5,7 +5,8 @@ import { repositoryFiles } from './repository.ts';
 
 test('every code of the catalogue is given somewhere', () => {
   const sources = repositoryFiles().filter(
-    ({ path, source }) => source && !path.endsWith('.test.ts') && !path.startsWith('packages/foundation/src/errors/'),
+    ({ path }) =>
+      path.endsWith('.ts') && !path.endsWith('.test.ts') && !path.startsWith('packages/foundation/src/errors/'),
   );
   const given = new Set(sources.flatMap(({ text }) => text.match(/NYX_[A-Z]+_[A-Z0-9_]+/g) ?? []));
   expect(Object.keys(ERROR_CATALOGUE).filter((code) => !given.has(code))).toEqual([]);

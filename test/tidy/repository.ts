@@ -1,8 +1,8 @@
 /** The files of the repository: what git knows, and what it would take if it were added now. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parseSource, type RepositoryFile } from './source-file.ts';
+import { basename, join } from 'node:path';
+import { parseSource, type RepositoryFile, type SourceFile } from './source-file.ts';
 
 export const ROOT = join(import.meta.dirname, '../..');
 
@@ -21,10 +21,11 @@ export function repositoryFiles(): readonly RepositoryFile[] {
     });
 }
 
-/** `null` where the file has been removed since git was asked, or is about to be. */
+/** `null` where the file has been removed since git was asked, or is about to be. Of a picture the rules see its name alone. */
 function textOf(path: string): string | null {
   try {
-    return readFileSync(path, 'utf8');
+    const content = readFileSync(path);
+    return content.includes(0) ? basename(path) : content.toString('utf8');
   } catch {
     return null;
   }
@@ -32,6 +33,15 @@ function textOf(path: string): string | null {
 
 /** The file as the rules see it. Golden files are text to them. */
 export function repositoryFile(path: string, text: string): RepositoryFile {
-  const written = path.endsWith('.ts') && !path.includes('/golden/');
-  return { path, text, source: written ? parseSource(path, text) : null };
+  const isWritten = /\.tsx?$/.test(path) && !path.includes('/golden/');
+  let source: SourceFile | null = null;
+  return {
+    path,
+    text,
+    // Parsing all of them takes seconds, and not everybody needs it.
+    get source() {
+      if (isWritten) source ??= parseSource(path, text);
+      return source;
+    },
+  };
 }

@@ -75,7 +75,8 @@ export const isCore = (path: string): boolean =>
   (/^packages\/[^/]+\/src\/(.*\/)?(core|protobuf|protocol)\//.test(path) ||
     path.startsWith('packages/scheduler/src/') ||
     path.startsWith('packages/crm/src/controller/') ||
-    path.startsWith('packages/crm/src/configuration/'));
+    path.startsWith('packages/crm/src/configuration/') ||
+    path.startsWith('packages/crm/src/joining/'));
 
 /** The import and export statements with a module's name, types only or not, and `import()`. */
 export interface ModuleReference {

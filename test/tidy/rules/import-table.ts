@@ -10,10 +10,18 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   scheduler: ['@nyx/foundation'],
   agents: ['@nyx/foundation'],
   crm: ['@nyx/foundation*', '@nyx/scheduler', '@nyx/membership/client'],
-  api: ['@nyx/foundation', '@nyx/crm/contract'],
-  console: ['@nyx/api/client'],
-  cli: [
+  api: ['@nyx/foundation*', '@nyx/crm/contract'],
+  doctor: [
     '@nyx/foundation',
+    '@nyx/agents/contract',
+    '@nyx/crm/configuration',
+    '@nyx/crm/contract',
+    '@nyx/membership/client',
+    '@nyx/membership/key-file',
+  ],
+  console: ['@nyx/foundation/printable'],
+  cli: [
+    '@nyx/foundation*',
     '@nyx/api/client',
     '@nyx/membership/client',
     // What works without a cluster: making a key, checking a file, planning on a file.
@@ -21,16 +29,23 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/configuration',
     '@nyx/crm/contract',
     '@nyx/crm/import',
+    '@nyx/crm/joining',
     '@nyx/crm/planning',
     '@nyx/scheduler',
+    // Looking at a host where nothing of Nyx runs.
+    '@nyx/agents',
+    '@nyx/doctor',
   ],
   daemon: [
     '@nyx/foundation',
+    '@nyx/foundation/service',
     '@nyx/membership*',
     '@nyx/scheduler',
     '@nyx/agents',
     '@nyx/crm*',
+    '@nyx/doctor*',
     '@nyx/api',
+    '@nyx/api/issuer',
     '@nyx/api/proxy',
   ],
   simulator: ['@nyx/foundation', '@nyx/membership/core/*', '@nyx/scheduler', '@nyx/crm*'],
@@ -42,6 +57,8 @@ const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
   // The configuration names the ring's own settings.
   crm: ['@nyx/agents/contract', '@nyx/membership'],
   simulator: ['@nyx/membership'],
+  // What the API tells; of its code nothing is in the page.
+  console: ['@nyx/crm/contract', '@nyx/api/client'],
 };
 
 const matches = (specifier: string, patterns: readonly string[]): boolean =>

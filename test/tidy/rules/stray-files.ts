@@ -10,14 +10,14 @@ const TOP: readonly RegExp[] = [
   /^tsconfig(\.base)?\.json$/,
   /^(biome|knip)\.jsonc$/,
   /^vitest\.config\.ts$/,
-  /^\.(gitignore|gitattributes|editorconfig|npmrc)$/,
+  /^\.(dockerignore|gitignore|gitattributes|editorconfig|npmrc)$/,
   /^\.ci\/[^/]+$/,
   /^\.github\//,
 ];
 
 const PLACES: readonly RegExp[] = [
   ...TOP,
-  /^docs\/.+\.(md|json|svg|txt)$/,
+  /^docs\/.+\.(md|json|svg|txt|png)$/,
   /^deploy\/.+$/,
   /^packages\/[^/]+\/(package|tsconfig)\.json$/,
   /^packages\/[^/]+\/README\.md$/,
@@ -30,7 +30,7 @@ const PLACES: readonly RegExp[] = [
   /^packages\/[^/]+\/(tools|bench|examples)\/.+\.(ts|c)$/,
   /^packages\/[^/]+\/test\/.+$/,
   // Programs that are run as they are, in a language that every host has.
-  /^packages\/daemon\/programs\/[a-z-]+$/,
+  /^packages\/(cli|daemon)\/programs\/[a-z-]+$/,
   // Faults put into the sources on purpose, to see that they are found.
   /^packages\/[^/]+\/mutants\/.+\.patch$/,
   /^test\/.+$/,

@@ -1,0 +1,60 @@
+/**
+ * Builds the console's files, as they are served: `node deploy/build/console.ts [DIRECTORY [METAFILE]]`. Without a directory, where the sources of the
+ * daemon look. The metafile says what the files are made of.
+ */
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
+import { build } from 'esbuild';
+import { editorSchema } from '../../packages/crm/src/configuration/index.ts';
+
+const PACKAGE = join(import.meta.dirname, '..', '..', 'packages', 'console');
+/** Smaller files travel as fast as they are. */
+const COMPRESSED_FROM_BYTES = 500;
+
+/** Writes all files below `directory`, whose former content goes. Rejects where the sources have a mistake. */
+export async function buildConsole(directory = join(PACKAGE, 'dist'), metafilePath?: string): Promise<void> {
+  const assets = join(directory, 'assets');
+  rmSync(directory, { recursive: true, force: true });
+  mkdirSync(assets, { recursive: true });
+  const { metafile } = await build({
+    entryPoints: [join(PACKAGE, 'src', 'main.tsx')],
+    outdir: assets,
+    bundle: true,
+    splitting: true,
+    minify: true,
+    metafile: true,
+    format: 'esm',
+    target: ['chrome122', 'firefox124', 'safari17.4'],
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    entryNames: '[name]-[hash]',
+    chunkNames: '[name]-[hash]',
+    assetNames: '[name]-[hash]',
+    loader: { '.woff2': 'file' },
+    logLevel: 'warning',
+  });
+  if (metafilePath !== undefined) writeFileSync(metafilePath, JSON.stringify(metafile));
+  const [script = '', output] =
+    Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint?.endsWith('main.tsx')) ?? [];
+  const font = readdirSync(assets).find((name) => name.endsWith('.woff2')) ?? '';
+  const page = readFileSync(join(PACKAGE, 'index.html'), 'utf8')
+    .replace('main.js', `assets/${basename(script)}`)
+    .replace('main.css', `assets/${basename(output?.cssBundle ?? '')}`)
+    .replace('font.woff2', `assets/${font}`);
+  writeFileSync(join(directory, 'index.html'), page);
+  writeFileSync(join(directory, 'icon.svg'), readFileSync(join(PACKAGE, 'src', 'icon.svg')));
+  writeFileSync(join(directory, 'schema.json'), JSON.stringify(editorSchema()));
+  for (const name of [
+    ...readdirSync(assets).map((each) => join('assets', each)),
+    'index.html',
+    'icon.svg',
+    'schema.json',
+  ]) {
+    const content = readFileSync(join(directory, name));
+    if (name.endsWith('.woff2') || content.length < COMPRESSED_FROM_BYTES) continue;
+    writeFileSync(join(directory, `${name}.br`), brotliCompressSync(content));
+  }
+}
+
+if (import.meta.main) await buildConsole(...process.argv.slice(2));

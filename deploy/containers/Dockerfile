@@ -1,0 +1,11 @@
+# A node of Nyx in a container, with nginx to keep alive. `pnpm package` makes the package that is installed here.
+# BASE: Debian 12, also as an image of one's own.
+ARG BASE=debian:12
+FROM ${BASE}
+COPY dist/nyx_*.deb /var/tmp/
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
+      /var/tmp/nyx_*_"$(dpkg --print-architecture)".deb curl iputils-arping iputils-ping nginx-light \
+ && rm -rf /var/lib/apt/lists/* /var/tmp/*
+COPY deploy/containers/ /usr/lib/nyx/containers/
+CMD ["/usr/lib/nyx/containers/node"]

@@ -1,0 +1,76 @@
+# Two nodes and a client on one machine: docs/containers.md.
+
+x-node: &node
+  image: nyx
+  build:
+    context: ..
+    dockerfile: deploy/containers/Dockerfile
+    args: { BASE: "${BASE:-debian:12}" }
+  init: true
+  # Addresses are taken, given back and announced; heartbeats go before other work.
+  cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
+  # A start of the container is a boot of the node.
+  tmpfs: [/run]
+  volumes: ["cluster:/etc/nyx/cluster:ro"]
+  # To leave in order takes a while.
+  stop_grace_period: 1m
+  depends_on:
+    secrets: { condition: service_completed_successfully }
+    power: { condition: service_started }
+
+services:
+  primary:
+    <<: *node
+    container_name: primary
+    hostname: primary
+    networks:
+      service: { ipv4_address: 172.28.0.11 }
+      link-0: { ipv4_address: 172.28.1.11 }
+      link-1: { ipv4_address: 172.28.2.11 }
+      power: { ipv4_address: 172.28.3.11 }
+
+  secondary:
+    <<: *node
+    container_name: secondary
+    hostname: secondary
+    networks:
+      service: { ipv4_address: 172.28.0.12 }
+      link-0: { ipv4_address: 172.28.1.12 }
+      link-1: { ipv4_address: 172.28.2.12 }
+      power: { ipv4_address: 172.28.3.12 }
+
+  client:
+    image: nyx
+    container_name: client
+    init: true
+    command: [ping, 172.28.0.100]
+    depends_on: [primary]
+    networks:
+      service: { ipv4_address: 172.28.0.20 }
+
+  # Switches nodes off for the others. Nobody else may talk to Docker.
+  power:
+    image: nyx
+    init: true
+    command: [/usr/lib/nyx/bin/node, /usr/lib/nyx/containers/power.ts, primary, secondary]
+    volumes: ["cluster:/etc/nyx/cluster:ro", "/var/run/docker.sock:/var/run/docker.sock"]
+    depends_on:
+      secrets: { condition: service_completed_successfully }
+    networks:
+      power: { ipv4_address: 172.28.3.2 }
+
+  # Makes what nodes and power switch share, once.
+  secrets:
+    image: nyx
+    command: [/usr/lib/nyx/containers/secrets]
+    volumes: ["cluster:/etc/nyx/cluster"]
+    network_mode: none
+
+networks:
+  service: { ipam: { config: [{ subnet: 172.28.0.0/24 }] } }
+  link-0: { internal: true, ipam: { config: [{ subnet: 172.28.1.0/24 }] } }
+  link-1: { internal: true, ipam: { config: [{ subnet: 172.28.2.0/24 }] } }
+  power: { internal: true, ipam: { config: [{ subnet: 172.28.3.0/24 }] } }
+
+volumes:
+  cluster:

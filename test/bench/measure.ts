@@ -1,0 +1,60 @@
+/** Lets the contenders take turns in one lab, and keeps every figure. */
+import { loadavg } from 'node:os';
+import type { LabDirectory } from '../lab/lab-directory.ts';
+import { Bed, type Measurement } from './bed.ts';
+import type { EventName, System } from './contender.ts';
+import type { BenchOptions } from './options.ts';
+
+export interface Figure extends Measurement {
+  readonly contender: string;
+  readonly system: System;
+  readonly event: EventName;
+  readonly run: number;
+  /** How many processes wanted to run on this machine in the minute before. */
+  readonly load: number;
+}
+
+/** A turn that was not finished, and why: the figures up to then count. */
+export interface BrokenTurn {
+  readonly contender: string;
+  readonly system: System;
+  readonly run: number;
+  readonly reason: string;
+}
+
+export interface Figures {
+  readonly figures: readonly Figure[];
+  readonly broken: readonly BrokenTurn[];
+}
+
+export async function measureInTurns(
+  directory: LabDirectory,
+  options: Pick<BenchOptions, 'runs' | 'contenders' | 'devices' | 'events'>,
+  say: (line: string) => void,
+): Promise<Figures> {
+  const figures: Figure[] = [];
+  const broken: BrokenTurn[] = [];
+  const bed = await Bed.begin(directory, options.devices);
+  for (let run = 1; run <= options.runs; run += 1) {
+    // There and back, so that a load that grows or falls is fair to all.
+    for (const contender of run % 2 === 1 ? options.contenders : options.contenders.toReversed()) {
+      const { name, system } = contender;
+      const events = contender.events.filter((event) => options.events.includes(event));
+      const tell = (event: EventName, measurement: Measurement) => {
+        const load = Math.round(10 * (loadavg()[0] ?? 0)) / 10;
+        figures.push({ contender: name, system, event, run, load, ...measurement });
+        const fault = measurement.fault === null ? '' : `  ${measurement.fault}`;
+        const outage = `${String(measurement.httpOutageMs).padStart(7)} ms without a page`;
+        say(`${String(run).padStart(3)}  ${name.padEnd(22)}${event.padEnd(22)}${outage}  load ${load}${fault}`);
+      };
+      try {
+        await bed.turn(contender, events, tell);
+      } catch (error) {
+        const reason = error instanceof Error ? error.message : String(error);
+        broken.push({ contender: name, system, run, reason });
+        say(`${String(run).padStart(3)}  ${name.padEnd(22)}the turn was not finished: ${reason}`);
+      }
+    }
+  }
+  return { figures, broken };
+}

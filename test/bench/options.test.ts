@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { type BenchOptions, parseOptions } from './options.ts';
+
+function optionsOf(...words: readonly string[]): BenchOptions {
+  const options = parseOptions(words);
+  if (options === 'help') throw new Error('that asks for help');
+  return options;
+}
+const namesOf = (...words: readonly string[]) => optionsOf(...words).contenders.map(({ name }) => name);
+
+describe('the command line of the benchmark', () => {
+  it('chooses systems and single contenders', () => {
+    const systems = optionsOf('--only', 'nyx,keepalived').contenders.map(({ system }) => system);
+    expect(new Set(systems)).toEqual(new Set(['nyx', 'keepalived']));
+    expect(namesOf('--only', 'pacemaker-default,nyx-fast')).toEqual(['nyx-fast', 'pacemaker-default']);
+  });
+
+  it('has one device where it is told how long that takes', () => {
+    const { devices, events } = optionsOf('--fencing-takes', '3');
+    expect(devices.usualMs).toBe(3000);
+    expect(events).not.toContain('failover-slow-device');
+    expect(optionsOf().events).toContain('failover-slow-device');
+  });
+
+  it.each([
+    [['--runs', '0'], '--runs must be a whole number from 1 to 1000, not 0'],
+    [['--only', 'heartbeat'], '--only: there is no heartbeat'],
+    [['--events', 'failover,fire'], '--events: there is no fire'],
+    [['--fast'], "Unknown option '--fast'"],
+  ])('refuses %j', (words, message) => {
+    expect(() => parseOptions(words)).toThrow(message);
+  });
+});

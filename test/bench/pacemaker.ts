@@ -1,0 +1,55 @@
+/** Corosync and Pacemaker as a contender: the lab's group, its monitors and its power control. */
+import { waitFor } from '../lab/deadline.ts';
+import { BEGIN_COROSYNC, type PacemakerOptions, pacemakerFiles } from '../lab/pacemaker.ts';
+import { type Contender, EVENTS, type Running } from './contender.ts';
+
+const SETTLE_DEADLINE_MS = 300_000;
+
+const SERVICE = `${BEGIN_COROSYNC}
+exec pacemakerd >/var/log/pacemaker/output 2>&1
+`;
+
+/** Every node is online and every resource started, as one of the nodes sees it. */
+async function isServing({ lab, nodes }: Running): Promise<boolean> {
+  const { status, stdout } = await lab.exec(nodes[0] ?? '', ['crm_mon', '--one-shot', '--output-as', 'xml']);
+  if (status !== 0) return false;
+  const online = stdout.match(/<node name="[^"]*" id="[^"]*" online="true"[^>]* pending="false"/g) ?? [];
+  const started = stdout.match(/<resource id="[^"]*"[^>]* role="Started" active="true"[^>]* failed="false"/g) ?? [];
+  return online.length === nodes.length && started.length === nodes.length + GROUP_SIZE;
+}
+/** The file system, the address and nginx; with them there is a fence device for each node. */
+const GROUP_SIZE = 3;
+
+const standby = (node: string, value: readonly string[]): readonly string[] => [
+  'crm_standby',
+  '--node',
+  node,
+  ...value,
+];
+
+const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs'>): Contender => {
+  const { corosync, cib } = pacemakerFiles({ nodes: 2, fencing: true, ...options });
+  return {
+    name,
+    system: 'pacemaker',
+    events: EVENTS,
+    service: ['sh', '-c', SERVICE, 'sh', corosync, cib],
+    async settle(running) {
+      await waitFor('both nodes online and the service running', SETTLE_DEADLINE_MS, () => isServing(running));
+      await running.lab.exec(running.nodes[0] ?? '', ['crm_resource', '--wait']);
+    },
+    moveOff: async ({ lab }, node) => void (await lab.exec(node, standby(node, ['--update', 'on']))),
+    async mend({ lab }, event, node) {
+      if (event === 'switchover') await lab.exec(node, standby(node, ['--delete']));
+      if (event === 'nginx-killed') await lab.exec(node, ['crm_resource', '--cleanup', '--resource', 'server']);
+    },
+  };
+};
+
+/** The one that everybody else is compared with. */
+export const PACEMAKER_DEFAULT = 'pacemaker-default';
+
+export const PACEMAKER: readonly Contender[] = [
+  pacemakerWith(PACEMAKER_DEFAULT, {}),
+  pacemakerWith('pacemaker-token-1000', { tokenMs: 1000 }),
+];

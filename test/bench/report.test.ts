@@ -1,0 +1,58 @@
+import { describe, expect, it } from 'vitest';
+import type { EventName, System } from './contender.ts';
+import type { Figure } from './measure.ts';
+import { summaryOf, tableOf } from './report.ts';
+
+const figure = (contender: string, event: EventName, httpOutageMs: number, fault: string | null = null): Figure => ({
+  contender,
+  system: contender.split('-')[0] as System,
+  event,
+  run: 1,
+  load: 1,
+  httpOutageMs,
+  pingOutageMs: httpOutageMs,
+  parts: [],
+  fault,
+});
+
+describe('the summary of a benchmark', () => {
+  const figures = [
+    figure('nyx-default', 'failover', 400),
+    figure('nyx-default', 'failover', 600),
+    figure('nyx-default', 'failover', 450),
+    figure('pacemaker-default', 'failover', 9000),
+    figure('keepalived-1s', 'failover', 3000),
+    figure('nyx-default', 'link-cut', 12),
+    figure('pacemaker-default', 'link-cut', 24),
+  ];
+
+  it('compares medians with those of Pacemaker, but not where nobody was away', () => {
+    expect(tableOf(summaryOf({ figures, broken: [] }))).toEqual([
+      ['', 'one link cut', 'power cut', 'load'],
+      ['nyx-default', '12', '20x 450 (400-600)', '1'],
+      ['pacemaker-default', '24', '1x 9000', '1'],
+      ['keepalived-1s', '-', '3x 3000', '1'],
+    ]);
+  });
+
+  it('holds what was promised against the median', () => {
+    const { promises } = summaryOf({ figures: [...figures, figure('nyx-fast', 'failover', 251)], broken: [] });
+    expect(promises.map(({ contender, measuredMs, kept }) => [contender, measuredMs, kept])).toEqual([
+      ['nyx-default', 450, true],
+      ['nyx-fast', 251, false],
+      ['nyx-default', 450, true],
+    ]);
+  });
+
+  it.each([
+    { what: 'a fault of Nyx', fault: figure('nyx-fast', 'failover', 1, 'it ran twice'), ok: false },
+    { what: 'a fault of another', fault: figure('pacemaker-default', 'failover', 1, 'no page'), ok: true },
+  ])('$what decides whether all was well: $ok', ({ fault, ok }) => {
+    expect(summaryOf({ figures: [...figures, fault], broken: [] }).ok).toBe(ok);
+  });
+
+  it('counts a turn of Nyx that broke off as a failure', () => {
+    const broken = [{ contender: 'nyx-default', system: 'nyx', run: 1, reason: 'no page' }] as const;
+    expect(summaryOf({ figures, broken }).ok).toBe(false);
+  });
+});

@@ -1,0 +1,190 @@
+/** What the figures of all turns say, for programs and for people. Pure. */
+import { EVENTS, type EventName } from './contender.ts';
+import type { BrokenTurn, Figure, Figures } from './measure.ts';
+import { PACEMAKER_DEFAULT } from './pacemaker.ts';
+import { type Spread, spreadOf } from './statistics.ts';
+import type { TimePart } from './time-account.ts';
+
+/** One contender and one event, over all turns. */
+export interface Result {
+  readonly contender: string;
+  readonly event: EventName;
+  readonly httpOutageMs: Spread;
+  readonly pingOutageMs: Spread;
+  /** How many times as long Pacemaker with its defaults takes, by the medians; null where that was not measured, or nobody is away. */
+  readonly pacemakerTakesTimes: number | null;
+  /** What the outage in the middle was spent on; empty for all but failovers of Nyx. */
+  readonly parts: readonly TimePart[];
+  /** The load of the machine meanwhile: a comparison is worth as much as the two loads are alike. */
+  readonly load: Spread;
+}
+
+/** What Nyx promises, and the median that was measured. */
+export interface PromisedTime {
+  readonly contender: string;
+  readonly event: EventName;
+  readonly promisedMs: number;
+  readonly where: string;
+  readonly measuredMs: number;
+  readonly kept: boolean;
+}
+
+export interface Summary {
+  readonly results: readonly Result[];
+  readonly promises: readonly PromisedTime[];
+  readonly load: Spread;
+  readonly figures: readonly Figure[];
+  readonly broken: readonly BrokenTurn[];
+  /** Whether every takeover of Nyx was as it must be. */
+  readonly ok: boolean;
+}
+
+type Promised = Pick<PromisedTime, 'contender' | 'event' | 'promisedMs' | 'where'>;
+
+const QUIET = 'on a quiet machine';
+/** With power control that answers in 20 ms. */
+const ON_A_QUIET_MACHINE: readonly Promised[] = [
+  { contender: 'nyx-default', event: 'failover', promisedMs: 500, where: QUIET },
+  { contender: 'nyx-fast', event: 'failover', promisedMs: 250, where: QUIET },
+  { contender: 'nyx-default', event: 'switchover', promisedMs: 250, where: QUIET },
+  { contender: 'nyx-default', event: 'nginx-killed', promisedMs: 250, where: QUIET },
+];
+/** However busy the machine is, a failover takes at most this part of what it takes Pacemaker with its defaults. */
+const PART_OF_PACEMAKER = 1 / 10;
+
+function resultOf(contender: string, event: EventName, figures: readonly Figure[]): Result | null {
+  const mine = figures
+    .filter((figure) => figure.contender === contender && figure.event === event)
+    .toSorted((one, other) => one.httpOutageMs - other.httpOutageMs);
+  const middle = mine[Math.floor((mine.length - 1) / 2)];
+  if (!middle) return null;
+  return {
+    contender,
+    event,
+    httpOutageMs: spreadOf(mine.map(({ httpOutageMs }) => httpOutageMs)),
+    pingOutageMs: spreadOf(mine.map(({ pingOutageMs }) => pingOutageMs)),
+    pacemakerTakesTimes: null,
+    parts: middle.parts,
+    load: spreadOf(mine.map(({ load }) => load)),
+  };
+}
+
+type MedianOf = (contender: string, event: EventName) => number | null;
+
+/** Every promise for which there is a figure. */
+function promisesOf(medianOf: MedianOf): readonly PromisedTime[] {
+  const pacemakerMs = medianOf(PACEMAKER_DEFAULT, 'failover');
+  const beside: readonly Promised[] =
+    pacemakerMs === null
+      ? []
+      : [
+          {
+            contender: 'nyx-default',
+            event: 'failover',
+            promisedMs: Math.round(pacemakerMs * PART_OF_PACEMAKER),
+            where: 'on any machine: a tenth of what Pacemaker needs',
+          },
+        ];
+  return [...ON_A_QUIET_MACHINE, ...beside].flatMap((promise) => {
+    const measuredMs = medianOf(promise.contender, promise.event);
+    return measuredMs === null ? [] : [{ ...promise, measuredMs, kept: measuredMs <= promise.promisedMs }];
+  });
+}
+
+/** `figures` holds at least one turn's. */
+export function summaryOf({ figures, broken }: Figures): Summary {
+  const contenders = [...new Set(figures.map(({ contender }) => contender))];
+  const found = contenders.flatMap((contender) => EVENTS.flatMap((event) => resultOf(contender, event, figures) ?? []));
+  const medianOf: MedianOf = (contender, event) =>
+    found.find((result) => result.contender === contender && result.event === event)?.httpOutageMs.median ?? null;
+  const results = found.map((result) => {
+    const { median } = result.httpOutageMs;
+    // Nobody's service goes away with one link: what is left are moments in which the client had no processor.
+    const pacemakerMs = result.event === 'link-cut' ? null : medianOf(PACEMAKER_DEFAULT, result.event);
+    return {
+      ...result,
+      pacemakerTakesTimes: pacemakerMs === null ? null : Math.round((10 * pacemakerMs) / median) / 10,
+    };
+  });
+  const ok =
+    figures.every(({ system, fault }) => system !== 'nyx' || fault === null) &&
+    broken.every(({ system }) => system !== 'nyx');
+  return {
+    results,
+    promises: promisesOf(medianOf),
+    load: spreadOf(figures.map(({ load }) => load)),
+    figures,
+    broken,
+    ok,
+  };
+}
+
+const TITLES: Readonly<Record<EventName, string>> = {
+  'link-cut': 'one link cut',
+  'nginx-killed': 'nginx killed',
+  switchover: 'switchover',
+  failover: 'power cut',
+  'failover-slow-device': 'power cut, slow device',
+};
+
+function cellOf({ httpOutageMs: { min, median, max }, pacemakerTakesTimes }: Result): string {
+  const times = pacemakerTakesTimes === null ? '' : `${pacemakerTakesTimes}x `;
+  return min === max ? `${times}${median}` : `${times}${median} (${min}-${max})`;
+}
+
+/**
+ * The table, its first line the headings: a row for each contender, a column for each event that was measured, and the load of the
+ * machine at the turns of each.
+ */
+export function tableOf({ results }: Pick<Summary, 'results'>): readonly (readonly string[])[] {
+  const events = EVENTS.filter((event) => results.some((result) => result.event === event));
+  const contenders = [...new Set(results.map(({ contender }) => contender))];
+  return [
+    ['', ...events.map((event) => TITLES[event]), 'load'],
+    ...contenders.map((contender) => {
+      const own = results.filter((result) => result.contender === contender);
+      const cells = events.map((event) => {
+        const result = own.find((each) => each.event === event);
+        return result ? cellOf(result) : '-';
+      });
+      return [contender, ...cells, String(Math.round(spreadOf(own.map(({ load }) => load.median)).median))];
+    }),
+  ];
+}
+
+function inColumns(rows: readonly (readonly string[])[]): readonly string[] {
+  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  return rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+export function reportLines(summary: Summary): readonly string[] {
+  const { results, promises, load, broken } = summary;
+  const hasPacemaker = results.some(({ pacemakerTakesTimes }) => pacemakerTakesTimes !== null);
+  const lines = ['', 'How long the service was away, in ms: the median (least to most).'];
+  if (hasPacemaker) {
+    lines.push(
+      '12x: Pacemaker with its defaults takes twelve times as long. That says little where its load was another.',
+    );
+  }
+  lines.push(`The load of this machine was ${load.min} to ${load.max}.`, '', ...inColumns(tableOf(summary)));
+  for (const { contender, event, parts, httpOutageMs } of results) {
+    if (parts.length === 0) continue;
+    const totalMs = parts.reduce((sum, { ms }) => sum + ms, 0);
+    lines.push('', `${contender}, ${TITLES[event]}: where ${totalMs} ms went (the median is ${httpOutageMs.median})`);
+    lines.push(...parts.map(({ name, ms }) => `${String(ms).padStart(7)}  ${name}`));
+  }
+  if (promises.length > 0) lines.push('', 'Promised, and measured:');
+  for (const { contender, event, promisedMs, measuredMs, kept, where } of promises) {
+    const what = `${contender}, ${TITLES[event]}`.padEnd(28);
+    lines.push(
+      `  ${what}${String(promisedMs).padStart(5)} ms ${String(measuredMs).padStart(6)} ms  ${kept ? 'kept    ' : 'not kept'}  ${where}`,
+    );
+  }
+  for (const { contender, run, reason } of broken) lines.push('', `Turn ${run} of ${contender} broke off: ${reason}`);
+  return lines;
+}

@@ -1,0 +1,134 @@
+/**
+ * Random faults in containers, checked from outside after each.
+ *
+ *   pnpm test:chaos [--faults N] [--nodes 2,3,5] [--seed N] [--keep]
+ *
+ * Needs root and what `pnpm lab packages --install --software` installs. The service must never run twice, and after each fault it must be
+ * served and every node be back without a person, but for switching on what is off.
+ * Ends with status 1 where that does not hold, and says where the logs of the nodes lie then. `--keep` leaves the containers as they are.
+ */
+
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { currentPackage } from '../namespaces/nyx-package.ts';
+import { SeededNumbers } from '../seeded-numbers.ts';
+import { ContainerCluster } from './container-cluster.ts';
+import { baseImage, startEngine } from './engine.ts';
+import { drawFault } from './faults.ts';
+import { OutsideWatch } from './watch.ts';
+
+/** What is not well by then is not well. Machines are busy, and a fenced node boots first. */
+const WELL_WITHIN_MS = 180_000;
+const POLL_MS = 1000;
+/** Docker keeps its images here between runs, where the machine has none of its own. */
+const DIRECTORY = '/var/tmp/nyx-chaos';
+
+const { values } = parseArgs({
+  options: {
+    faults: { type: 'string', default: '200' },
+    nodes: { type: 'string', default: '2,3,5' },
+    seed: { type: 'string', default: String(Date.now() % 1_000_000) },
+    keep: { type: 'boolean', default: false },
+  },
+});
+
+interface Outcome {
+  readonly nodes: number;
+  readonly faults: number;
+  /** By kind of fault: the times without a page. */
+  readonly outagesMs: Readonly<Record<string, readonly number[]>>;
+  readonly violations: readonly string[];
+}
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
+/** Why the cluster is not well yet, or `null`. */
+async function whatIsMissing(cluster: ContainerCluster): Promise<string | null> {
+  if ((await cluster.page()) === null) return 'nobody serves the page';
+  const status = await cluster.status();
+  if (status === null) return 'no node tells the status';
+  const away = status.nodes.filter(({ state }) => state !== 'online').map(({ name, state }) => `${name} is ${state}`);
+  return away.length > 0 ? away.join(', ') : status.settled ? null : 'something is still in flight';
+}
+
+/** Waits until all is well, switching on what is off. Resolves with what is still missing after a long time. */
+async function untilWell(cluster: ContainerCluster): Promise<string | null> {
+  for (const startedMs = performance.now(); ; await pause(POLL_MS)) {
+    // Docker says of a container that runs already that nothing was to be done.
+    await Promise.all(
+      cluster.nodes.map((name) =>
+        cluster
+          .container(name)
+          .start()
+          .catch(() => {}),
+      ),
+    );
+    const missing = await whatIsMissing(cluster);
+    if (missing === null || performance.now() - startedMs > WELL_WITHIN_MS) return missing;
+  }
+}
+
+async function run(nodeCount: number, faultCount: number, seed: number): Promise<Outcome> {
+  const random = new SeededNumbers(seed);
+  const cluster = await ContainerCluster.begin(nodeCount, join(DIRECTORY, 'cluster'));
+  const outagesMs: Record<string, number[]> = {};
+  const violations: string[] = [];
+  const atFirst = await untilWell(cluster);
+  if (atFirst !== null) violations.push(`the cluster does not come up: ${atFirst}`);
+  const watch = new OutsideWatch(cluster);
+  for (let count = 1; count <= faultCount && violations.length === 0; count += 1) {
+    const fault = drawFault(random, cluster);
+    watch.outageMs();
+    await fault.strike();
+    await pause(fault.forMs);
+    await fault.mend();
+    const missing = await untilWell(cluster);
+    const outageMs = watch.outageMs();
+    say(`${String(count).padStart(4)}  ${fault.words}: ${(outageMs / 1000).toFixed(1)} s without a page`);
+    outagesMs[fault.kind] = [...(outagesMs[fault.kind] ?? []), outageMs];
+    if (missing !== null) violations.push(`after "${fault.words}" all is not well again: ${missing}`);
+    violations.push(...watch.violations.splice(0));
+  }
+  await watch.end();
+  if (violations.length > 0) {
+    const evidence = join(DIRECTORY, `${nodeCount}-nodes-seed-${seed}`);
+    await cluster.describe(evidence);
+    say(`What the nodes have logged is in ${evidence}.`);
+  }
+  for (const violation of violations) say(`VIOLATION ${violation} (${nodeCount} nodes, seed ${seed})`);
+  if (violations.length === 0 || !values.keep) await cluster.remove();
+  return { nodes: nodeCount, faults: Object.values(outagesMs).flat().length, outagesMs, violations };
+}
+
+const median = (figures: readonly number[]): number =>
+  figures.toSorted((one, other) => one - other)[figures.length >> 1] ?? 0;
+
+function table({ nodes, faults, outagesMs }: Outcome): void {
+  say(`${nodes} nodes, ${faults} faults. Seconds without a page, median and longest:`);
+  for (const [kind, figures] of Object.entries(outagesMs)) {
+    const [middle, longest] = [median(figures), Math.max(...figures)].map((ms) => (ms / 1000).toFixed(1).padStart(6));
+    say(`  ${kind.padEnd(16)} ${String(figures.length).padStart(4)} times ${middle} ${longest}`);
+  }
+}
+
+// What it would remove after a crash of this process, the next run removes first.
+process.env.TESTCONTAINERS_RYUK_DISABLED = 'true';
+const endEngine = await startEngine(DIRECTORY);
+const outcomes: Outcome[] = [];
+try {
+  currentPackage();
+  await ContainerCluster.build(baseImage());
+  const counts = values.nodes.split(',').map(Number);
+  for (const nodes of counts) {
+    const outcome = await run(nodes, Math.ceil(Number(values.faults) / counts.length), Number(values.seed));
+    outcomes.push(outcome);
+    if (outcome.violations.length > 0 && values.keep) break;
+  }
+} finally {
+  if (!values.keep) await endEngine();
+}
+for (const outcome of outcomes) table(outcome);
+const violationCount = outcomes.flatMap(({ violations }) => violations).length;
+say(`${violationCount} violations, seed ${values.seed}`);
+process.exit(violationCount === 0 ? 0 : 1);

@@ -1,0 +1,66 @@
+/** What happens to nodes in containers: drawn from a seed. Each fault says how it is made good. */
+import type { SeededNumbers } from '../seeded-numbers.ts';
+import type { ContainerCluster, NetworkName } from './container-cluster.ts';
+
+export interface Fault {
+  readonly kind: string;
+  readonly words: string;
+  /** How long it is left as it is. */
+  readonly forMs: number;
+  strike(): Promise<unknown>;
+  mend(): Promise<unknown>;
+}
+
+const LASTS_MS = [100, 15_000] as const;
+
+/** Draws the next fault. Whatever was switched off, by it or by the cluster, a person switches on again later. */
+export function drawFault(random: SeededNumbers, cluster: ContainerCluster): Fault {
+  const name = cluster.nodes[random.below(cluster.nodes.length)] ?? '';
+  const container = cluster.container(name);
+  const forMs = random.between(...LASTS_MS);
+  const lasting = `for ${forMs} ms`;
+  const nothing = async (): Promise<void> => {};
+  const unplugged = (kind: string, networks: readonly NetworkName[]): Fault => ({
+    ...{ kind, forMs, words: `${name} is without ${networks.join(' and ')} ${lasting}` },
+    strike: () => Promise.all(networks.map((network) => cluster.unplug(name, network))),
+    mend: () => Promise.all(networks.map((network) => cluster.plug(name, network))),
+  });
+  const program = (kind: string, words: readonly string[]): Fault => ({
+    ...{ kind, forMs, words: `on ${name}: ${words.join(' ')}` },
+    strike: () => cluster.run(name, words),
+    mend: nothing,
+  });
+  const faults: readonly Fault[] = [
+    { kind: 'killed', forMs, words: `${name} is killed`, strike: () => container.kill(), mend: nothing },
+    {
+      kind: 'stopped',
+      forMs,
+      words: `${name} is stopped in order`,
+      strike: () => container.stop({ t: 60 }),
+      mend: nothing,
+    },
+    {
+      kind: 'restarted',
+      forMs,
+      words: `${name} is killed and starts at once`,
+      strike: () => container.restart({ t: 0 }),
+      mend: nothing,
+    },
+    {
+      ...{ kind: 'paused', forMs, words: `${name} stands still ${lasting}` },
+      strike: () => container.pause(),
+      // It may have been killed meanwhile, which ends a pause too.
+      mend: () => container.unpause().catch(() => {}),
+    },
+    unplugged('one link', [random.below(2) === 0 ? 'link-0' : 'link-1']),
+    unplugged('both links', ['link-0', 'link-1']),
+    unplugged('service network', ['service']),
+    {
+      ...{ kind: 'web server', forMs, words: 'the web server is killed' },
+      strike: () => Promise.all(cluster.nodes.map((each) => cluster.run(each, ['pkill', '-KILL', 'nginx']))),
+      mend: nothing,
+    },
+    program('manager', ['pkill', '-KILL', '-f', 'nyx-manager']),
+  ];
+  return faults[random.below(faults.length)] as Fault;
+}

@@ -1,0 +1,217 @@
+/** `nyxctl doctor`: troubles are made, it finds them, what it prints is typed as printed, and it finds them no more. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Examination } from '@nyx/crm/contract';
+import { FINDING_KINDS } from '@nyx/doctor';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { waitFor } from '../lab/deadline.ts';
+import type { CommandResult } from '../lab/system-command.ts';
+import { WEBHOOK_URL } from '../lab/topology.ts';
+import { DEADLINE_MS, useCluster, useHosts } from './bed.ts';
+import { canMakeNodes } from './permission.ts';
+import { reasonAgainstSystemd } from './systemd-host.ts';
+
+interface Trouble {
+  readonly kind: string;
+  readonly node: string;
+  /** What a shell on the node is told to bring it about. */
+  readonly cause: string;
+  /** What the remedy is given on its standard input. */
+  readonly typed?: string;
+}
+
+const [PRIMARY, SECONDARY] = ['nyx-primary', 'nyx-secondary'];
+const SECRET = '/etc/nyx/secrets/mattermost';
+const FILTER = 'add table inet filter; add chain inet filter input { type filter hook input priority 0; }';
+const dropped = (packets: string): string => `nft '${FILTER}; add rule inet filter input ${packets} drop'`;
+
+/** What can be so at the same time: one link always works as it should. */
+const IN_THE_LAB: readonly (readonly Trouble[])[] = [
+  [
+    { kind: 'heartbeats-filtered', node: SECONDARY, cause: dropped('udp dport 5406') },
+    { kind: 'api-unreachable', node: SECONDARY, cause: dropped('tcp dport 2224') },
+    { kind: 'name-unknown', node: PRIMARY, cause: `sed -i /${SECONDARY}/d /etc/hosts` },
+    { kind: 'name-elsewhere', node: SECONDARY, cause: `sed -i 's/.* ${PRIMARY}/10.9.9.9 ${PRIMARY}/' /etc/hosts` },
+    { kind: 'NYX_CONFIG_SECRET_MISSING', node: PRIMARY, cause: `rm ${SECRET}`, typed: WEBHOOK_URL },
+    { kind: 'NYX_CONFIG_KEY_FILE_EXPOSED', node: SECONDARY, cause: 'chmod 644 /etc/nyx/cluster.key' },
+  ],
+  [
+    { kind: 'long-packets-lost', node: SECONDARY, cause: 'ip link set dev enx00e04c680102 mtu 1400' },
+    { kind: 'secret-differs', node: SECONDARY, cause: `echo another >${SECRET}`, typed: WEBHOOK_URL },
+  ],
+  [
+    { kind: 'interface-down', node: SECONDARY, cause: 'ip link set dev enx00e04c680102 down' },
+    { kind: 'NYX_CONFIG_SECRET_EXPOSED', node: PRIMARY, cause: `chmod 644 ${SECRET}` },
+  ],
+];
+
+const WITH_SYSTEMD: readonly Trouble[] = [
+  { kind: 'nyx-not-enabled', cause: 'systemctl disable nyxd.service' },
+  { kind: 'rival-enabled', cause: 'systemctl enable pcsd.service' },
+  { kind: 'rival-runs', cause: 'systemctl start keepalived.service' },
+  { kind: 'NYX_CONFIG_STARTED_AT_BOOT', cause: 'systemctl enable squid.service' },
+  { kind: 'NYX_CONFIG_PROGRAM_MISSING', cause: 'true' },
+].map((trouble) => ({ ...trouble, node: PRIMARY }));
+
+const ABSENCE: Trouble = { kind: 'node-absent', node: SECONDARY, cause: 'systemctl stop nyxd.service' };
+
+type Shell = (node: string, commands: string, input?: string) => Promise<CommandResult>;
+
+/** Brings all of them about and has the doctor's own words end them. */
+async function mend(troubles: readonly Trouble[], asked: string, shell: Shell): Promise<void> {
+  const must = async (node: string, commands: string, input?: string): Promise<void> => {
+    const { status, stderr, stdout } = await shell(node, commands, input);
+    expect(status, `${commands} on ${node}: ${stderr}${stdout}`).toBe(0);
+  };
+  const kinds = troubles.map(({ kind }) => kind);
+  let last: Examination | null = null;
+  const examine = async (): Promise<Examination> => {
+    last = JSON.parse((await shell(asked, 'nyxctl doctor --json')).stdout) as Examination;
+    return last;
+  };
+  const seen = (): string => JSON.stringify(last, null, 1);
+  for (const { node, cause } of troubles) await must(node, cause);
+  const { findings } = await waitFor(
+    `the doctor finds ${kinds.join(', ')}`,
+    DEADLINE_MS,
+    async () => {
+      const examination = await examine();
+      return kinds.every((kind) => examination.findings.some((finding) => finding.kind === kind)) && examination;
+    },
+    seen,
+  );
+  for (const { kind, typed } of troubles) {
+    const commands = findings.filter((finding) => finding.kind === kind).flatMap((finding) => finding.commands);
+    expect(commands, kind).not.toEqual([]);
+    // What a shell is given here is a socket, which cannot be opened as a terminal or a pipe can.
+    const piped = typed === undefined ? '' : 'cat | ';
+    for (const { node, command } of commands) await must(node, `${piped}${command}`, typed);
+  }
+  await waitFor(
+    `the doctor finds none of ${kinds.join(', ')}`,
+    DEADLINE_MS,
+    async () => !(await examine()).findings.some(({ kind }) => kinds.includes(kind)),
+    seen,
+  );
+}
+
+it('types the commands of every kind of finding that says so', () => {
+  const said = Object.entries(FINDING_KINDS).flatMap(([kind, { commands }]) => (commands === 'tried' ? [kind] : []));
+  const typed = [...IN_THE_LAB.flat(), ...WITH_SYSTEMD, ABSENCE]
+    .map(({ kind }) => kind)
+    .filter((kind) => kind in FINDING_KINDS);
+  expect(typed.toSorted()).toEqual(said.toSorted());
+});
+
+describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
+  const cluster = useCluster();
+  const shell: Shell = (node, commands, input) => cluster().lab.exec(node, ['sh', '-c', commands], input);
+
+  it('finds nothing but hints where all is well', async () => {
+    let said = '';
+    await waitFor(
+      'an examination of both nodes without a fault or a warning',
+      DEADLINE_MS,
+      async () => {
+        const { status, stdout } = await shell(SECONDARY, 'nyxctl doctor --json');
+        said = stdout;
+        return status === 0 && (JSON.parse(stdout) as Examination).nodes.length === 2;
+      },
+      () => said,
+    );
+  });
+
+  it.each(IN_THE_LAB)('mends $kind and what is beside it', (...troubles) => mend(troubles, PRIMARY, shell));
+
+  it('tells which device fails, and from where', async () => {
+    await cluster().lab.request({ command: 'fencing', works: false });
+    const { status, stdout } = await shell(PRIMARY, 'nyxctl doctor --json');
+    const failing = (JSON.parse(stdout) as Examination).findings.filter(({ kind }) => kind === 'fencing-fails');
+    expect(failing.map(({ nodes }) => nodes)).toEqual([[PRIMARY], [SECONDARY]]);
+    expect(status).toBe(1);
+    await cluster().lab.request({ command: 'fencing', works: true });
+  });
+
+  it('says of a node that is off that it was not looked at', async () => {
+    await cluster().lab.kill(SECONDARY);
+    const { stdout } = await shell(PRIMARY, 'nyxctl doctor --json');
+    expect(JSON.parse(stdout)).toMatchObject({
+      nodes: [PRIMARY],
+      findings: expect.arrayContaining([expect.objectContaining({ kind: 'node-absent', nodes: [SECONDARY] })]),
+    });
+  });
+});
+
+const reason = reasonAgainstSystemd();
+if (reason !== null) process.stderr.write(`the tests of the doctor with systemd are skipped: ${reason}\n`);
+
+const ALONE = `cluster: nyx
+nodes:
+  nyx-primary: { id: 1, links: [10.77.1.1] }
+fencing: unfenced
+resources:
+  cache: { agent: ocf:heartbeat:Squid }
+`;
+const TOGETHER = `cluster: nyx
+nodes:
+  nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }
+  nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
+fencing: unfenced
+`;
+const SERVICE = '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n';
+
+/** No registry is in reach: a package of that name comes from a directory. */
+const PACKAGES = `mkdir -p /srv/packages/squid/DEBIAN /srv/packages/squid/usr/sbin
+cd /srv/packages
+ln -s /bin/true squid/usr/sbin/squid
+printf 'Package: squid\\nVersion: 1\\nArchitecture: all\\nMaintainer: nobody\\nDescription: a proxy\\n' >squid/DEBIAN/control
+dpkg-deb --build squid squid.deb
+{ dpkg-deb --field squid.deb
+  printf 'Filename: ./squid.deb\\nSize: %s\\n' "$(stat -c %s squid.deb)"
+  printf 'SHA256: %s\\n' "$(sha256sum squid.deb | cut -d ' ' -f 1)"
+} >Packages
+rm -rf /etc/apt/sources.list /etc/apt/sources.list.d
+echo 'deb [trusted=yes] file:/srv/packages ./' >/etc/apt/sources.list
+apt-get update`;
+
+describe.skipIf(!canMakeNodes || reason !== null)('the doctor of hosts with systemd', () => {
+  const site = useHosts();
+  const shell: Shell = (node, commands) => {
+    const host = site().hosts.find(({ name }) => name === node);
+    return host ? host.run(commands) : Promise.reject(new Error(`there is no host ${node}`));
+  };
+
+  beforeAll(async () => {
+    const { first, second, hosts, shared } = site();
+    writeFileSync(join(shared, 'alone.yaml'), ALONE);
+    writeFileSync(join(shared, 'together.yaml'), TOGETHER);
+    writeFileSync(join(shared, 'any.service'), SERVICE);
+    for (const host of hosts) host.powerOn();
+    await Promise.all(hosts.map((host) => host.until('systemctl is-system-running')));
+    await first.must(`${join(import.meta.dirname, '..', '..', 'deploy', 'install')} /mnt/shared/installed`);
+    for (const host of [first, second]) {
+      await host.must(`tar -C /mnt/shared/installed -c . | tar -C / --keep-directory-symlink -x
+        mkdir -p /etc/nyx
+        systemctl daemon-reload
+        systemctl enable nyxd.service`);
+    }
+  });
+
+  it('mends what a host would do by itself, before Nyx runs there', async () => {
+    await site().first.must(`cp /mnt/shared/alone.yaml /etc/nyx/nyx.yaml
+      nyxctl keygen
+      for unit in squid pcsd keepalived; do cp /mnt/shared/any.service /etc/systemd/system/$unit.service; done
+      systemctl daemon-reload
+      ${PACKAGES}`);
+    await mend(WITH_SYSTEMD, PRIMARY, shell);
+  });
+
+  it('brings a node back that is not in the cluster', async () => {
+    const { first, second } = site();
+    await first.must('cp /mnt/shared/together.yaml /etc/nyx/nyx.yaml && cp -p /etc/nyx/cluster.key /mnt/shared');
+    await second.must('cp /mnt/shared/together.yaml /etc/nyx/nyx.yaml && cp -p /mnt/shared/cluster.key /etc/nyx');
+    for (const host of [first, second]) await host.must('systemctl start nyxd.service');
+    await first.until("nyxctl doctor --json | grep -q 'hear each other on links 0 and 1'");
+    await mend([ABSENCE], PRIMARY, shell);
+  });
+});

@@ -1,0 +1,72 @@
+/** `docs/first-hour.md`, typed as it stands on two hosts that have nothing of Nyx. The replicated disk needs a kernel of its own: `pnpm test:drbd`. */
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { WEBHOOK_URL } from '../lab/topology.ts';
+import { documentedBlock } from '../machines/documented-setup.ts';
+import { useHosts } from './bed.ts';
+import { BOARD_USER } from './host-site.ts';
+import { untilServed, untilStatus } from './installed-hosts.ts';
+import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
+import { canMakeNodes } from './permission.ts';
+import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+
+const reason = reasonAgainstSystemd() ?? reasonAgainstPackage();
+if (reason !== null) process.stderr.write(`the test of the first hour is skipped: ${reason}\n`);
+
+const SECRETS: Readonly<Record<string, string>> = { bmc: BOARD_USER.password, mattermost: WEBHOOK_URL };
+
+/** The lines of a block of the page, each as a person types it there. */
+const linesOf = (title: string): readonly string[] => documentedBlock('first-hour.md', title).trim().split('\n');
+
+/** What the bed has otherwise than the hosts of the page: its package lies elsewhere, and its boards do not tell their ciphers. */
+const asHere = (line: string): string =>
+  line.replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx').replace('lanplus=1', 'lanplus=1 cipher=3');
+
+async function type(host: SystemdHost, title: string): Promise<string> {
+  let output = '';
+  for (const line of linesOf(title)) {
+    const [, secret = ''] = /secrets\/(\w+)$/.exec(line) ?? [];
+    // What a person types when the command asks.
+    const typed = secret === '' ? 'y' : SECRETS[secret];
+    output += `${await host.must(`echo '${typed}' | ${asHere(line)}`)}\n`;
+  }
+  return output;
+}
+
+describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
+  const site = useHosts();
+
+  beforeAll(async () => {
+    copyFileSync(currentPackage(), join(site().shared, 'nyx.deb'));
+    for (const host of site().hosts) host.powerOn();
+    for (const host of site().hosts) await host.until('systemctl is-system-running');
+  }, BUILD_DEADLINE_MS);
+
+  it(
+    'leads from two hosts without anything to a service that outlives either',
+    async () => {
+      const { first, second, hosts } = site();
+      for (const host of hosts) {
+        await type(host, 'on both hosts');
+        await host.must('echo "served by $(hostname)" >/var/www/html/index.html');
+      }
+      const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
+      const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
+      expect(joined).toMatch(/nyx-primary and nyx-secondary see each other on \d links/);
+      for (const host of hosts) await type(host, 'on both hosts, secrets');
+      await type(first, 'on either host, fence devices');
+      await type(second, 'on either host, the service');
+      const holder = await untilServed(site());
+      await untilStatus(holder, 'both boards work', ({ fencing: { devices } }) =>
+        devices.every(({ state }) => state === 'working'),
+      );
+      const other = hosts.find((host) => host !== holder) as SystemdHost;
+      await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
+      const rehearsal = await other.must(`${linesOf('on the host that does not run the service')[0]} --yes`);
+      expect(rehearsal).toContain(holder.name);
+      expect(await untilServed(site())).toBe(other);
+    },
+    BUILD_DEADLINE_MS,
+  );
+});

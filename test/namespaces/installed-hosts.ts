@@ -1,0 +1,106 @@
+/** Two hosts on which Nyx was installed as the documentation says, with the example of the package as their configuration. */
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { StatusView } from '@nyx/crm/contract';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { WEBHOOK_URL } from '../lab/topology.ts';
+import { BOARD_USER, type HostSite } from './host-site.ts';
+import { LOOK_EVERY_MS, type SystemdHost } from './systemd-host.ts';
+
+/** Debian's web server serves the page of its host, which the example mounts, and names the host. */
+const PREPARE = `mkdir -p /srv/page /srv/nyx
+echo "served by $(hostname)" >/srv/page/index.html
+echo 'server { listen 80 default_server; root /srv/nyx; }' >/etc/nginx/sites-available/default
+echo 'add_header X-Nyx-Node $hostname;' >/etc/nginx/conf.d/node.conf`;
+
+/** On a busy machine a restart may take longer than on a host, whose peers wait for 15 s. */
+const BE_PATIENT = `mkdir -p /etc/systemd/system/nyxd.service.d
+printf '[Service]\\nEnvironment=NYX_RESTART_WITHIN=1min\\n' >/etc/systemd/system/nyxd.service.d/patience.conf
+systemctl daemon-reload`;
+
+/** What `fence_ipmilan` is told besides: the simulated boards do not answer the question for their ciphers, and `ipmitool` asks for long. */
+const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/nyx/examples/nyx.yaml`;
+
+/** Switches the outlets of the site, at /mnt/shared/power. */
+const OUTLET_AGENT = join(import.meta.dirname, '..', 'lab', 'agents', 'fence_nyx_lab');
+
+/** Boots both hosts and installs the package on them. Settles once the client gets its page. */
+export async function installOnHosts(site: HostSite, built: string): Promise<void> {
+  copyFileSync(built, join(site.shared, 'nyx.deb'));
+  copyFileSync(OUTLET_AGENT, join(site.shared, 'fence_nyx_lab'));
+  writeFileSync(join(site.shared, 'bmc'), BOARD_USER.password, { mode: 0o600 });
+  writeFileSync(join(site.shared, 'mattermost'), WEBHOOK_URL, { mode: 0o600 });
+  await Promise.all(site.hosts.map((host) => install(host)));
+  await site.first.must('nyxctl keygen && cp -p /etc/nyx/cluster.key /mnt/shared');
+  await site.second.must('cp -p /mnt/shared/cluster.key /etc/nyx');
+  await Promise.all(site.hosts.map((host) => host.must('systemctl start nyxd')));
+  await untilServed(site);
+}
+
+async function install(host: SystemdHost): Promise<void> {
+  host.powerOn();
+  await host.until('systemctl is-system-running');
+  await host.must(`dpkg --install /mnt/shared/nyx.deb
+    ${BE_PATIENT}
+    ${PREPARE}
+    cp /mnt/shared/fence_nyx_lab /usr/sbin
+    install -d -m 700 /etc/nyx/secrets
+    cp -p /mnt/shared/bmc /mnt/shared/mattermost /etc/nyx/secrets
+    ${ADAPT} >/etc/nyx/nyx.yaml`);
+}
+
+/** The status as the host shows it; `null` where it shows none. */
+export async function statusOn(host: SystemdHost): Promise<StatusView | null> {
+  const { status, stdout } = await host.run('nyxctl status --json');
+  return status === 0 ? (JSON.parse(stdout) as StatusView) : null;
+}
+
+/** Waits until the status on the host is as it should be. */
+export function untilStatus(
+  host: SystemdHost,
+  what: string,
+  holds: (status: StatusView) => boolean,
+): Promise<StatusView> {
+  let last: StatusView | null = null;
+  return waitFor(
+    `${what}, by the word of ${host.name}`,
+    DEADLINE_MS,
+    async () => {
+      last = await statusOn(host);
+      return last !== null && holds(last) ? last : null;
+    },
+    async () => (await host.run('nyxctl status; journalctl -b -u nyxd -n 40 --no-pager')).stdout,
+    LOOK_EVERY_MS,
+  );
+}
+
+/** Both nodes are there, and everything runs on `holder`. A fence device that has failed is only asked again after a minute. */
+const isWell =
+  (holder: SystemdHost) =>
+  ({ nodes, resources, settled }: StatusView): boolean =>
+    settled &&
+    nodes.every(({ state }) => state === 'online') &&
+    resources.every(({ state, node }) => state === 'started' && node === holder.name);
+
+/** Switches on what is off, and waits until both hosts say that they are there and where everything runs. Returns the one with the service, and the other. */
+export async function bothThere(site: HostSite): Promise<readonly [SystemdHost, SystemdHost]> {
+  for (const host of site.hosts) host.powerOn();
+  await Promise.all(site.hosts.map((host) => host.until('systemctl is-system-running && systemctl start nyxd')));
+  const holder = await untilServed(site);
+  for (const host of site.hosts)
+    await untilStatus(host, `both there, and everything on ${holder.name}`, isWell(holder));
+  return [holder, holder === site.first ? site.second : site.first];
+}
+
+/** The host whose page the client gets, once it gets one; with `from`, once it is that one's. */
+export async function untilServed(site: HostSite, from?: SystemdHost): Promise<SystemdHost> {
+  return waitFor(
+    from ? `the page of ${from.name}` : 'a page',
+    DEADLINE_MS,
+    async () => {
+      const page = await site.page();
+      return site.hosts.find((host) => page === `served by ${host.name}` && (from ?? host) === host);
+    },
+    async () => (await (from ?? site.first).run('nyxctl status; journalctl -b -u nyxd -n 40 --no-pager')).stdout,
+  );
+}

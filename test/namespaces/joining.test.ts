@@ -1,0 +1,108 @@
+/** From hosts with nothing in /etc/nyx to a cluster and back, by the commands that the documents name. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { useHosts } from './bed.ts';
+import { canMakeNodes } from './permission.ts';
+import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+
+const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
+const NAMES = ['nyx-primary', 'nyx-secondary', 'nyx-3'] as const;
+const FILES = 'cat /etc/nyx/nyx.yaml /etc/nyx/cluster.key';
+
+const reason = reasonAgainstSystemd();
+if (reason !== null) process.stderr.write(`the tests of joining are skipped: ${reason}\n`);
+
+describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with nothing', () => {
+  const site = useHosts(NAMES.length);
+  const on = (name: (typeof NAMES)[number]): SystemdHost => {
+    const host = site().hosts.find((each) => each.name === name);
+    if (!host) throw new Error(`there is no host ${name}`);
+    return host;
+  };
+  const invite = (name: (typeof NAMES)[number]): Promise<string> => on(name).must('nyxctl invite 2>/dev/null');
+  const webProcess = (): Promise<string> =>
+    on('nyx-primary').must('systemctl show --value --property=MainPID web.service');
+  const untilOnline = (count: number): Promise<string> =>
+    on('nyx-primary').until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = ${count}`);
+
+  beforeAll(async () => {
+    const { hosts, shared } = site();
+    execFileSync(INSTALL, [shared]);
+    for (const host of hosts) host.powerOn();
+    for (const host of hosts) {
+      await host.until('systemctl is-system-running');
+      await host.must(`rm -rf /etc/nyx /var/lib/nyx
+        printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/web.service
+        cp -a /mnt/shared/usr/. /usr/
+        cp -a /mnt/shared/lib/systemd/system/. /lib/systemd/system/
+        systemctl daemon-reload`);
+    }
+  });
+
+  it('is founded by one command, which can be repeated and overwrites nothing', async () => {
+    const alpha = on('nyx-primary');
+    expect(await alpha.must('nyxctl setup web')).toContain('The cluster web runs, with nyx-primary.');
+    const before = await alpha.must(FILES);
+    expect(before).toMatch(/links: \[.*10\.77\.1\.1\b/);
+    await alpha.must('nyxctl setup web');
+    expect((await alpha.run('nyxctl setup other')).status).toBe(4);
+    expect(await alpha.must(FILES)).toBe(before);
+    await alpha.must('nyxctl resource add web systemd:web --yes');
+    await alpha.until('systemctl is-active web.service');
+  });
+
+  it('takes a host in that could not write its files at first, and what runs is not disturbed', async () => {
+    const [web, invitation] = [await webProcess(), await invite('nyx-primary')];
+    const beta = on('nyx-secondary');
+    const join = `echo ${invitation} | nyxctl join 10.77.1.1`;
+    await beta.must('mkdir -p /etc/nyx && mount -t tmpfs -o size=4k tmpfs /etc/nyx');
+    const failed = await beta.run(join);
+    expect(failed.status).toBe(1);
+    expect(failed.stderr).toContain('Then repeat: nyxctl join 10.77.1.1, with the same invitation.');
+    expect(await beta.must('ls -A /etc/nyx')).toBe('');
+    await beta.must('umount /etc/nyx');
+    expect(await beta.must(join)).toMatch(/nyx-primary and nyx-secondary see each other on \d links\./);
+    await untilOnline(2);
+    expect(await beta.must('stat --format=%a /etc/nyx/nyx.yaml /etc/nyx/cluster.key')).toBe('600\n600');
+    expect(await beta.must(FILES)).toBe(await on('nyx-primary').must(FILES));
+    expect(await webProcess()).toBe(web);
+    const used = await on('nyx-3').run(join);
+    expect(used.stderr).toContain('The invitation was used by nyx-secondary.');
+    expect(used.status).toBe(4);
+  });
+
+  it('grows through any of its nodes, and each takes the new one by itself', async () => {
+    const web = await webProcess();
+    expect(await on('nyx-3').must(`echo ${await invite('nyx-secondary')} | nyxctl join 10.77.1.2`)).toMatch(
+      /nyx-primary, nyx-secondary and nyx-3 see each other on \d links\./,
+    );
+    await untilOnline(3);
+    await on('nyx-primary').until("nyxctl quorum | grep -q '3 of 3'");
+    expect(await webProcess()).toBe(web);
+  });
+
+  it('lets a node go once it has left, and takes it in again as a new one', async () => {
+    const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
+    expect((await alpha.run('nyxctl remove nyx-3 --yes')).stderr).toContain('nyx-3 is there');
+    await gamma.must('systemctl disable --now nyxd');
+    const removed = await alpha.must('nyxctl remove nyx-3 --yes');
+    await alpha.until("nyxctl quorum | grep -q '2 of 2'");
+    await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
+    const forget = /on it: (.*)$/m.exec(removed)?.[1] ?? 'false';
+    await gamma.must(forget);
+    await gamma.must(`echo ${await invite('nyx-primary')} | nyxctl join 10.77.1.1`);
+    await untilOnline(3);
+    expect(await gamma.must(FILES)).toContain('nyx-3: { id: 4,');
+  });
+
+  it('is founded anew from a backup when every host has lost everything', async () => {
+    const backup = await on('nyx-secondary').must('nyxctl backup - 2>/dev/null');
+    const before = await on('nyx-primary').must(FILES);
+    for (const name of NAMES) await on(name).must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
+    for (const name of NAMES) await on(name).must(`nyxctl restore - <<'END'\n${backup}\nEND`);
+    await untilOnline(3);
+    expect(await on('nyx-primary').must(FILES)).toBe(before);
+    await on('nyx-primary').until(`nyxctl status --json | grep -q '"state": "started"'`);
+  });
+});

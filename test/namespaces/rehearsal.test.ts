@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { SERVICE_ADDRESS } from '../lab/topology.ts';
+import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
+import { canMakeNodes } from './permission.ts';
+
+describe.skipIf(!canMakeNodes)('nyxctl rehearse', () => {
+  const cluster = useCluster();
+
+  it('switches the active node off and on again, measures what clients saw, and leaves a cluster that could do it again', async () => {
+    const session = cluster();
+    const active = await session.activeNode();
+    const survivor = otherThan(session, active);
+    await session.untilStatus(
+      'another node that could take over',
+      DEADLINE_MS,
+      ({ takeoverGaps }) => takeoverGaps?.length === 0,
+    );
+    const onItself = await session.lab.exec(active, ['nyxctl', 'rehearse', '--yes']);
+    expect(onItself).toMatchObject({ status: 4, stderr: expect.stringContaining(`On ${survivor}: nyxctl rehearse`) });
+    const findings = JSON.parse(await outputOf(session, survivor, 'nyxctl', 'rehearse', '--yes', '--json'));
+    expect(findings).toMatchObject({ node: active, isMeasured: true, isBack: true });
+    expect(findings.awayMs).toBeGreaterThan(0);
+    expect(await session.activeNode()).toBe(survivor);
+    const status = await session.status();
+    expect(status).toMatchObject({ lastRehearsal: { node: active, awayMs: findings.awayMs }, takeoverGaps: [] });
+    expect(await outputOf(session, survivor, 'ip', '-oneline', 'address')).toContain(SERVICE_ADDRESS);
+  });
+});

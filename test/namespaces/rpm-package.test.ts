@@ -1,0 +1,36 @@
+/** The package for hosts with rpm, which is made of the Debian one. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { findProgram } from '../lab/packages.ts';
+import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
+
+const reason = reasonAgainstPackage() ?? (findProgram('rpmbuild') === null ? 'rpm is not installed' : null);
+if (reason !== null) process.stderr.write(`the test of the .rpm is skipped: ${reason}\n`);
+
+const linesOf = (script: string, ...words: readonly string[]): readonly string[] =>
+  execFileSync('sh', ['-euc', script, ...words], { encoding: 'utf8', maxBuffer: 1 << 24 })
+    .split('\n')
+    .filter(Boolean);
+
+describe.skipIf(reason !== null)('the .rpm', () => {
+  it(
+    'has the files of the Debian package, and scripts that a shell can read',
+    () => {
+      const debian = currentPackage();
+      const directory = join(debian, '..');
+      execFileSync(join(directory, '../deploy/package-rpm'), [debian], { stdio: 'pipe' });
+      const built = readdirSync(directory).find((file) => file.startsWith('nyx-') && file.endsWith('.rpm')) ?? '';
+      const files = linesOf(`dpkg-deb --fsys-tarfile "$0" | tar --list | grep -v '/$'`, debian)
+        .filter((file) => !file.startsWith('./usr/share/lintian/'))
+        .map((file) => file.slice(1).replace(/^\/lib\//, '/usr/lib/'));
+      const query = `rpm --query --package --queryformat '[%{FILEMODES:perms} %{FILENAMES}\\n]' "$0"`;
+      const own = linesOf(query, join(directory, built)).filter((line) => !line.startsWith('d'));
+      expect(own.map((line) => line.slice(line.indexOf(' ') + 1)).toSorted()).toEqual(files.toSorted());
+      for (const part of ['PREIN', 'POSTIN', 'PREUN'])
+        linesOf(`rpm --query --package --queryformat '%{${part}}' "$0" | sh -n`, join(directory, built));
+    },
+    BUILD_DEADLINE_MS,
+  );
+});
