@@ -6,6 +6,7 @@
  * unlinked as soon as both its ends are open, so nothing that an agent leaves running shares one with a later run.
  */
 import { execFile } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -19,7 +20,6 @@ export class PipePool {
   readonly #directory: string;
   readonly #openPipe: HostProcesses['openPipe'] | null;
   readonly #ready: string[] = [];
-  #nextNumber = 0;
   #making: Promise<void> | null = null;
 
   /** `directory` belongs to the pool alone; what a predecessor left in it is removed. */
@@ -52,7 +52,7 @@ export class PipePool {
    * open, not a pipe: a script that reads `/dev/stdin` opens it again, and would wait for a writer for good.
    */
   openInput(input: string): number {
-    const path = join(this.#directory, `${this.#nextNumber++}`);
+    const path = this.#freshPath();
     try {
       writeFileSync(path, input, { mode: 0o600, flag: 'wx' });
       return openSync(path, constants.O_RDONLY);
@@ -69,7 +69,12 @@ export class PipePool {
   /** Removes the pipes that nobody took. */
   async close(): Promise<void> {
     await this.#making?.catch(() => {});
-    rmSync(this.#directory, { recursive: true, force: true });
+    for (const path of this.#ready.splice(0)) rmSync(path, { force: true });
+  }
+
+  /** No number that a successor would count too: the `mkfifo` of a manager that was killed may still be at work here. */
+  #freshPath(): string {
+    return join(this.#directory, randomUUID());
   }
 
   async #take(): Promise<string> {
@@ -92,7 +97,7 @@ export class PipePool {
   }
 
   async #makeBatch(): Promise<void> {
-    const paths = Array.from({ length: BATCH_COUNT }, () => join(this.#directory, `${this.#nextNumber++}`));
+    const paths = Array.from({ length: BATCH_COUNT }, () => this.#freshPath());
     await promisify(execFile)('mkfifo', ['-m', '600', ...paths]);
     this.#ready.push(...paths);
   }
