@@ -58,7 +58,7 @@ export class ManagerCore {
   readonly #alerting = new Alerting();
   readonly #duties: LocalDuties;
   readonly #disk: DiskDuty;
-  readonly #life = new Life();
+  readonly #life = new Life(this.#controller.power);
   readonly #founding = new Founding();
   readonly #ring = new RingWatch();
   readonly #troubles = new OwnTroubles();
@@ -132,6 +132,7 @@ export class ManagerCore {
       case 'kernel-known':
         return this.#controller.noteKernel(this.#silenceView(), input, this.#effects);
       case 'power-known':
+        if (this.#life.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
         return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
       case 'operation-ended':
       case 'recurring-report':
@@ -226,7 +227,7 @@ export class ManagerCore {
         this.#effects.send.push(consequence.body);
         return;
       case 'agreement':
-        return this.#takeAgreement(consequence.agreement);
+        return this.#takeAgreement(consequence);
       case 'adopted':
         this.#effects.agents.push({ type: 'cancel-all-recurring' });
         return;
@@ -255,12 +256,12 @@ export class ManagerCore {
     }
   }
 
-  #takeAgreement(agreement: Extract<Consequence, { type: 'agreement' }>['agreement']): void {
+  #takeAgreement({ agreement, commandId }: Extract<Consequence, { type: 'agreement' }>): void {
     const { name } = this.#options.self;
     const isApart =
       agreement.kind !== 'waiting' && (agreement.standing === 'apart' || !agreement.inStep.includes(name));
     const isRefused = agreement.refused.some((entry) => entry.name === name);
-    if (isApart && !isRefused) this.#submissions.abandon(this.#effects);
+    if (isApart && !isRefused) this.#submissions.abandon(commandId, this.#effects);
     this.#life.takeAgreement(agreement, this.#replica.state, name, this.#effects);
   }
 
@@ -293,9 +294,8 @@ export class ManagerCore {
   }
 
   #takeTimer(id: string): void {
-    const goOn = this.#life.takeTimer(id, this.#effects);
-    if (goOn) this.#effects.send.push({ type: 'go-on', epoch: this.#replica.epoch, recovery: null });
-    if (goOn !== null || this.#disk.takeTimer(id, this.#replica, this.#effects)) return;
+    if (this.#life.takeTimer(id, this.#replica, this.#nowMs, this.#effects)) return;
+    if (this.#disk.takeTimer(id, this.#replica, this.#effects)) return;
     if (this.#duties.takeTimer(id, this.#replica, this.#effects)) return;
     if (this.#founding.takeTimer(id)) return this.#found();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);

@@ -67,6 +67,10 @@ export const Summary = Type.Object({
   absent: Type.Array(AbsentNode),
   /** What its copy has told people to be amiss while its members could not decide, so that others may not know. */
   toldApart: Type.Optional(Type.Array(Nullable(Name))),
+  /** The present boot of its host. */
+  boot: Type.Optional(Type.String()),
+  /** Nodes that may have gone on while its host was off, whatever its disk says of them. */
+  rivals: Type.Optional(Type.Array(Name)),
   /** It takes commands about users. A member of an earlier version says nothing of them. */
   knowsUsers: Type.Optional(Type.Boolean()),
 });

@@ -179,14 +179,20 @@ export class Submissions {
     }
   }
 
-  /** This member's state was replaced, or may decide nothing: whether an open command was carried out cannot be told from here. */
-  abandon(effects: Effects): void {
+  /**
+   * This member's state was replaced, or may decide nothing: whether an open command was carried out cannot be told from here. `cause`: the
+   * command that has led to that, whose answer is still to come.
+   */
+  abandon(cause: string | null, effects: Effects): void {
     const refusal: Refusal = {
       code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
       message: 'the members came apart while the command was under way',
     };
-    for (const commandId of [...this.#open, ...this.#unwritten.keys()]) effects.replies.push({ commandId, refusal });
-    this.#open.clear();
+    for (const commandId of [...this.#open, ...this.#unwritten.keys()]) {
+      if (commandId === cause) continue;
+      effects.replies.push({ commandId, refusal });
+      this.#open.delete(commandId);
+    }
     this.#unwritten.clear();
   }
 

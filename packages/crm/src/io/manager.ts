@@ -5,12 +5,12 @@
  * the order that the core's contract states.
  */
 import { join } from 'node:path';
-import { type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { Advisor, refuseMistakes } from '../advice/index.ts';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
-import { type KnownAgents, type LocalSettings, settingsOfHost } from '../configuration/index.ts';
+import type { KnownAgents } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type {
   Asker,
@@ -37,34 +37,27 @@ import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
 import { DiskWriter } from './disk-writer.ts';
-import { readDocument, rememberingEnvironment } from './environment.ts';
+import { rememberingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
+import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
 import { OwnFile } from './own-file.ts';
 import { OwnPart } from './own-part.ts';
 import { refuseUnlessSilent, withAnswers } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
-import { StateStore } from './state-store.ts';
+import type { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
 import { UserNews } from './user-news.ts';
 
-export interface ManagerOptions extends AgentRunnerPorts {
+export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
   /** Connected. The manager neither connects nor closes it. */
   readonly ring: RingClient;
   readonly alerts: AlertPort;
   readonly network: NetworkEvidencePort;
   readonly replication: ReplicationPort;
   readonly clients: ClientPort;
-  /** `/var/lib/nyx`: what must outlive a power cut. */
-  readonly stateDirectory: string;
-  /** `/run/nyx`: what must not outlive a boot. */
-  readonly runDirectory: string;
-  readonly configurationFile: { readonly path: string; readonly text: string };
-  readonly hostName: string;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
-  readonly random: Random;
-  readonly log: Log;
   /** How long agents of a dead predecessor may take to end. */
   readonly sweepMs?: number;
   /** The scheduler; `schedule` of its package unless given. */
@@ -95,35 +88,9 @@ const SWEEP_MS = 30_000;
 
 /** Starts the manager. Throws a `NyxError` for a configuration file or a state directory that cannot be used. */
 export async function startManager(options: ManagerOptions): Promise<RunningManager> {
-  const { path, text } = options.configurationFile;
-  const reading = readDocument(text, path);
-  if (!reading.ok) throw new NyxError(reading.refusal.code, reading.refusal.message, remedyOf(reading.refusal.remedy));
-  const settings = settingsOfHost(reading.configuration, options.hostName);
-  if (!settings) {
-    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `this host (${options.hostName}) is not among the nodes of ${path}`);
-  }
-  const { store, recovered } = await StateStore.open(options.stateDirectory);
-  if (recovered.tornBytes > 0) {
-    options.log.log('warn', 'the end of the state log was cut off by a crash', { bytes: recovered.tornBytes });
-  }
-  if (recovered.damagedBytes > 0) {
-    options.log.log('error', 'a part of the state log is damaged; what came later was read', {
-      bytes: recovered.damagedBytes,
-    });
-  }
-  const manager = new Manager(options, settings, store, {
-    file: { path, digest: reading.digest, document: reading.document },
-    recovered: recovered.state,
-  });
+  const manager = new Manager(options, await readOrigin(options));
   await manager.begin();
   return manager;
-}
-
-const remedyOf = (remedy: string | undefined): { remedy?: string } => (remedy === undefined ? {} : { remedy });
-
-interface Origin {
-  readonly file: { readonly path: string; readonly digest: string; readonly document: string };
-  readonly recovered: ConstructorParameters<typeof ManagerCore>[0]['recovered'];
 }
 
 class Manager implements RunningManager {
@@ -155,7 +122,7 @@ class Manager implements RunningManager {
   #statusQueued = false;
   #over = false;
 
-  constructor(options: ManagerOptions, settings: LocalSettings, store: StateStore, origin: Origin) {
+  constructor(options: ManagerOptions, { settings, store, boot, file, recovered }: Origin) {
     this.#options = options;
     this.#store = store;
     this.ended = this.#end.promise;
@@ -165,19 +132,13 @@ class Manager implements RunningManager {
     const roster = settings.nodes.map(({ name, id, votes }) => ({ name: name as string, id: id as number, votes }));
     const identity = { name: settings.self as string, id: (self?.id ?? 0) as number };
     this.#self = { by: identity.name, reason: '' };
+    const { twoNode, waitForAll } = settings.quorum;
     this.#core = new ManagerCore({
-      self: {
-        ...identity,
-        roster,
-        file: origin.file,
-        shared: settings.shared,
-        twoNode: settings.quorum.twoNode,
-        waitForAll: settings.quorum.waitForAll,
-      },
+      self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll },
       cluster: settings.cluster,
       startId: this.#startId,
       environment: rememberingEnvironment(options.schedule),
-      recovered: origin.recovered,
+      recovered,
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
     this.users = new UserNews(this.#core.state.users);
@@ -478,7 +439,7 @@ class Manager implements RunningManager {
     if (!waiting) return;
     this.#submitted.delete(reply.commandId);
     if ('acceptance' in reply) waiting.resolve({ ...reply.acceptance });
-    else waiting.reject(new NyxError(reply.refusal.code, reply.refusal.message, remedyOf(reply.refusal.remedy)));
+    else waiting.reject(new NyxError(reply.refusal.code, reply.refusal.message, reply.refusal));
   }
 
   /** Waits on the journal, because everything that could settle a command is written there. */

@@ -28,7 +28,7 @@ const members = TWO_NODES.map(({ id }) => ({ node: id, incarnation: 1, client: 1
 const replicaOf = (index: 0 | 1, state: ClusterState | null): Replica => {
   const file = { path: 'nyx.yaml', digest: reading.digest, document: document() };
   const roster = TWO_NODES.map((node) => ({ ...node, votes: 1 }));
-  const self = { ...TWO_NODES[index], roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const self = { ...TWO_NODES[index], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, state);
   const ring = { seq: 5, representative: 1 } as never;
   const change = { type: 'configuration', kind: 'regular', ring, change: 1, members, joined: [], left: [] } as const;

@@ -37,7 +37,7 @@ function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Repl
   assert(reading.ok, 'the document is without a mistake');
   const file = { path: 'nyx.yaml', digest: null, document: null };
   const roster = TWO_NODES.map((node) => ({ ...node, votes: 1 }));
-  const self = { ...TWO_NODES[0], roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
   return { duties: new LocalDuties('alpha'), replica };

@@ -25,8 +25,8 @@ const PEER_SHOWS_ITSELF_MS = 10_000;
 export const lifeMachine = setup({
   types: { events: {} as LifeEvent },
   actions: {
-    /** Tell the group that this member goes on from its disk. */
-    goOn: () => {},
+    /** The peer has had its time: go on from the disk, if nothing else speaks against that. */
+    tryAlone: () => {},
   },
   delays: { peerShowsItself: PEER_SHOWS_ITSELF_MS },
 }).createMachine({
@@ -40,7 +40,7 @@ export const lifeMachine = setup({
   },
   states: {
     joining: {},
-    soleLast: { after: { peerShowsItself: { target: 'joining', actions: 'goOn' } } },
+    soleLast: { after: { peerShowsItself: { target: 'soleLast', reenter: true, actions: 'tryAlone' } } },
     refused: {},
     catchingUp: { on: { CAUGHT_UP: 'member' } },
     member: { on: { CHARGED: 'inCharge' } },

@@ -1,17 +1,31 @@
 /** This member's life with its reasons and its timer: see `life-machine.ts` for what it decides. */
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
+import type { PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
 import { advance, begin } from '../machine.ts';
+import type { Replica } from '../replica/replica.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { type LifeEvent, type LifeState, lifeMachine } from './life-machine.ts';
 
 const TIMER_PREFIX = 'life/';
 
+/** Only while the members have agreed to wait: in a round that has just begun, the peer may be among them. */
+function goOn({ epoch, round }: Replica, effects: Effects): void {
+  if (round?.agreement?.kind === 'waiting') effects.send.push({ type: 'go-on', epoch, recovery: null });
+}
+
 export class Life {
   /** Why it is in its state, in words. */
   reason = 'it has not met the other members yet';
   #snapshot: SnapshotFrom<typeof lifeMachine> = begin(lifeMachine, undefined).snapshot;
+  /** The node that must be without power before this one goes on alone. */
+  #rival: string | null = null;
+  readonly #power: PowerDuty;
+
+  constructor(power: PowerDuty) {
+    this.#power = power;
+  }
 
   get state(): LifeState {
     return this.#snapshot.value as LifeState;
@@ -24,6 +38,8 @@ export class Life {
 
   /** Goes by what the members have agreed on as they met, for the member `name`. */
   takeAgreement(agreement: Agreement, state: ClusterState, name: string, effects: Effects): void {
+    if (this.#rival !== null) this.#power.forget(this.#rival);
+    this.#rival = agreement.kind === 'waiting' ? (agreement.rival ?? null) : null;
     const refused = agreement.refused.find((entry) => entry.name === name);
     if (refused) return this.take({ type: 'REFUSED' }, refused.reason, effects);
     if (agreement.kind === 'waiting') {
@@ -58,11 +74,23 @@ export class Life {
     }
   }
 
-  /** Takes a timer. Returns whether this member is to go on from its disk; `null` where the timer is none of this life's. */
-  takeTimer(id: string, effects: Effects): boolean | null {
-    if (!id.startsWith(TIMER_PREFIX)) return null;
+  /** Takes a timer; false where it is none of this life's. */
+  takeTimer(id: string, replica: Replica, nowMs: number, effects: Effects): boolean {
+    if (!id.startsWith(TIMER_PREFIX)) return false;
     // The machine knows its own delayed events by the name of their timer.
-    return this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LifeEvent, effects).includes('goOn');
+    const requests = this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LifeEvent, effects);
+    if (!requests.includes('tryAlone')) return true;
+    const { state, configuration } = replica;
+    if (this.#rival === null) goOn(replica, effects);
+    else if (configuration) this.#power.ask({ state, configuration, nowMs }, this.#rival, effects);
+    return true;
+  }
+
+  /** Takes the word of fence devices; false where this life has not asked for it. */
+  takePower(answer: PowerAnswer, replica: Replica, nowMs: number, effects: Effects): boolean {
+    if (answer.target !== this.#rival) return false;
+    if (this.#power.take(answer, nowMs) && this.#power.proofOf(replica.state, answer.target)) goOn(replica, effects);
+    return true;
   }
 
   #advance(event: LifeEvent, effects: Effects): readonly string[] {

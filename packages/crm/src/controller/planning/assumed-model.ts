@@ -22,6 +22,7 @@ export function assumedModel(configuration: ClusterConfiguration, epochMs: numbe
     impairment: null,
     impairedSinceMs: null,
     alertTrouble: null,
+    boot: null,
     isOnRecord: false,
     isGivenUp: false,
     fencedIncarnation: null,

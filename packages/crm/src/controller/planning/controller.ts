@@ -57,9 +57,10 @@ const RECHECK_TIMER = 'controller/recheck';
 
 export class Controller {
   #transition: SnapshotFrom<typeof transitionMachine> = begin(transitionMachine, undefined).snapshot;
-  readonly #power = new PowerDuty();
-  readonly #fencing = new FencingDuty(this.#power);
-  readonly #silence = new SilenceDuty(this.#power);
+  /** One for a manager, so that no two of its questions have the same number. */
+  readonly power = new PowerDuty();
+  readonly #fencing = new FencingDuty(this.power);
+  readonly #silence = new SilenceDuty(this.power);
   readonly #unfencing = new UnfencingDuty();
   readonly #watch = new OperationWatch();
   readonly #absences = new AbsenceWatch();
@@ -268,7 +269,7 @@ export class Controller {
 
   /** The fence devices of a silent node have told whether it has power. */
   notePower(member: SilenceView | null, view: ControllerView | null, answer: PowerAnswer, effects: Effects): void {
-    if (!member || !this.#power.take(answer, member.nowMs)) return;
+    if (!member || !this.power.take(answer, member.nowMs)) return;
     this.#silence.notePower(member, answer.target, effects);
     if (!view || !mayIsolate(view)) return;
     this.#fencing.notePower(view, answer.target, effects);

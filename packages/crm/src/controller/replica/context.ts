@@ -95,7 +95,8 @@ export type AnswerTime = 'now' | 'written';
 export type Consequence =
   | { readonly type: 'send'; readonly body: MessageBody }
   /** The members of the present epoch have come to an agreement, or wait for others. */
-  | { readonly type: 'agreement'; readonly agreement: Agreement }
+  /** `commandId`: the word of a person that it rests on. */
+  | { readonly type: 'agreement'; readonly agreement: Agreement; readonly commandId: string | null }
   /** This member is the source of a state for others; `afterWrite`: once its own disk has what it says. */
   | {
       readonly type: 'snapshot';

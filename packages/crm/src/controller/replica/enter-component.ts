@@ -15,6 +15,7 @@ import {
   announceConditions,
   applyAbsence,
   determineDc,
+  doubtDepartures,
   isolatedByWord,
   nodeRecord,
   type Presence,
@@ -47,6 +48,11 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
     if (!agreement.live || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
   const names = present.map((member) => member.name);
+  for (const { name, id } of present) {
+    nodeRecord(state, name, id).boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
+  }
+  // One of two nodes does not get here before its rival was seen to be off.
+  if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals ?? []);
   applyAbsence(state, absentNodes(source, summaries, names), names);
   if (recoveries > 0)
     isolatedByWord(

@@ -34,6 +34,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     impairment: null,
     impairedSinceMs: null,
     alertTrouble: null,
+    boot: null,
     isOnRecord: false,
     isGivenUp: false,
     fencedIncarnation: null,
@@ -153,6 +154,15 @@ function forgetStopped(state: ClusterState, node: NodeRecord): void {
   state.fencing = state.fencing.filter((operation) => operation.target !== node.name);
 }
 
+/** Nodes that were gone may run anything by now: they are waited for, and isolated anew if they do not come. */
+export function doubtDepartures(state: ClusterState, names: readonly string[]): void {
+  for (const node of state.nodes) {
+    if (!names.includes(node.name) || (node.condition !== 'fenced' && node.condition !== 'left')) continue;
+    noteFenced(node, null, null);
+    setAbsent(state, node, 'awaited');
+  }
+}
+
 /** These absent nodes count as isolated, by the word of a person who has seen that they are off. */
 export function isolatedByWord(state: ClusterState, off: readonly string[]): void {
   for (const node of state.nodes) {
@@ -248,7 +258,7 @@ function conditionEntry(
     case 'awaited':
       return {
         kind: 'node-lost',
-        message: `${node.name} was a member when this cluster last ran; it is given time to come`,
+        message: `${node.name} may run something, for all that the disks here know; it is given time to come`,
         node: node.name,
         data: { awaited: true },
       };

@@ -9,13 +9,14 @@ import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/mem
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
-import { writeEntry } from '../state/journal.ts';
+import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
 import { type Agreed, goOnRegardless, type Standing } from '../sync/primary-component.ts';
+import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
-import type { ApplyContext, Consequence, Environment } from './context.ts';
+import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
 import { enterComponent, promote } from './enter-component.ts';
 import { nameOfId } from './names.ts';
 import { oweAlerts } from './news.ts';
@@ -27,6 +28,8 @@ import { foundBy } from './whereabouts.ts';
 export interface Membership {
   readonly name: string;
   readonly id: number;
+  /** Names the present boot of its host. */
+  readonly boot: string;
   /** Every node of the local file. */
   readonly roster: readonly { readonly name: string; readonly id: number; readonly votes: number }[];
   readonly file: { readonly path: string; readonly digest: string | null; readonly document: string | null };
@@ -37,6 +40,18 @@ export interface Membership {
 
 /** What this member sees when the group's members change. */
 export type Sight = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
+
+/** The word by which the members of an epoch ceased to wait for others. */
+interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
+  readonly writer: Writer;
+  readonly found: Whereabouts | null;
+}
+
+const WORD_OVERTAKEN: Refusal = {
+  code: 'NYX_CLUSTER_NOT_READY',
+  message: 'the members have changed, or have gone on already, since that was said',
+  remedy: 'See what is awaited now: nyxctl recover',
+};
 
 export class Replica {
   state: ClusterState;
@@ -59,6 +74,7 @@ export class Replica {
    * from the disk.
    */
   #past: string | null = null;
+  #goingOn: GoingOn | null = null;
   #ring = '';
   #ringSeq = 0;
   #groupChange = 0;
@@ -138,6 +154,7 @@ export class Replica {
   takeMembers(configuration: GroupConfiguration, sight: Sight): void {
     this.#leaveEpoch();
     this.isRecovered = false;
+    this.#goingOn = null;
     this.members = configuration.members;
     this.#ring = ringText(configuration.ring);
     this.#ringSeq = configuration.ring.seq;
@@ -160,9 +177,10 @@ export class Replica {
   }
 
   #summarize(sight: Sight): Summary {
-    const { name, file, shared } = this.#self;
+    const { name, boot, file, shared } = this.#self;
     const { state, configuration } = this;
     const digest = (state.founding && this.fileDigest) ?? file.digest;
+    const fencing = configuration?.fencing.enabled ?? true;
     return {
       type: 'summary',
       epoch: this.epoch,
@@ -187,7 +205,9 @@ export class Replica {
       nodes: this.roster,
       twoNode: configuration?.quorum.twoNode ?? this.#self.twoNode,
       waitForAll: this.#self.waitForAll,
-      fencing: configuration?.fencing.enabled ?? true,
+      fencing,
+      boot,
+      rivals: fencing && this.#past === null ? rivalsOf(state, this.#self) : [],
       knowsUsers: true,
       toldApart: state.troubles.filter(({ isToldApart }) => isToldApart).map(({ subject }) => subject),
     };
@@ -225,17 +245,18 @@ export class Replica {
     if (!round) return;
     this.#summaryTimes.set(node, epochMs);
     if (!takeSummary(round, node, summary) || !round.agreement) return;
-    this.#follow(round, 0);
+    this.#follow(round);
   }
 
-  /** Does this member's part of an agreement. `recoveries`: how many people's words it rests on. */
-  #follow(round: SyncRound, recoveries: number): void {
+  /** Does this member's part of an agreement. */
+  #follow(round: SyncRound): void {
     const { agreement } = round;
     if (!agreement) return;
     const { name } = this.#self;
-    this.consequences.push({ type: 'agreement', agreement });
+    const commandId = this.#goingOn?.recovery?.commandId ?? null;
+    this.consequences.push({ type: 'agreement', agreement, commandId });
     if (agreement.kind === 'agreed' && agreement.inStep.includes(name)) {
-      this.#enter(round, agreement, recoveries);
+      this.#enter(round, agreement, commandId === null ? 0 : 1);
     } else if (agreement.kind === 'agreed' && agreement.behind.includes(name)) {
       this.#fallBehind(round, agreement);
     } else {
@@ -268,9 +289,7 @@ export class Replica {
       // Its own disk must not call it the sole last one any more when another member begins to count.
       this.consequences.push({ type: 'snapshot', epoch: this.epoch, parts, afterWrite: wasSoleLast });
     }
-    this.#departures.clear();
-    this.consequences.push({ type: 'in-step' });
-    for (const held of round.held.splice(0)) this.#apply(held);
+    this.#comeInStep(round);
   }
 
   #presentMembers(agreement: Agreed): readonly Presence[] {
@@ -305,31 +324,43 @@ export class Replica {
     this.standing = agreement.standing;
     this.configuration = null;
     if (this.state.version) adoptConfiguration(this.context({ name: this.#self.name, epochMs: 0 }));
-    this.#departures.clear();
-    this.consequences.push({ type: 'adopted' }, { type: 'in-step' });
-    for (const held of round.held.splice(0)) this.#apply(held);
+    this.consequences.push({ type: 'adopted' });
+    this.#comeInStep(round);
   }
 
   /** Members that waited for others go on without them. */
   #goOn(message: MessageOf<'go-on'>, { sender, epochMs }: Envelope): void {
     const { round } = this;
-    if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') return;
+    if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
+      if (message.recovery) this.consequences.push({ type: 'refused', ...message.recovery, refusal: WORD_OVERTAKEN });
+      return;
+    }
     if (message.recovery === null && round.agreement.soleLast !== this.nameOf(sender.node)) return;
     const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
     round.agreement = goOnRegardless(ordered);
     this.#summaryTimes.set(sender.node, epochMs);
-    const found = foundBy(this.context({ name: this.nameOf(sender.node), epochMs }));
-    this.#follow(round, message.recovery === null ? 0 : 1);
-    if (!this.isPrimary) return;
+    const context = this.context({ name: this.nameOf(sender.node), epochMs });
+    this.#goingOn = { recovery: message.recovery, writer: context.writer, found: foundBy(context) };
+    this.#follow(round);
+  }
+
+  /** This copy is the group's as of the sync point. From here on every member does the same, whether it had the state or took it over. */
+  #comeInStep(round: SyncRound): void {
+    this.#departures.clear();
+    this.consequences.push({ type: 'in-step' });
+    if (this.#goingOn !== null && this.isPrimary) this.#endWait(this.#goingOn);
+    for (const held of round.held.splice(0)) this.#apply(held);
+  }
+
+  #endWait({ recovery, writer, found }: GoingOn): void {
     this.consequences.push({ type: 'wait-ended' });
-    if (!message.recovery) return;
+    if (recovery === null) return;
     this.isRecovered = true;
     const { state } = this;
     const summary = 'the cluster goes on without the nodes that are absent: a person has seen that they are off';
-    const writer = { by: this.nameOf(sender.node), epochMs };
     const seq = writeEntry(state, writer, { kind: 'command', message: summary, data: { command: 'recover' } });
     const acceptance = { seq, version: state.version?.sequence ?? 0, summary };
-    const { commandId } = message.recovery;
+    const { commandId } = recovery;
     this.consequences.push(
       { type: 'accepted', commandId, acceptance, found, answer: 'written' },
       { type: 'write', commandId },

@@ -125,6 +125,8 @@ export interface NodeRecord {
   impairedSinceMs: number | null;
   /** Which alerts it could not deliver, by its own word. */
   alertTrouble: string | null;
+  /** The boot of its host in which it last took part; a manager of an earlier version names none. */
+  boot: string | null;
   /** Disks of a majority know it as a member: whoever decides later isolates it before anything of it is started elsewhere. */
   isOnRecord: boolean;
   /** It was waited for in vain, and is lost until it takes part again, whatever its ring says. */

@@ -137,7 +137,8 @@ export function awaitedWords(input: StatusInput): string | null {
 export function waitWarnings(input: StatusInput): Warning[] {
   const { agreement, state, self, members } = input;
   const what = awaitedWords(input);
-  if (what === null || agreement === null || input.life === 'refused' || input.life === 'soleLast') return [];
+  if (what === null || agreement === null || input.life === 'refused') return [];
+  if (input.life === 'soleLast' && !('rival' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_PEERS_AWAITED', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
     const without = 'If one is never to come, take it out of the configuration file of the others and restart them';

@@ -37,6 +37,8 @@ export interface Waiting {
   readonly refused: readonly RefusedMember[];
   /** The member that may go on from its disk once its peer has had time to show itself, or `null`. */
   readonly soleLast: string | null;
+  /** The peer of that member, where its fence devices must say first that it has no power: see `rivals.ts`. */
+  readonly rival?: string;
 }
 
 export interface Agreed {
@@ -228,6 +230,10 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
     return waiting(
       `${name} may have gone on alone after both last agreed, and only ${name} can tell; ${source.name} waits for it`,
     );
+  }
+  if (source.rivals?.includes(name)) {
+    const reason = `${source.name} was the last one, but has been off since, and a person may have had ${name} go on; it goes on once ${name} is here, or its fence device says that it is off`;
+    return { ...waiting(reason, source.name), rival: name };
   }
   // The ring has known it since both were there, so it cannot be somewhere on its way.
   if (peer && ['left', 'fenced', 'lost'].includes(peer.state)) return 'primary';

@@ -23,6 +23,7 @@ const holdOf = (name: string): string => `the maintenance of ${name}`;
 
 export class AcknowledgedChangesStay implements ManagedChecker {
   readonly property = 'what was acknowledged is neither lost nor undone, and what was refused is not in force';
+  readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
 

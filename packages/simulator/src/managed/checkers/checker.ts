@@ -41,6 +41,8 @@ export const managedResources = ({ configuration, state }: ManagerCore, node: st
 export interface ManagedChecker {
   /** The property, as a sentence. */
   readonly property: string;
+  /** Whoever has nodes go on without others that know more gives this up, and is told so. */
+  readonly needsOneHistory?: boolean;
   /** How often the property was put to the test with something to test. */
   evaluations: number;
   /** A resource has begun to run on a host, or ceased to. */

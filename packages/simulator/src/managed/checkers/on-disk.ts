@@ -25,6 +25,7 @@ type Acceptance = { readonly seq: number; readonly version: number; readonly sum
 
 export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
   readonly property = 'what is acknowledged is on disk';
+  readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
 

@@ -7,6 +7,7 @@ import type { ManagedChecker } from './checker.ts';
 
 export class TheJournalOnlyGrows implements ManagedChecker {
   readonly property = 'the journal is one sequence that only grows';
+  readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** By host: the text of each entry on its disk, by number. */

@@ -70,6 +70,11 @@ export class ManagedNemesis {
     const delayMs =
       this.#isOver || !isDown ? CARE_INTERVAL_MS : random.pick([300, 3000, 20_000]) * (0.5 + random.unit());
     this.#cluster.queue.after(delayMs, () => {
+      if (this.#scenario.hasRecoveries && !this.#isOver) {
+        if (!isDown) this.#operators.recover();
+        else if (random.chance(0.5)) return this.#careFor(host, random);
+        else if (random.chance(0.7)) this.#cluster.say(this.#cut('cutOff', host, random));
+      }
       if (isDown && !host.isPowered) this.#cluster.boot(host, this.#isOver ? 0 : random.pick([0, 500, 6000]));
       else if (isDown) this.#cluster.startRing(host);
       this.#careFor(host, random);

@@ -64,6 +64,8 @@ export interface ManagedScenario {
   readonly faultPhaseMs: number;
   /** How often the next fault follows at once. */
   readonly togetherProbability: number;
+  /** A person says, truly, that hosts are off for which others wait. Hosts then stay off for longer, and may boot without their cables. */
+  readonly hasRecoveries: boolean;
 }
 
 export const MANAGED_FAULTS = [
@@ -129,6 +131,7 @@ function drawManagedScenario(random: SeededRandom): ManagedScenario {
     ] as const),
     faultPhaseMs: random.pick([8000, 20_000, 40_000]),
     togetherProbability: random.pick([0.1, 0.4]),
+    hasRecoveries: false,
   };
 }
 
@@ -176,6 +179,12 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
       'move',
     )(drawn),
     terms: { ...drawn.terms, fencing: 'disk' },
+  }),
+  recoveries: (drawn) => ({
+    ...withFaults('losePower', 'losePowerEverywhere', 'leave', 'crashManager', 'cutOff')(drawn),
+    faultIntervalMs: [3000, 25_000],
+    faultPhaseMs: 150_000,
+    hasRecoveries: true,
   }),
   operators: withFaults(
     'standby',

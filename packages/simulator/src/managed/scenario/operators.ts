@@ -91,6 +91,18 @@ export class Operators {
     return { type: 'maintenance', begins, nodes: scope === 'node' ? [node] : [], resources };
   }
 
+  /** Somebody sees that hosts are off, and says so to a manager that waits for no others. */
+  recover(): void {
+    const { hosts } = this.#cluster;
+    for (const host of hosts.filter(({ answers }) => answers)) {
+      const confirm = host.manager?.core.recovery().absent.map(({ name }) => name) ?? [];
+      if (confirm.length === 0 || confirm.some((name) => this.#cluster.host(name).isPowered)) continue;
+      this.#cluster.say(`${host.name} is told that these are off: ${confirm.join(' ')}`);
+      this.#cluster.ask(host, { type: 'recover', confirm });
+      return;
+    }
+  }
+
   /** Somebody notices what is held still, and ends it. */
   release(): void {
     const { hosts, queue } = this.#cluster;

@@ -66,7 +66,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     random.stream('world'),
     say,
   );
-  const isWanted = ({ property }: ManagedChecker): boolean => !except.some((word) => property.includes(word));
+  const isWanted = ({ property, needsOneHistory }: ManagedChecker): boolean =>
+    !(needsOneHistory && scenario.hasRecoveries) && !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
   const checkers = [...managedCheckers(cluster), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);

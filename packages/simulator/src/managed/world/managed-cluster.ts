@@ -257,8 +257,7 @@ export class ManagedCluster implements Checker {
     const { state, tornBytes } = host.disk.open();
     for (const checker of this.#checkers) checker.onRecovered?.(host, tornBytes);
     const core = buildManager({
-      hostName: host.name,
-      document: host.document,
+      host,
       startId: createHash('sha256').update(`${host.name} ${client}`).digest('hex').slice(0, 8),
       recovered: state,
       environment: this.environment,

@@ -1,10 +1,9 @@
 /** The one place where the simulator builds a manager's core: what it needs of a host, in the words of the production code. */
 import { type ClusterState, type Environment, ManagerCore, settingsOfHost } from '@nyx/crm/core';
+import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
-  readonly hostName: string;
-  /** The text of the host's own configuration file. */
-  readonly document: string;
+  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs'>;
   /** Unlike that of any other start of a manager. */
   readonly startId: string;
   /** What the disk had, or `null`. */
@@ -15,7 +14,8 @@ export interface ManagerStart {
 const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 
 export function buildManager(start: ManagerStart): ManagerCore {
-  const { hostName, document, startId, recovered, environment } = start;
+  const { host, startId, recovered, environment } = start;
+  const { name: hostName, document } = host;
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
   if (!reading.ok) throw new Error(reading.refusal.message);
   const settings = settingsOfHost(reading.configuration, hostName);
@@ -25,6 +25,7 @@ export function buildManager(start: ManagerStart): ManagerCore {
     self: {
       name: self.name,
       id: self.id,
+      boot: String(host.poweredSinceMs),
       roster: settings.nodes.map(({ name, id, votes }) => ({ name, id, votes })),
       file: { path: CONFIGURATION_FILE, digest: reading.digest, document: reading.document },
       shared: settings.shared,

@@ -1,0 +1,70 @@
+/** What a manager begins with: its own file, the state of its disk, and the name of its host's boot. */
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Log, NyxError, type Random } from '@nyx/foundation';
+import { type LocalSettings, settingsOfHost } from '../configuration/index.ts';
+import type { ClusterState } from '../controller/state/cluster-state.ts';
+import { readDocument } from './environment.ts';
+import { StateStore } from './state-store.ts';
+
+export interface OriginOptions {
+  /** `/var/lib/nyx`: what must outlive a power cut. */
+  readonly stateDirectory: string;
+  /** `/run/nyx`: what must not outlive a boot. */
+  readonly runDirectory: string;
+  readonly configurationFile: { readonly path: string; readonly text: string };
+  readonly hostName: string;
+  readonly random: Random;
+  readonly log: Log;
+}
+
+export interface Origin {
+  readonly file: { readonly path: string; readonly digest: string; readonly document: string };
+  readonly settings: LocalSettings;
+  /** Open; whoever asked for the origin closes it. */
+  readonly store: StateStore;
+  readonly recovered: ClusterState | null;
+  readonly boot: string;
+}
+
+/** Throws a `NyxError` for a configuration file or a state directory that cannot be used. */
+export async function readOrigin(options: OriginOptions): Promise<Origin> {
+  const { configurationFile, hostName, log } = options;
+  const { path, text } = configurationFile;
+  const reading = readDocument(text, path);
+  if (!reading.ok) throw new NyxError(reading.refusal.code, reading.refusal.message, reading.refusal);
+  const settings = settingsOfHost(reading.configuration, hostName);
+  if (!settings) {
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `this host (${hostName}) is not among the nodes of ${path}`);
+  }
+  const { store, recovered } = await StateStore.open(options.stateDirectory);
+  if (recovered.tornBytes > 0) {
+    log.log('warn', 'the end of the state log was cut off by a crash', { bytes: recovered.tornBytes });
+  }
+  if (recovered.damagedBytes > 0) {
+    log.log('error', 'a part of the state log is damaged; what came later was read', { bytes: recovered.damagedBytes });
+  }
+  const file = { path, digest: reading.digest, document: reading.document };
+  return { file, settings, store, recovered: recovered.state, boot: await nameOfBoot(options) };
+}
+
+const textOf = async (path: string): Promise<string> => (await readFile(path, 'utf8').catch(() => '')).trim();
+
+/**
+ * The same for all managers until the host boots. The kernel's own name would not do: a container begins anew without it. A name that cannot be
+ * kept makes the next manager believe in a boot, which errs on the side of caution.
+ */
+async function nameOfBoot({ runDirectory, random, log }: OriginOptions): Promise<string> {
+  const path = join(runDirectory, 'boot');
+  const ofKernel = `${await textOf('/proc/sys/kernel/random/boot_id')}/`;
+  const kept = await textOf(path);
+  if (kept.startsWith(ofKernel)) return kept;
+  const name = ofKernel + Buffer.from(random.bytes(8)).toString('hex');
+  try {
+    await mkdir(runDirectory, { recursive: true });
+    await writeFile(path, `${name}\n`);
+  } catch (error) {
+    log.log('warn', 'the next manager will take this host for one that has booted', { path, reason: String(error) });
+  }
+  return name;
+}
