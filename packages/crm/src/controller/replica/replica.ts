@@ -332,7 +332,8 @@ export class Replica {
   #goOn(message: MessageOf<'go-on'>, { sender, epochMs }: Envelope): void {
     const { round } = this;
     if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
-      if (message.recovery) this.consequences.push({ type: 'refused', ...message.recovery, refusal: WORD_OVERTAKEN });
+      if (message.recovery)
+        this.consequences.push({ type: 'refused', ...message.recovery, refusal: WORD_OVERTAKEN, answer: 'now' });
       return;
     }
     if (message.recovery === null && round.agreement.soleLast !== this.nameOf(sender.node)) return;
