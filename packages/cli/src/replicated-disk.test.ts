@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isRunByCluster } from './commands/replicate.ts';
 import { type DiskHost, prepareCopy } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
@@ -7,6 +8,7 @@ interface Host {
   files: Record<string, string>;
   /** What is on the disk that nobody of this test has written. */
   contents: string;
+  /** The disks that have DRBD's metadata. */
   readonly metadata: Set<string>;
   /** Whether it is promoted, and has a file system. */
   role: 'Primary' | 'Secondary';
@@ -35,7 +37,7 @@ class Pair {
     return {
       run: async (program, words) => {
         const output = answer(own, other, program, words);
-        if (!/state|role|dump-md|--noheadings/.test(words[0] ?? ''))
+        if (!/state|role|--noheadings/.test(words[0] ?? ''))
           this.done.push(`${name}: ${[program, ...words].join(' ')}`);
         return output;
       },
@@ -48,6 +50,12 @@ class Pair {
       },
       pause: async () => {},
     };
+  }
+
+  /** The host after a power cut, with `change` besides. */
+  restart(name: string, change: Partial<Host> = {}): void {
+    Object.assign(this.#hosts.get(name) ?? {}, { copies: new Map(), role: 'Secondary' }, change);
+    this.done.length = 0;
   }
 
   breakNextFileSystem(name: string): void {
@@ -69,9 +77,10 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
   const of = words.at(-1) ?? '';
   switch (`${program} ${words[0]}`) {
     case 'wipefs --noheadings':
-      return of.startsWith('/dev/drbd') ? (own.hasFiles ? 'ext4\n' : '') : own.contents;
+      if (of.startsWith('/dev/drbd')) return own.hasFiles ? 'ext4\n' : '';
+      return `${own.contents}${own.metadata.has(of) ? 'drbd\n' : ''}${own.hasFiles ? 'ext4\n' : ''}`;
     case 'drbdadm role':
-      return `${own.role}/Secondary\n`;
+      return `${own.role}/${other.role}\n`;
     case 'wipefs --all':
       own.contents = '';
       return '';
@@ -79,11 +88,8 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
       return own.copies.has(of) ? `${own.copies.get(of)}/${other.copies.get(of) ?? 'DUnknown'}\n` : 'Unconfigured\n';
     case 'drbdadm cstate':
       return other.copies.has(of) ? 'Connected\n' : 'WFConnection\n';
-    case 'drbdadm dump-md':
-      if (!own.metadata.has(of)) throw new Error('No valid meta data found');
-      return 'version "v08";';
     case 'drbdadm create-md':
-      own.metadata.add(of);
+      own.metadata.add(/disk (\S+);/.exec(own.files[of] ?? '')?.[1] ?? '');
       return '';
     case 'drbdadm adjust':
       if (!own.copies.has(of)) own.copies.set(of, 'Inconsistent');
@@ -132,6 +138,7 @@ test('a file system whose making broke off is made by the next try', async () =>
   await pair.prepare('alpha');
   pair.breakNextFileSystem('beta');
   await expect(pair.prepare('beta')).rejects.toThrow('interrupted');
+  expect(await pair.prepare('alpha')).toMatchObject({ isReady: false });
   const before = pair.done.length;
   expect(await pair.prepare('beta')).toMatchObject({ isReady: true });
   expect(pair.done.slice(before)).toEqual([
@@ -158,4 +165,47 @@ test('another disk gets a device and a port of its own, and takes no name that i
   expect(files.data).toContain('on beta { address 10.77.1.2:7788; }');
   expect(await pair.prepare('alpha', { name: 'mails', device: '/dev/sdc' })).toMatchObject({ device: '/dev/drbd1' });
   expect((await pair.host('alpha').resourceFiles()).mails).toContain('on beta { address 10.77.1.2:7789; }');
+});
+
+async function replicated(): Promise<Pair> {
+  const pair = new Pair();
+  await pair.prepare('alpha');
+  await pair.prepare('beta');
+  return pair;
+}
+
+test.each([true, false])('a copy is never overwritten after a power cut (in use: %s)', async (isInUse) => {
+  const pair = await replicated();
+  pair.restart('beta');
+  await pair.prepare('beta', { overwrite: true, isInUse });
+  expect(pair.done).toContain('beta: drbdadm adjust data');
+  expect(pair.done.join()).not.toMatch(/wipefs|create-md|mkfs/);
+});
+
+test.each([
+  ['on a host that was installed anew', { files: {} }],
+  ['whose metadata are not found, as on a volume that has grown', { metadata: new Set<string>() }],
+])('a copy %s is refused and left untouched', async (_, change) => {
+  const pair = await replicated();
+  pair.restart('beta', change);
+  await expect(pair.prepare('beta', { overwrite: true })).rejects.toMatchObject({ code: 'NYX_CLI_DISK_NOT_EMPTY' });
+  expect(pair.done).toEqual([]);
+});
+
+test('a disk is known by the name that DRBD has for it, and replaces no other resource', () => {
+  const document = `cluster: nyx
+nodes:
+  alpha: { id: 1, links: [10.1.0.1] }
+  beta: { id: 2, links: [10.1.0.2] }
+key: /etc/nyx/cluster.key
+fencing:
+  power: { agent: fence_lab, targets: [alpha, beta] }
+resources:
+  store: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: data } } }
+  mail-files: { agent: ocf:heartbeat:Filesystem }
+`;
+  expect(isRunByCluster(document, 'data')).toBe(true);
+  expect(isRunByCluster(document, 'new')).toBe(false);
+  expect(() => isRunByCluster(document, 'store')).toThrow('another resource store');
+  expect(() => isRunByCluster(document, 'mail')).toThrow('another resource mail-files');
 });

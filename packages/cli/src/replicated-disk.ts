@@ -80,20 +80,29 @@ ${hosts.join('')}}
 const contentsOf = async (host: DiskHost, device: string): Promise<readonly string[]> =>
   (await host.run('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
 
-/** Throws `NYX_CLI_DISK_NOT_EMPTY` for a disk on which something is known to be, and takes that away where it may. */
-async function clear(host: DiskHost, { device, overwrite }: WantedCopy): Promise<void> {
+/**
+ * Gives a disk DRBD's metadata, unless it has them. The signatures on the disk decide, never the failure of a program: DRBD's programs also fail on a
+ * good copy, such as after a power cut. `overwrite` does not count for a disk that may have been a copy, because the command is repeated with the same options.
+ */
+async function ensureMetadata(host: DiskHost, wanted: WantedCopy, text: string, isDescribed: boolean): Promise<void> {
+  const { name, device, overwrite } = wanted;
   const found = await contentsOf(host, device);
-  if (found.length === 0) return;
-  if (!overwrite)
-    throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${device} has data (${[...new Set(found)].join(', ')}).`);
-  await host.run('wipefs', ['--all', '--quiet', device]);
+  const isCopy = found.includes('drbd');
+  if (isCopy && isDescribed) return;
+  if (found.length > 0) {
+    const message = `${device} has data (${[...new Set(found)].join(', ')})`;
+    if (isCopy || isDescribed) {
+      const keep = isCopy ? `To use them, copy /etc/drbd.d/${name}.res from the other host. ` : '';
+      throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${message}, which may be the latest data of a replicated disk.`, {
+        remedy: `${keep}To destroy them, which --overwrite does not do: wipefs --all ${device}. Then repeat the command.`,
+      });
+    }
+    if (!overwrite) throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${message}.`);
+    await host.run('wipefs', ['--all', '--quiet', device]);
+  }
+  await host.writeResourceFile(name, text);
+  await host.run('drbdadm', ['create-md', '--force', name]);
 }
-
-const succeeds = (work: Promise<unknown>): Promise<boolean> =>
-  work.then(
-    () => true,
-    () => false,
-  );
 
 /** What DRBD says of the copies: `UpToDate/Inconsistent`, this host's first; `null` while it does not have them. */
 async function copiesOf(host: DiskHost, name: string): Promise<string | null> {
@@ -104,8 +113,7 @@ async function copiesOf(host: DiskHost, name: string): Promise<string | null> {
 async function isConnected(host: DiskHost, name: string): Promise<boolean> {
   for (let look = 0; look < LOOKS; look += 1) {
     const state = await host.run('drbdadm', ['cstate', name]);
-    // Any other word of a connection is one of copying, which goes on by itself.
-    if (!/^(WFConnection|Connecting|Unconnected|StandAlone|WFReportParams)/.test(state.trim())) return true;
+    if (/^(Connected|Sync|PausedSync|Verify)/.test(state.trim())) return true;
     await host.pause();
   }
   return false;
@@ -123,29 +131,29 @@ export async function prepareCopy(host: DiskHost, wanted: WantedCopy): Promise<P
     });
   }
   const device = `/dev/drbd${minor}`;
-  if ((await copiesOf(host, name)) === null) {
-    const isOurs = known !== undefined && (await succeeds(host.run('drbdadm', ['dump-md', name])));
-    if (!isOurs) {
-      await clear(host, wanted);
-      await host.writeResourceFile(name, text);
-      await host.run('drbdadm', ['create-md', '--force', name]);
-    }
+  const isUp = (await copiesOf(host, name)) !== null;
+  if (isUp && known === undefined) {
+    throw new NyxError('NYX_CLI_FILE_EXISTS', `DRBD has a resource ${name} that another file describes.`, {
+      remedy: 'Choose another name with --name.',
+    });
   }
+  if (!isUp) await ensureMetadata(host, wanted, text, known !== undefined);
   // Without it DRBD 8 gives replication up for good when its address is missing for a moment, as while a USB adapter is out.
   const family = Object.values(wanted.addresses).some((address) => address.includes(':')) ? 'ipv6' : 'ipv4';
   await host.setKernel(`net.${family}.ip_nonlocal_bind`, '1');
   // Whatever is missing yet, also where the last try broke off.
   await host.run('drbdadm', ['adjust', name]);
   if (!(await isConnected(host, name))) return { device, isReady: false };
-  if (!wanted.isInUse) await writeFirstContents(host, name, device);
-  return { device, isReady: true };
+  return { device, isReady: wanted.isInUse || (await writeFirstContents(host, name, device)) };
 }
 
-async function writeFirstContents(host: DiskHost, name: string, device: string): Promise<void> {
-  const isNew = (await copiesOf(host, name)) === NOTHING_WRITTEN;
-  if (isNew) await host.run('drbdadm', ['primary', '--force', name]);
-  // Nobody but a try that broke off has promoted a disk that the cluster does not run yet.
-  else if (!(await host.run('drbdadm', ['role', name])).startsWith('Primary')) return;
-  if (isNew || (await contentsOf(host, device)).length === 0) await host.run('mkfs.ext4', ['-q', device]);
+/** False where the other host has begun that, and has not ended it. */
+async function writeFirstContents(host: DiskHost, name: string, device: string): Promise<boolean> {
+  if ((await copiesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
+  // Nobody but this command promotes a disk that the cluster does not run yet.
+  const [own, other] = (await host.run('drbdadm', ['role', name])).trim().split('/');
+  if (own !== 'Primary') return other !== 'Primary';
+  if ((await contentsOf(host, device)).length === 0) await host.run('mkfs.ext4', ['-q', device]);
   await host.run('drbdadm', ['secondary', name]);
+  return true;
 }

@@ -4,12 +4,13 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import type { DocumentEdit } from '@nyx/crm/configuration';
-import { NyxError } from '@nyx/foundation';
+import { type DocumentEdit, editDocument, readConfiguration, replicatedDisks } from '@nyx/crm/configuration';
+import { assert, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { type DiskHost, prepareCopy } from '../replicated-disk.ts';
+import { UsageError } from '../usage-error.ts';
 
 const RESOURCES = '/etc/drbd.d';
 const SUFFIX = '.res';
@@ -46,11 +47,10 @@ const hostOf = ({ terminal }: CommandContext): DiskHost => ({
 });
 
 /** They change nothing, and are asked often. */
-const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'dump-md', '--noheadings'];
+const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'role', '--noheadings'];
 
 /** The nodes of the configuration with their last links: replication leaves the first one to heartbeats. */
-async function replicationAddresses(document: string): Promise<Readonly<Record<string, string>>> {
-  const { readConfiguration } = await import('@nyx/crm/configuration');
+function replicationAddresses(document: string): Readonly<Record<string, string>> {
   const read = readConfiguration(document, 'the configuration in force');
   const nodes = read.ok ? read.configuration.nodes : [];
   if (nodes.length !== 2) {
@@ -60,6 +60,16 @@ async function replicationAddresses(document: string): Promise<Readonly<Record<s
     );
   }
   return Object.fromEntries(nodes.map(({ name, links }) => [name, links.at(-1) ?? '']));
+}
+
+/** Whether the cluster runs the disk that DRBD calls `name`, under any id. Throws where adding the disk would replace another resource. */
+export function isRunByCluster(document: string, name: string): boolean {
+  const read = readConfiguration(document, 'the configuration in force');
+  assert(read.ok, 'the configuration in force is without a mistake');
+  if (replicatedDisks(read.configuration).some((disk) => disk.name === name)) return true;
+  const taken = read.configuration.resources.find(({ id }) => id === name || id === `${name}-files`);
+  if (taken) throw new UsageError(`The cluster has another resource ${taken.id}.`, 'Choose another name with --name.');
+  return false;
 }
 
 /** The disk as a resource that is promoted on one node, and its file system there. `service` runs where that is mounted. */
@@ -95,7 +105,7 @@ export const replicate: Command = {
       value: 'RESOURCE',
       help: 'What needs it: a resource or group that runs where it is mounted, and after that',
     },
-    overwrite: { help: 'Destroy what is on DISK' },
+    overwrite: { help: 'Destroy what is on DISK, unless that has been replicated' },
     ...DRAFT_OPTIONS,
   },
   details: [
@@ -108,11 +118,8 @@ export const replicate: Command = {
     const name = options.value('name') ?? 'data';
     const { document, version } = await context.api().configuration();
     const { seenBy } = await context.api().status();
-    const addresses = await replicationAddresses(document);
-    const { editDocument, readValue } = await import('@nyx/crm/configuration');
-    const resources =
-      (readValue(document) as { readonly resources?: Readonly<Record<string, unknown>> }).resources ?? {};
-    const isInUse = name in resources;
+    const addresses = replicationAddresses(document);
+    const isInUse = isRunByCluster(document, name);
     const host = hostOf(context);
     await mkdir(directory, { recursive: true });
     // Where there is no such unit, nothing else brings the disk up.

@@ -58,6 +58,7 @@ export { keepsLinks, type LocalPart, localDifferences, mayFollow } from './local
 export { localPartOf } from './local-part.ts';
 export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';
 export { agentsNamed, type ReadConfigurationResult, readConfiguration, secretsNamed } from './read-configuration.ts';
+export { replicatedDisks } from './replicated-disks.ts';
 export type {
   AgentDescription,
   CheckTiming,
