@@ -45,3 +45,10 @@ test('what is no state is no copy, and neither is a resource that is being set u
   expect(parseDrbdState(state(`${resource}\n${device}`))).toEqual([]);
   expect(parseDrbdState('exists resource\nnonsense: name:r0\nexists widget name:r0\n')).toEqual([]);
 });
+
+test('a client that is meant to have no disk has not lost one', () => {
+  const text = (client: string): string =>
+    `exists resource name:r0\nexists connection name:r0 connection:Connected\nexists device name:r0 disk:Diskless client:${client}`;
+  expect(parseDrbdState(text('no'))).toMatchObject([{ disk: 'Diskless' }]);
+  expect(parseDrbdState(text('yes'))).toEqual([]);
+});

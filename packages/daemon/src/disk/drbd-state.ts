@@ -40,7 +40,7 @@ const numberOf = (words: Words, key: string): number[] => {
 
 /**
  * The copies that this host has, by the names of their resources in DRBD. What is not understood is left out, and so is a resource that DRBD is still
- * being told of, without a disk or a peer.
+ * being told of, without a disk or a peer, or of which this host is a client that is meant to have no disk.
  */
 export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
   const objects = drbdObjects(text);
@@ -51,6 +51,7 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
     .filter(({ kind }) => kind === 'resource')
     .flatMap(({ words }) => words.get('name') ?? [])
     .filter((name) => of('device', name).length > 0 && of('connection', name).length > 0)
+    .filter((name) => !states(of('device', name), 'client').includes('yes'))
     .map((name) => {
       const peerDevices = of('peer-device', name);
       const done = peerDevices.flatMap((each) => numberOf(each, 'done'));

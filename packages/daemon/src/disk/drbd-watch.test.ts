@@ -48,3 +48,16 @@ test('tells the copies that are asked for, and each change of them', async () =>
   watch.watch([]);
   await vi.waitFor(() => expect(told.at(-1)).toEqual([]), DEADLINE);
 });
+
+test('asks again where DRBD has not answered, though no event comes', async () => {
+  const { path } = program();
+  const failsOnce = join(directory, 'fails-once');
+  const script = `#!/bin/sh\ncase "$*" in *--now*) mkdir "$0.asked" && exit 20;; esac\nexec ${path} "$@"\n`;
+  writeFileSync(failsOnce, script, { mode: 0o755 });
+  const watch = new DrbdWatch(failsOnce);
+  const told: ReplicatedCopy[] = [];
+  watch.onChange((copies) => told.push(...copies));
+  watch.watch(['r0']);
+  await vi.waitFor(() => expect(told).toMatchObject([{ disk: 'UpToDate' }]), DEADLINE);
+  watch.watch([]);
+});

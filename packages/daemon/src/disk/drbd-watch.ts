@@ -7,6 +7,7 @@ import { parseDrbdVolumes } from './drbd-volumes.ts';
 
 const DRBDSETUP = 'drbdsetup';
 const ANSWER_LIMIT_MS = 5000;
+const RETRY_MS = 2000;
 /** One change of DRBD comes as several events. */
 const GATHER_MS = 100;
 /** How often copies are looked at that are not the same: nobody tells how far they are. It is also the pause before a program that ended is started anew. */
@@ -21,6 +22,7 @@ export class DrbdWatch implements ReplicationPort {
   #events: ChildProcess | null = null;
   #timer: NodeJS.Timeout | null = null;
   #told = '[]';
+  #looks = 0;
 
   constructor(program: string = DRBDSETUP) {
     this.#program = program;
@@ -67,9 +69,13 @@ export class DrbdWatch implements ReplicationPort {
 
   async #look(): Promise<void> {
     if (this.#names.length === 0) return this.#tell([]);
+    this.#looks += 1;
+    const look = this.#looks;
     const answer = await this.#ask();
-    // Without an answer nothing is known that was not known before.
-    if (answer === null) return;
+    // An answer that comes late must not replace a newer one.
+    if (look !== this.#looks) return;
+    // Without an answer nothing is known that was not known before, and no further event may come.
+    if (answer === null) return this.#lookIn(RETRY_MS);
     const copies = parseDrbdState(answer).filter(({ name }) => this.#names.includes(name));
     this.#tell(copies);
     if (!copies.every(isWhole) && this.#timer === null) this.#lookIn(PROGRESS_EVERY_MS);

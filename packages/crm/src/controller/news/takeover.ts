@@ -8,6 +8,7 @@ import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/s
 import { type ClusterConfiguration, devicesFor, primitiveOf } from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { endedResources } from '../planning/ended-resources.ts';
+import { unfitCopies } from '../planning/unfit-copies.ts';
 import type { Environment } from '../replica/context.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { isMajority, votersOf } from '../sync/primary-component.ts';
@@ -42,7 +43,9 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
   const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
   const [first] = ended;
-  return first === undefined ? null : gap(ended, placementWords(without, then, first));
+  if (first === undefined) return null;
+  const unfit = unfitCopies(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
+  return gap(ended, unfit?.why ?? placementWords(without, then, first));
 }
 
 /** Primitives that run on the node and nowhere else, or are promoted there. */

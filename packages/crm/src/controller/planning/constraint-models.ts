@@ -19,6 +19,7 @@ import {
 } from '../../configuration/index.ts';
 import { bansIn, isHidden } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { unfitCopies } from './unfit-copies.ts';
 
 type Constraints = ClusterModel['constraints'];
 
@@ -52,7 +53,14 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     node,
     score: -INFINITY,
   }));
-  return [...written, ...moves, ...bans, ...claims(state), ...reachable(state, configuration)];
+  const unfit = unfitCopies(state, configuration).map(({ resource, node, why }) => ({
+    id: why,
+    resource,
+    role: 'Promoted' as const,
+    node,
+    score: -INFINITY,
+  }));
+  return [...written, ...moves, ...bans, ...unfit, ...claims(state), ...reachable(state, configuration)];
 }
 
 /** Holds for one node. */

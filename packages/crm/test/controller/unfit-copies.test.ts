@@ -1,0 +1,59 @@
+/** A copy that lacks data is no redundancy, though its agent gives it a score. */
+import { assert } from '@nyx/foundation';
+import { expect, test } from 'vitest';
+import { takeoverGap } from '../../src/controller/news/takeover.ts';
+import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
+import { refusalBeforeSending } from '../../src/controller/submissions.ts';
+import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { document, settledState } from './two-nodes.ts';
+
+const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
+
+/** The disk is promoted on alpha, and both nodes have a score. */
+function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
+  const { readDocument, schedule } = rememberingEnvironment();
+  const reading = readDocument(
+    document(DISK).replaceAll('links:', 'attributes: { master-data: "10" }, links:'),
+    'test',
+  );
+  assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+  const state = settledState();
+  for (const [node, disk] of Object.entries(disks)) {
+    const operation = node === 'alpha' ? 'promote' : 'start';
+    const done = { intervalMs: 0, callId: 1, status: 'done', exitCode: 0, expectedExitCode: 0 } as const;
+    state.history.push({ resource: 'data', node, operations: [{ id: operation, operation, ...done }] });
+    const copy = { name: 'r0', disk, connection: 'Connected', donePercent: null, differingKib: 0 };
+    state.copies = { ...state.copies, [node]: [copy] };
+  }
+  const view = { state, configuration: reading.configuration, schedule, epochMs: 0, quorate: true };
+  const member = { ...view, isRecovered: false, ready: true, reason: '', summaries: [] };
+  const model = clusterModel(view);
+  const plan = schedule(model);
+  return {
+    promoted: plan.assignment.resources.find(({ nextRole }) => nextRole === 'Promoted')?.nextNode,
+    gap: takeoverGap(view, model, plan, 'alpha')?.why,
+    standby: refusalBeforeSending(member, { type: 'standby', nodes: ['alpha'], stopServices: false }, 'alpha')?.code,
+    leave: refusalBeforeSending(member, { type: 'leave', stopServices: false }, 'alpha')?.code,
+  };
+}
+
+test.each([
+  ['Inconsistent', 'is not complete yet'],
+  ['Outdated', 'lacks the latest data'],
+  ['Diskless', 'has no disk'],
+])('a copy that is %s could not take over', (beta, flaw) => {
+  expect(clusterWith({ alpha: 'UpToDate', beta })).toEqual({
+    promoted: 'alpha',
+    gap: `the copy of data on beta ${flaw}`,
+    standby: 'NYX_CLUSTER_SERVICE_STOPS',
+    leave: 'NYX_CLUSTER_SERVICE_STOPS',
+  });
+});
+
+test.each(['UpToDate', 'Consistent'])('a copy that is %s could take over', (beta) => {
+  expect(clusterWith({ alpha: 'UpToDate', beta })).toEqual({ promoted: 'alpha' });
+});
+
+test('a promoted copy that loses its disk is left to the score of its agent', () => {
+  expect(clusterWith({ alpha: 'Diskless', beta: 'UpToDate' })).toEqual({ promoted: 'alpha' });
+});
