@@ -11,6 +11,9 @@ import { until, type VirtualMachine } from './virtual-machine.ts';
 /** The address of the service, as the documented configuration has it. */
 const SERVICE_ADDRESS = '192.168.2.235';
 
+/** The disk that is replicated: the machine's own, through a layer that can fail. */
+export const DISK = '/dev/mapper/data-disk';
+
 /** The management boards, at the documented addresses. */
 export const BOARD_USER = 'nyx';
 export const BOARD_PASSWORD = 'of-the-boards';
@@ -121,7 +124,55 @@ async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine)
   const isIsolation = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
   const events = await eventsSince(other, before);
   report('once the first was isolated through its management board', events.some(isIsolation));
-  await comesBack(holder, other);
+  // In standby it boots with its disk as the power cut has left it.
+  await ask(other, `standby ${holder.name}`);
+  await write(other, 'while the other was off');
+  await switchOn(holder, other);
+  await copyIsNotOverwritten(holder);
+  await ask(other, `unstandby ${holder.name}`);
+  await catchesUp(holder, other);
+}
+
+async function copyIsNotOverwritten(machine: VirtualMachine): Promise<void> {
+  await eventually('the machine is back, in standby', async () => {
+    const status = await statusOf(machine);
+    return status?.settled === true && status.nodes.some(({ state }) => state === 'standby');
+  });
+  const { stderr } = await machine.run('drbdadm dump-md data');
+  report('its metadata are unclean', stderr.includes('unclean'), stderr.split('\n')[0]);
+  let done = '';
+  await eventually('replicate --overwrite brings the disk up', async () => {
+    const { status, stdout } = await machine.run(`nyxctl replicate ${DISK} /srv/nyx --overwrite --yes`);
+    done += stdout;
+    return status === 0;
+  });
+  report('and destroys nothing', done.includes('drbdadm adjust') && !/wipefs|create-md|mkfs/.test(done));
+}
+
+/** The other disk is copied anew, and that is held up. */
+async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const gaps = async (): Promise<string | undefined> =>
+    (await statusOf(other))?.takeoverGaps?.map(({ why }) => why).join();
+  const news = async (): Promise<string | undefined> =>
+    (await eventsSince(other, 0)).findLast(({ kind }) => kind.startsWith('redundancy-'))?.kind;
+  await other.must('drbdsetup pause-sync 0 && drbdsetup invalidate 0');
+  await eventually(
+    'the status says that half a copy could not take over',
+    async () => (await gaps()) === `the copy of data on ${other.name} is not complete yet`,
+  );
+  for (const [command, words] of [
+    [`standby ${holder.name}`, 'would run nowhere'],
+    ['rehearse --yes', 'no other node could take'],
+  ] as const) {
+    await eventually(`${command} is refused`, async () =>
+      (await other.run(`nyxctl ${command}`)).stderr.replace(/\s+/g, ' ').includes(words),
+    );
+  }
+  await eventually('people are told', async () => (await news()) === 'redundancy-lost');
+  await other.must('drbdsetup resume-sync 0');
+  await eventually('they are told that redundancy is back', async () => (await news()) === 'redundancy-back');
+  report('once the copy is complete', await isComplete(other));
+  await takesOver(holder, 'the service stayed where it was');
 }
 
 /** Replication alone is cut, and nothing is written meanwhile: afterwards there is nothing to catch up with. */
@@ -280,6 +331,10 @@ async function switchOn(machine: VirtualMachine, from: VirtualMachine): Promise<
 async function comesBack(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
   await write(holder, 'while the other was off');
   await switchOn(machine, holder);
+  await catchesUp(machine, holder);
+}
+
+async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
   await eventually('the machine that was off comes back, and its disk catches up', () => isComplete(machine));
   await agrees(holder, machine);
   await takesOver(holder, 'the service stayed where it was');
@@ -307,10 +362,11 @@ async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Pro
 
 /** By the names with which a run may choose some of them. `holder` runs the service when the fault begins. */
 export const FAULTS: Readonly<Record<string, (holder: VirtualMachine, other: VirtualMachine) => Promise<void>>> = {
+  'half-copy': halfCopyIsNoRedundancy,
+  'power-cut': powerCutIsSurvived,
   'idle-cut': idleCutIsForgotten,
   usb: usbAdapterIsMissed,
   standby: standbyMoves,
-  'power-cut': powerCutIsSurvived,
   disk: failedDiskIsLeft,
   'killed-ring': killedRingIsFollowed,
   'dead-ring': deadRingIsReset,

@@ -14,6 +14,7 @@ import {
   ask,
   BOARD_PASSWORD,
   BOARD_USER,
+  DISK,
   FAULTS,
   holderFirst,
   isComplete,
@@ -44,8 +45,6 @@ const networks = (index: number): Readonly<Record<string, string>> => ({
   boards: `10.0.9.${11 + index}`,
 });
 
-/** The disk that is replicated: the machine's own, through a layer that can fail. */
-const DISK = '/dev/mapper/data-disk';
 const DISK_UNIT = `[Unit]
 Before=nyxd.service
 [Service]
