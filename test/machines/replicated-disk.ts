@@ -26,6 +26,7 @@ import { eventually, report } from './findings.ts';
 import { CACHE, macAddress } from './image.ts';
 import { installNyx } from './installed-machine.ts';
 import { ManagementBoard } from './management-board.ts';
+import { whileWriting } from './numbered-lines.ts';
 import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
@@ -156,7 +157,9 @@ async function scenario(bed: TwoMachines): Promise<void> {
   await agrees(holder, other);
   for (const name of chosen) {
     process.stdout.write(`--    ${name}\n`);
-    await FAULTS[name]?.(...(await holderFirst(machines)));
+    const pair = await holderFirst(machines);
+    const fault = async (): Promise<void> => FAULTS[name]?.(...pair);
+    await (name === 'idle-cut' ? fault() : whileWriting(pair, name, fault));
   }
   for (const board of boards) board.close();
 }

@@ -1,0 +1,25 @@
+/** A program that writes numbered lines through the mount while a fault strikes, and tells of each once it is on the disk. */
+import { holderFirst } from './disk-faults.ts';
+import { DEADLINE_MS, report } from './findings.ts';
+import type { Pair } from './two-machines.ts';
+import { until } from './virtual-machine.ts';
+
+/** The directory is on the replicated disk alone, so that the writer ends with the mount. */
+const DIRECTORY = '/srv/nyx/lines';
+const GO_ON = '/run/write-lines';
+
+/** Runs `fault`, and reports whether every line that was acknowledged meanwhile is where the service is afterwards. */
+export async function whileWriting([holder, other]: Pair, name: string, fault: () => Promise<void>): Promise<void> {
+  const file = `${DIRECTORY}/${name}`;
+  await holder.must(`mkdir -p ${DIRECTORY} && : >${file} && sync -f ${file} && touch ${GO_ON}`);
+  const writer = holder.run(
+    `n=1; while [ -e ${GO_ON} ] && echo $n >>${file} && sync ${file}; do echo $n; n=$((n + 1)); sleep 1; done`,
+  );
+  await until('the writer has begun', DEADLINE_MS, async () => (await holder.run(`grep -x 3 ${file}`)).stdout || null);
+  await fault();
+  await holder.must(`rm -f ${GO_ON}`);
+  const acknowledged = (await writer).stdout.trim();
+  const [next] = await holderFirst([holder, other]);
+  const isWhole = acknowledged !== '' && (await next.must(`cat ${file}`)).startsWith(acknowledged);
+  report('no line of the writer is missing', isWhole, `${acknowledged.split('\n').length} were acknowledged`);
+}
