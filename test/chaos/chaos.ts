@@ -117,8 +117,7 @@ process.env.TESTCONTAINERS_RYUK_DISABLED = 'true';
 const endEngine = await startEngine(DIRECTORY);
 const outcomes: Outcome[] = [];
 try {
-  currentPackage();
-  await ContainerCluster.build(baseImage());
+  await ContainerCluster.build(baseImage(), currentPackage());
   const counts = values.nodes.split(',').map(Number);
   for (const nodes of counts) {
     const outcome = await run(nodes, Math.ceil(Number(values.faults) / counts.length), Number(values.seed));

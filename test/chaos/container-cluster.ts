@@ -2,8 +2,9 @@
  * A cluster of containers as `deploy/docker-compose.yml` has it, of any number of nodes: the same image, the same file with more nodes, the same
  * power switch. What is known of it here is seen from outside: what Docker says, and what a client gets.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
 import { GenericContainer, getContainerRuntimeClient, Wait } from 'testcontainers';
 import { parseDocument } from 'yaml';
@@ -80,11 +81,19 @@ export class ContainerCluster {
     this.nodes = nodes;
   }
 
-  /** Builds the image of the nodes. `base`: what it is built on. */
-  static async build(base: string): Promise<void> {
-    await GenericContainer.fromDockerfile(REPOSITORY, 'deploy/containers/Dockerfile')
-      .withBuildArgs({ BASE: base })
-      .build(IMAGE, { deleteOnExit: false });
+  /** Builds the image of the nodes. `base`: what it is built on; `built`: the package. */
+  static async build(base: string, built: string): Promise<void> {
+    // Not the repository itself: testcontainers walks through all of it, also what is ignored, and fails where a file vanishes meanwhile.
+    const context = mkdtempSync(join(tmpdir(), 'nyx-image-'));
+    try {
+      cpSync(join(REPOSITORY, 'deploy/containers'), join(context, 'deploy/containers'), { recursive: true });
+      cpSync(built, join(context, 'dist', basename(built)));
+      await GenericContainer.fromDockerfile(context, 'deploy/containers/Dockerfile')
+        .withBuildArgs({ BASE: base })
+        .build(IMAGE, { deleteOnExit: false });
+    } finally {
+      rmSync(context, { recursive: true });
+    }
   }
 
   /** `directory`: what all containers share, such as their key. */
