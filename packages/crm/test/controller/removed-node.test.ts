@@ -1,0 +1,37 @@
+/** A node that alone has the latest data is not taken out of the configuration. */
+import { assert } from '@nyx/foundation';
+import { expect, it } from 'vitest';
+import { applyChange } from '../../src/controller/replica/changes.ts';
+import { nodeRecord } from '../../src/controller/replica/presence.ts';
+import { Replica } from '../../src/controller/replica/replica.ts';
+import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { document, settledState, TWO_NODES } from './two-nodes.ts';
+
+const BEFORE = document('  data: { promotable: {}, primitive: { agent: ocf:pacemaker:Stateful } }\n');
+
+it.each([
+  ['is refused where beta has the latest data', 'beta', ['NYX_CLUSTER_PROMOTION_CLAIMED']],
+  ['is taken where alpha has them', 'alpha', []],
+])('the removal of beta %s', (_, node, refusals) => {
+  const environment = rememberingEnvironment();
+  const reading = environment.readDocument(BEFORE, 'nyx.yaml');
+  assert(reading.ok, 'the document is without a mistake');
+  const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
+  const file = { path: 'nyx.yaml', digest: null, document: null };
+  const self = { ...TWO_NODES[0], roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const replica = new Replica(self, environment, settledState());
+  replica.configuration = reading.configuration;
+  const asker = { by: 'ada', reason: '' };
+  nodeRecord(replica.state, 'beta', 2).condition = 'fenced';
+  replica.state.holds = [{ kind: 'promotion', node, resource: 'data', ...asker, at: '2026-01-01T00:00:00.000Z' }];
+  const context = {
+    ...replica.context({ name: 'alpha', epochMs: 0 }),
+    members: ['alpha'],
+    standing: 'primary' as const,
+  };
+  const command = { type: 'configure', document: BEFORE.replace(/.*beta.*\n/g, ''), origin: 'test' } as const;
+  applyChange(context, { type: 'command', commandId: 'one', command, asker });
+  expect(context.consequences.flatMap((each) => (each.type === 'refused' ? [each.refusal.code] : []))).toEqual(
+    refusals,
+  );
+});
