@@ -54,6 +54,38 @@ describe('rehearse', () => {
     expect(told?.type === 'report-rehearsal' && (told.awayMs ?? 0) > 0).toBe(true);
   });
 
+  it('fails where clients get no answer afterwards, whatever the cluster says', async () => {
+    dieOnRehearsal();
+    bed.service.settle = async () => bed.service.outcome;
+    const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url, '--timeout', '1s');
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('does not answer since')]);
+  });
+
+  it('fails where something could not be started elsewhere', async () => {
+    const blocked = [
+      { resource: 'mail', why: 'it is not installed', wasBefore: true },
+      { resource: 'res_nginx', why: 'its start has failed', wasBefore: false },
+    ];
+    bed.service.settle = async () => ({ ...bed.service.outcome, blocked });
+    const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('res_nginx was not taken over')]);
+  });
+
+  it('does not move back what has come along with another service', async () => {
+    const resources = statuses.healthyStatus().resources.map((each) => ({ ...each, group: null }));
+    const moved = [
+      { resource: 'res_ip', from: 'nyx-secondary', to: 'nyx-primary', isPromotion: false, isRemoved: false },
+    ];
+    bed.service.show({ resources });
+    bed.service.settle = async () => ({ ...bed.service.outcome, moved });
+    bed.service.onCommand = ({ type }) => {
+      const activeOn = [type === 'move' ? 'nyx-primary' : 'nyx-secondary'];
+      bed.service.show({ resources: resources.map((each) => ({ ...each, activeOn })) });
+    };
+    expect(await bed.ask('rehearse', '--yes', '--both', '--ask', url)).toMatchObject({ code: 0 });
+    expect(bed.service.commands.map(({ type }) => type)).toEqual(['rehearse', 'report-rehearsal', 'move']);
+  });
+
   it('asks first, and does nothing where the answer is no or nobody is there', async () => {
     const { code, stderr } = await bed.answer([false], 'rehearse', '--ask', url);
     expect([code, stderr]).toEqual([1, expect.stringContaining('nyx-primary loses its power now')]);

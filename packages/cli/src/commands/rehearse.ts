@@ -2,6 +2,7 @@
  * `rehearse`: a real failover on request. The node that runs the services is switched off through its fence device and on again, and it is
  * measured what clients saw.
  */
+import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { listed, NyxError, printable } from '@nyx/foundation';
@@ -144,6 +145,14 @@ async function awaitReturn(context: CommandContext, node: string, deadlineMs: nu
   return false;
 }
 
+const failure = (message: string): NyxError => new NyxError('NYX_CLI_REHEARSAL_FAILED', message);
+
+const answersBy = (watch: ServiceWatch, deadlineMs: number): Promise<boolean> =>
+  Promise.race([
+    watch.nextAnswer().then(() => true),
+    pause(Math.max(1, deadlineMs - performance.now()), false, { ref: false }),
+  ]);
+
 async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs: number): Promise<RehearsalFindings> {
   const api = context.api();
   const deadlineMs = performance.now() + timeoutMs;
@@ -154,10 +163,10 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
     const { acceptance, outcome } = await api.rehearse(node, { timeoutMs });
     if (outcome?.settled !== true)
       throw new NyxError('NYX_API_TIMED_OUT', `Nobody has taken over from ${node} in time.`);
-    await Promise.race([
-      watch?.nextAnswer(),
-      new Promise((resolve) => setTimeout(resolve, deadlineMs - performance.now()).unref()),
-    ]);
+    const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
+    if (blocked) throw failure(`${blocked.resource} was not taken over from ${node}: ${blocked.why}`);
+    if (watch !== null && !(await answersBy(watch, deadlineMs)))
+      throw failure(`${url} does not answer since ${node} was switched off`);
     slowest = slowestPart((await api.events(acceptance.seq)).events);
   } finally {
     awayMs = watch?.end() ?? null;
@@ -229,6 +238,8 @@ export const rehearseFailover: Command = {
 async function serveAgain(context: CommandContext, { node, services }: Plan, options: GivenOptions): Promise<ExitCode> {
   const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
   for (const service of services) {
+    // It may have come along with the one before, as a service does with its disk.
+    if (servicesOn(await context.api().status(), node).includes(service)) continue;
     const { outcome } = await context.api().move(service, node, { timeoutMs });
     const isThereAgain = outcome?.moved.some(({ to }) => to === node) ?? false;
     if (!isThereAgain)
