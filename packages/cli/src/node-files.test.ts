@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -16,6 +16,12 @@ describe('a file that is there already', () => {
     writeFileSync(path, 'opensesame\n');
     await layFiles([{ path, text: 'opensesame' }]);
     expect(readFileSync(path, 'utf8')).toBe('opensesame\n');
+  });
+
+  it('is closed to others where it was open', async () => {
+    writeFileSync(path, 'opensesame', { mode: 0o644 });
+    await layFiles([{ path, text: 'opensesame' }]);
+    expect(statSync(path).mode & 0o777).toBe(0o600);
   });
 
   it('is never replaced by another content', async () => {

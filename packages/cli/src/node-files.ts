@@ -1,7 +1,7 @@
 /**
  * The files by which a host is a node: its configuration, the key, the secrets. They are laid where nothing is, all of them or none.
  */
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
 import { isIdentifier, NyxError } from '@nyx/foundation';
@@ -87,7 +87,10 @@ export async function layFiles(files: readonly LaidFile[]): Promise<void> {
   const laid: string[] = [];
   try {
     for (const file of files) {
-      if (isSame(file)) continue;
+      if (isSame(file)) {
+        chmodSync(file.path, 0o600);
+        continue;
+      }
       await lay(file);
       laid.push(file.path);
     }

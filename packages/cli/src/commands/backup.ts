@@ -78,7 +78,7 @@ function readBackup(path: string): Backup {
   }
   const { format, document, key, secrets } = value ?? {};
   const isWhole = format === FORMAT && typeof document === 'string' && typeof key === 'string';
-  if (!isWhole || typeof secrets !== 'object') return refuse();
+  if (!isWhole || typeof secrets !== 'object' || secrets === null) return refuse();
   if (Object.values(secrets).some((text) => typeof text !== 'string')) return refuse();
   return { format, document, key, secrets };
 }
@@ -96,7 +96,10 @@ export const restore: Command = {
   summary: 'Make this host a node again, from a backup',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
-  options: { timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' } },
+  options: {
+    timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' },
+    alone: { help: 'The backup has one node, and no other host has joined since' },
+  },
   details: [
     'For a host that has nothing of a cluster, and whose name is in the backup. Where the cluster still runs, the host joins it and takes its ' +
       'state over. Where nothing is left of it, it is founded anew once all of its hosts were restored.',
@@ -111,6 +114,14 @@ export const restore: Command = {
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const { nodes, keyFile, cluster } = read.configuration;
     const names = nodes.map(({ name }) => name as string);
+    // A single node waits for nobody, and cannot hear of nodes that its configuration does not have.
+    if (nodes.length === 1 && !options.has('alone')) {
+      throw new NyxError(
+        'NYX_CLUSTER_CONFIRMATION',
+        `The backup knows only ${listed(names)}. If other hosts have joined since, their services would run twice.`,
+        { remedy: 'If the cluster runs elsewhere, remove this node there and use: nyxctl join. If not, add --alone.' },
+      );
+    }
     if (nodeOfHost(nodes, hostname()) === null) {
       throw new NyxError(
         'NYX_CLUSTER_UNKNOWN_NODE',

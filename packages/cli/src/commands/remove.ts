@@ -52,6 +52,9 @@ export const remove: Command = {
     const code = await submitDraft(context, options, change);
     if (code !== EXIT.done || options.has('json')) return code;
     const { terminal } = context;
+    terminal.print(
+      `${name} still has the key and the secrets. If it goes into other hands, change the secrets, and: nyxctl key rotate`,
+    );
     terminal.print(terminal.styles.dim(`Before that machine joins a cluster again, on it: ${FORGET_COMMAND}`));
     return code;
   },
