@@ -5,6 +5,7 @@
 
 import type { JournalEntry } from '@nyx/crm/contract';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { findProgram } from '../lab/packages.ts';
 import { AddressWatch } from './address-watch.ts';
 import { useHosts } from './bed.ts';
@@ -99,6 +100,49 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
       expect((await bothThere(site()))[0]).toBe(holder);
       expect(await webServer(holder)).toBe(server);
     }
+  });
+
+  it('restart in turn, also where the ring of the first is gone already', async () => {
+    const [holder, other] = await bothThere(site());
+    const [server, daemon] = [await webServer(holder), await property(holder, 'MainPID')];
+    // Without its file systemd does not start nyxd again.
+    await other.must(`nyxctl announce-restart --within 5min
+      mv /etc/nyx/nyx.yaml /etc/nyx/aside
+      systemctl kill --kill-who=main --signal=KILL nyxd`);
+    await untilStatus(holder, 'its peer lost', ({ nodes }) => nodes.some(({ state }) => state === 'lost'));
+    await holder.until("nyxctl announce-restart 2>&1 | grep -q 'is not back yet'");
+    await holder.must('systemctl restart --no-block nyxd');
+    await holder.until("pgrep -f '[a]nnounce-restart'");
+    expect(await property(holder, 'MainPID')).toBe(daemon);
+    await other.must('mv /etc/nyx/aside /etc/nyx/nyx.yaml; systemctl start nyxd');
+    await holder.until(`! systemctl show --value --property=MainPID nyxd | grep -qx -e ${daemon} -e 0`);
+    expect((await bothThere(site()))[0]).toBe(holder);
+    expect(await webServer(holder)).toBe(server);
+  });
+
+  it('mount a file system again that was unmounted behind their back', async () => {
+    const [holder] = await bothThere(site());
+    await holder.must('umount --lazy /srv/nyx');
+    await untilStatus(holder, 'the failure', ({ failures }) =>
+      failures.some(({ resource }) => resource === 'res_filesystem'),
+    );
+    expect((await bothThere(site()))[0]).toBe(holder);
+  });
+
+  it('move a web server whose configuration is broken, show its words, and tell the chat', async () => {
+    const [holder, other] = await bothThere(site());
+    const before = site().chat.length;
+    await holder.must("echo 'broken;' >/etc/nginx/conf.d/broken.conf; kill $(cat /run/nginx.pid)");
+    await untilServed(site(), other);
+    await untilStatus(other, 'the words of nginx', ({ failures }) =>
+      failures.some(({ reason }) => reason.includes('unknown directive')),
+    );
+    await waitFor('the news', DEADLINE_MS, () =>
+      site()
+        .chat.slice(before)
+        .some((text) => text.includes(`back on ${other.name}`)),
+    );
+    await holder.must('rm /etc/nginx/conf.d/broken.conf; nyxctl cleanup nyx-service');
   });
 
   it('go on undisturbed when the one without the service is rebooted', async () => {

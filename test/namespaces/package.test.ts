@@ -76,6 +76,22 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
+  it('is left as it is while a replicated disk is half copied', async () => {
+    // These hosts have no DRBD: a program before nyxctl in the path adds a copy to the real status.
+    const copy = JSON.stringify({ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' });
+    const program = `#!/bin/sh\n/usr/sbin/nyxctl "$@" | sed 's/"copies": \\[/&${copy}/'\n`;
+    writeFileSync(join(site().shared, 'nyxctl'), program, { mode: 0o755 });
+    const { stderr } = await host.run(`PATH=/mnt/shared:$PATH ${install('now')}`);
+    expect(stderr).toContain('not fully replicated: data on beta.');
+    expect(await host.must('dpkg-query --show nyx')).toBe('nyx\t99');
+  });
+
+  it('is left as it is while nyxd could not start with its file', async () => {
+    const { stderr } = await host.run(`echo 'nonsense: [' >>/etc/nyx/nyx.yaml; ${install('now')}`);
+    expect(stderr).toContain('/etc/nyx/nyx.yaml has a mistake');
+    expect(await property('ActiveState', 'web.service')).toBe('active');
+  });
+
   it('is neither upgraded nor downgraded while another node is away', async () => {
     await host.must(`systemctl stop nyxd.service
       rm -r /var/lib/nyx
