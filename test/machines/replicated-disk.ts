@@ -14,6 +14,7 @@ import {
   ask,
   BOARD_PASSWORD,
   BOARD_USER,
+  DISK,
   FAULTS,
   holderFirst,
   isComplete,
@@ -25,6 +26,7 @@ import { eventually, report } from './findings.ts';
 import { CACHE, macAddress } from './image.ts';
 import { installNyx } from './installed-machine.ts';
 import { ManagementBoard } from './management-board.ts';
+import { whileWriting } from './numbered-lines.ts';
 import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
@@ -44,8 +46,6 @@ const networks = (index: number): Readonly<Record<string, string>> => ({
   boards: `10.0.9.${11 + index}`,
 });
 
-/** The disk that is replicated: the machine's own, through a layer that can fail. */
-const DISK = '/dev/mapper/data-disk';
 const DISK_UNIT = `[Unit]
 Before=nyxd.service
 [Service]
@@ -157,7 +157,9 @@ async function scenario(bed: TwoMachines): Promise<void> {
   await agrees(holder, other);
   for (const name of chosen) {
     process.stdout.write(`--    ${name}\n`);
-    await FAULTS[name]?.(...(await holderFirst(machines)));
+    const pair = await holderFirst(machines);
+    const fault = async (): Promise<void> => FAULTS[name]?.(...pair);
+    await (name === 'idle-cut' ? fault() : whileWriting(pair, name, fault));
   }
   for (const board of boards) board.close();
 }
