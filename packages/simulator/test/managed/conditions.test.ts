@@ -106,6 +106,18 @@ describe('a service whose clients do not reach it', () => {
     cluster.expectService('node-2');
   });
 
+  it('has nobody who could take over while clients do not reach the other node', () => {
+    const cluster = Scene.started({ document: ADDRESS });
+    cluster.impair('node-2', BROKEN);
+    cluster.runFor(20_000);
+    expect(cluster.core('node-1').status().takeoverGaps).toEqual([
+      { node: 'node-1', resources: ['service'], why: 'clients do not reach node-2' },
+    ]);
+    cluster.impair('node-2', null);
+    cluster.runFor(20_000);
+    expect(cluster.core('node-1').status().takeoverGaps).toEqual([]);
+  });
+
   it('stays where it is while no node is any better', () => {
     const cluster = Scene.started({ document: ADDRESS });
     for (const node of ['node-1', 'node-2']) cluster.impair(node, BROKEN);

@@ -4,12 +4,15 @@
  * The one answer to that question. `status` shows it, people are told when it changes, and a rehearsal is refused by it.
  */
 
+import { listed } from '@nyx/foundation';
 import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/scheduler';
+import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { type ClusterConfiguration, devicesFor, primitiveOf } from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unfitCopies } from '../planning/unfit-copies.ts';
 import type { Environment } from '../replica/context.ts';
+import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { isMajority, votersOf } from '../sync/primary-component.ts';
 import { nodeWords } from './node-words.ts';
@@ -43,9 +46,21 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
   const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
   const [first] = ended;
-  if (first === undefined) return null;
+  if (first === undefined) {
+    const hidden = hiddenAddresses(view, heldBy(configuration, plan, node), then);
+    const [ids, heirs] = [hidden.map(({ id }) => id), new Set(hidden.map(({ heir }) => heir))];
+    return ids.length === 0 ? null : gap(ids, `clients do not reach ${listed([...heirs])}`);
+  }
   const unfit = unfitCopies(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   return gap(ended, unfit?.why ?? placementWords(without, then, first));
+}
+
+/** The floating addresses among `held` that `then` gives to a node which clients do not reach: they would run, and serve nobody. */
+function hiddenAddresses({ state, configuration }: TakeoverView, held: readonly string[], then: Schedule) {
+  return floatingAddresses(configuration, held).flatMap(({ resource: id }) => {
+    const heir = then.assignment.resources.find(({ resource }) => resource === id)?.nextNode ?? null;
+    return heir !== null && isHidden(state.agentAttributes, heir) ? [{ id, heir }] : [];
+  });
 }
 
 /** Primitives that run on the node and nowhere else, or are promoted there. */
