@@ -20,6 +20,7 @@ import {
   nodeRecord,
   type Presence,
 } from './presence.ts';
+import { canBeCutOff, noteCutOff } from './unfencing.ts';
 
 export interface ComponentEntry {
   readonly agreement: Agreed;
@@ -112,6 +113,8 @@ export function promote(context: ApplyContext, members: readonly string[], recov
   for (const proposal of state.proposals) proposal.durableOn = [];
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
+    // Those who are off now may have cut these members off before, and have written since.
+    for (const name of members) if (canBeCutOff(configuration, name)) noteCutOff(state, name);
     const message = `${members.join(' and ')} may decide alone from now on, by the word of a person`;
     trigger(state, writeEntry(state, context.writer, { kind: 'quorum', message, data: { recovered: true } }));
   }

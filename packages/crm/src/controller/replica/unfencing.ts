@@ -1,7 +1,7 @@
 /**
  * Applies what becomes of a node's access to what fence devices can cut it off from.
  */
-import { type ClusterConfiguration, withCompanions } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor, withCompanions } from '../../configuration/index.ts';
 import type { Unfencing } from '../messages.ts';
 import { type ClusterState, counts, findNode, type StartRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
@@ -67,6 +67,10 @@ export const leavesRunning = (configuration: ClusterConfiguration | null, device
   );
 };
 
+/** Whether others can isolate the node and leave it running: then that it lives does not prove that nobody has. */
+export const canBeCutOff = (configuration: ClusterConfiguration | null, node: string): boolean =>
+  configuration !== null && devicesFor(configuration, node).some(({ id }) => leavesRunning(configuration, id));
+
 /** A device has isolated the node. One that was left running must stop what it ran before it is let in again. */
 export function noteIsolated({ state, configuration }: ApplyContext, node: string, device: string | null): void {
   const isOfNode = (start: StartRecord): boolean => start.node === node;
@@ -75,6 +79,11 @@ export function noteIsolated({ state, configuration }: ApplyContext, node: strin
     return put(state, node, null);
   }
   state.leftRunning = joined(state.starts.filter(isOfNode), state.leftRunning);
+  noteCutOff(state, node);
+}
+
+/** The node stops everything before it is unfenced. */
+export function noteCutOff(state: ClusterState, node: string): void {
   put(state, node, {
     incarnation: null,
     phase: 'cut-off',

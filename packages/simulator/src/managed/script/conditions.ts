@@ -22,6 +22,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
       );
     case 'no':
       return standby(cluster, []);
+    case 'access':
+      return cluster.canWrite(cluster.host(nameOfNode(Number(second)))) ? null : 'it is cut off from the disk';
     case 'one':
       return oneDc(cluster);
     case 'lost':
