@@ -21,6 +21,7 @@ import { enterComponent, promote } from './enter-component.ts';
 import { nameOfId } from './names.ts';
 import { oweAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
+import { recoveryRefusal } from './requests.ts';
 import { followRestarts } from './restarts.ts';
 import { foundBy } from './whereabouts.ts';
 
@@ -52,6 +53,9 @@ const WORD_OVERTAKEN: Refusal = {
   message: 'the members have changed, or have gone on already, since that was said',
   remedy: 'See what is awaited now: nyxctl recover',
 };
+
+const isWordTaken = (context: ApplyContext, body: Envelope['body']): boolean =>
+  body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;
 
 export class Replica {
   state: ClusterState;
@@ -227,12 +231,12 @@ export class Replica {
     const { body } = envelope;
     const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
     const context = this.context(sender);
+    const recoveries = isWordTaken(context, body) ? 1 : 0;
     applyMessage(context, body);
     followRestarts(context);
     oweAlerts(context);
     if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
     if (!this.inStep || this.standing === 'primary') return;
-    const recoveries = body.type === 'command' && body.command.type === 'recover' ? 1 : 0;
     // Its peer was isolated, or a person has said that everybody else is off.
     if ((this.standing === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
     this.standing = 'primary';
