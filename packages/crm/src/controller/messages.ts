@@ -71,6 +71,8 @@ export const Summary = Type.Object({
   boot: Type.Optional(Type.String()),
   /** Nodes that may have gone on while its host was off, whatever its disk says of them. */
   rivals: Type.Optional(Type.Array(Name)),
+  /** A node that it had lost may have cut it off, and gone on. */
+  mayBeCutOff: Type.Optional(Type.Boolean()),
   /** It takes commands about users. A member of an earlier version says nothing of them. */
   knowsUsers: Type.Optional(Type.Boolean()),
 });

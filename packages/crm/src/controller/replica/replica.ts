@@ -23,6 +23,7 @@ import { oweAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
 import { recoveryRefusal } from './requests.ts';
 import { followRestarts } from './restarts.ts';
+import { canBeCutOff } from './unfencing.ts';
 import { foundBy } from './whereabouts.ts';
 
 /** What a member knows of itself, from its own file. */
@@ -212,9 +213,18 @@ export class Replica {
       fencing,
       boot,
       rivals: fencing && this.#past === null ? rivalsOf(state, this.#self) : [],
+      mayBeCutOff: this.#mayBeCutOff,
       knowsUsers: true,
       toldApart: state.troubles.filter(({ isToldApart }) => isToldApart).map(({ subject }) => subject),
     };
+  }
+
+  /** Whether a node that this one had lost may have isolated it, although it lives. */
+  get #mayBeCutOff(): boolean {
+    const { name } = this.#self;
+    return (
+      canBeCutOff(this.configuration, name) && this.state.nodes.some((node) => node.name !== name && node.uncertain)
+    );
   }
 
   /** Takes the next message of the agreed order. */
@@ -239,6 +249,7 @@ export class Replica {
     if (!this.inStep || this.standing === 'primary') return;
     // Its peer was isolated, or a person has said that everybody else is off.
     if ((this.standing === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
+    if (recoveries === 0 && this.#mayBeCutOff) return;
     this.standing = 'primary';
     this.isRecovered ||= recoveries > 0;
     promote(this.context(sender), context.members, recoveries);

@@ -217,6 +217,8 @@ type AbsentNode = Summary['absent'][number];
 function standingAlone(source: Summary, peer: AbsentNode | undefined): Standing {
   // Its peer could not write down that it is not alone any more, so it may go on alone as soon as it is back.
   if (peer !== undefined && source.soleOnDisk === peer.name) return 'apart';
+  // That manager may have gone on alone before it ended.
+  if (peer?.state === 'without-manager' && source.mayBeCutOff) return 'contender';
   // Its manager has ended, it has left or it was isolated: it can decide nothing by itself.
   const isStopped = peer !== undefined && ['without-manager', 'left', 'fenced'].includes(peer.state);
   return isStopped || !source.fencing ? 'primary' : 'contender';
