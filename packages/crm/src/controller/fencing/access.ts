@@ -58,8 +58,10 @@ export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfig
 function runsAlone(state: ClusterState, configuration: ClusterConfiguration, node: string): boolean {
   const running = stillToStop(state, configuration, node);
   if (running === null) return false;
+  const isUntold = (other: NodeRecord): boolean =>
+    other.uncertain || (counts(other) && !isProbed(state, configuration, other.name));
   const isElsewhere = (resource: string): boolean =>
-    state.nodes.some(({ name }) => name !== node && mayRunAt(state, resource, name));
+    state.nodes.some((other) => other.name !== node && (isUntold(other) || mayRunAt(state, resource, other.name)));
   return running.every(
     (resource) =>
       !primitiveOf(configuration, resource) || placesOf(configuration, resource).running > 1 || !isElsewhere(resource),

@@ -20,7 +20,7 @@ import {
   nodeRecord,
   type Presence,
 } from './presence.ts';
-import { canBeCutOff, noteCutOff } from './unfencing.ts';
+import { canBeCutOff, carryDoubtOver, noteCutOff } from './unfencing.ts';
 
 export interface ComponentEntry {
   readonly agreement: Agreed;
@@ -49,9 +49,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
     if (!agreement.live || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
   const names = present.map((member) => member.name);
-  for (const { name, id } of present) {
-    nodeRecord(state, name, id).boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
-  }
+  noteBoots(state, entry);
   // One of two nodes does not get here before its rival was seen to be off.
   if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals ?? []);
   applyAbsence(state, absentNodes(source, summaries, names), names);
@@ -71,6 +69,15 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   noteFiles(state, summaries);
   determineDc(state, writer);
   decideProposals(context);
+}
+
+function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry): void {
+  for (const { name, id, incarnation } of present) {
+    const node = nodeRecord(state, name, id);
+    const boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
+    if (node.boot === boot) carryDoubtOver(state, name, incarnation);
+    node.boot = boot;
+  }
 }
 
 const namesOf = ({ nodes }: ClusterState): readonly string[] => nodes.map((node) => node.name);

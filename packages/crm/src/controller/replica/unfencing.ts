@@ -118,7 +118,14 @@ export const isCutOff = (state: ClusterState, node: string): boolean => recordOf
 export function doubtAccess(state: ClusterState, node: string, definition = ''): void {
   const known = recordOf(state, node);
   if (!known || known.phase === 'cut-off') return;
+  if (known.definition === FORGOTTEN) return;
   put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition });
+}
+
+/** A new start of nyxd ends nothing that runs on its host: that nobody remembers whether the node was cut off holds for that start too. */
+export function carryDoubtOver(state: ClusterState, node: string, incarnation: number): void {
+  const known = recordOf(state, node);
+  if (known?.definition === FORGOTTEN) put(state, node, { ...known, incarnation });
 }
 
 /** In place of what the devices were: nobody remembers whether the node was cut off since, and what it ran taken over. */
