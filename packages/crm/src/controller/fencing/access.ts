@@ -28,6 +28,10 @@ export function accessRecord(state: ClusterState, node: string): UnfencingRecord
   return isPresent ? record : null;
 }
 
+/** Whether the node was unfenced in its present start, and is not known to be cut off since. */
+export const hasAccess = (state: ClusterState, node: string): boolean =>
+  (accessRecord(state, node)?.unfencedMs ?? null) !== null;
+
 /** Whether a resource needs that its node is not cut off. What is gone from the configuration may need it. */
 function needsAccess(configuration: ClusterConfiguration, resource: string): boolean {
   const requires = primitiveOf(configuration, resource)?.meta.requires ?? null;
