@@ -12,7 +12,7 @@ import { disproveFencing } from './fencing.ts';
 import { forgetFailuresOf } from './operations.ts';
 import { abandonFencingBy, determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
 import { mayRun } from './records.ts';
-import { doubtAccess, FORGOTTEN, isCutOff, recallLeftRunning } from './unfencing.ts';
+import { abandonUnfencing, doubtAccess, FORGOTTEN, isCutOff, recallLeftRunning } from './unfencing.ts';
 
 /** Marks a node as present and not caught up. What it may run stays on record until it is probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
@@ -38,8 +38,7 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
   node.impairedSinceMs = null;
   node.alertTrouble = null;
   abandonFencingBy(state, node.name);
-  if (state.unfencing.some((record) => record.node === node.name && record.phase === 'running'))
-    doubtAccess(state, node.name);
+  abandonUnfencing(state, node.name);
   // A peer that is back need not be isolated for having been silent. An agent that is under way cannot be called back.
   state.fencing = state.fencing.filter(
     (operation) =>

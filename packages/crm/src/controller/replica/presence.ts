@@ -9,7 +9,7 @@ import { type ClusterState, counts, findNode, type NodeCondition, type NodeRecor
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { holdings, mayRun, mayRunAt, mayRunOn } from './records.ts';
-import { doubtAccess } from './unfencing.ts';
+import { abandonUnfencing, doubtAccess } from './unfencing.ts';
 
 export interface Presence {
   readonly name: string;
@@ -127,6 +127,7 @@ export function setAbsent(state: ClusterState, node: NodeRecord, condition: Node
 /** Nothing runs there any more. */
 function forgetAll(state: ClusterState, node: NodeRecord): void {
   state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
+  abandonUnfencing(state, node.name);
   const runsElsewhere = (resource: string): boolean =>
     state.nodes.some(({ name }) => name !== node.name && mayRunAt(state, resource, name));
   const ended = mayRunOn(state, node.name).filter(runsElsewhere);

@@ -122,6 +122,11 @@ export function doubtAccess(state: ClusterState, node: string, definition = ''):
   put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition });
 }
 
+/** Nobody is left to tell how an unfencing has ended that was under way. */
+export function abandonUnfencing(state: ClusterState, node: string): void {
+  if (recordOf(state, node)?.phase === 'running') doubtAccess(state, node);
+}
+
 /** A new start of nyxd ends nothing that runs on its host: that nobody remembers whether the node was cut off holds for that start too. */
 export function carryDoubtOver(state: ClusterState, node: string, incarnation: number): void {
   const known = recordOf(state, node);
