@@ -9,7 +9,7 @@ import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, isRecorded, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
-import { applyArrival, beginFromDisk } from './manager-restart.ts';
+import { applyArrival, beginFromDisk, forgetResources } from './manager-restart.ts';
 import { noteToldByAll, recallTold } from './news.ts';
 import {
   announceConditions,
@@ -58,6 +58,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
       state,
       namesOf(state).filter((name) => !names.includes(name)),
     );
+  dropOvertakenRecords(state, entry);
   announceConditions(state, writer, source.silentMs);
   recallTold(context, summaries, agreement.live);
   if (agreement.standing === 'primary') promote(context, names, recoveries);
@@ -77,6 +78,22 @@ function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry):
     const boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
     if (node.boot === boot) carryDoubtOver(state, name, incarnation);
     node.boot = boot;
+  }
+}
+
+/**
+ * A member has gone on by a word that the source does not know of, so all others have been off since: what they ran has ended. Left on
+ * record it would have the copy stopped that serves clients now. They stay uncertain, so nothing is started before they have told or are isolated.
+ */
+function dropOvertakenRecords(state: ClusterState, { agreement, source, summaries }: ComponentEntry): void {
+  if (agreement.live) return;
+  for (const { component, cameFrom } of summaries) {
+    if (cameFrom === null || component.recoveries <= source.component.recoveries) continue;
+    for (const { name, uncertain } of state.nodes) {
+      if (!uncertain || component.members.includes(name)) continue;
+      forgetResources(state, name);
+      state.starts = state.starts.filter(({ node }) => node !== name);
+    }
   }
 }
 
