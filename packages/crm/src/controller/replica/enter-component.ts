@@ -29,6 +29,8 @@ export interface ComponentEntry {
   readonly present: readonly Presence[];
   /** 1 where a person has said that the absent nodes are off. */
   readonly recoveries: number;
+  /** A person or their fence devices have said so. */
+  readonly areOthersOff: boolean;
 }
 
 export function enterComponent(context: ApplyContext, entry: ComponentEntry): void {
@@ -53,7 +55,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   // One of two nodes does not get here before its rival was seen to be off.
   if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals ?? []);
   applyAbsence(state, absentNodes(source, summaries, names), names);
-  if (recoveries > 0)
+  if (entry.areOthersOff)
     isolatedByWord(
       state,
       namesOf(state).filter((name) => !names.includes(name)),

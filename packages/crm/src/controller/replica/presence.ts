@@ -164,7 +164,7 @@ export function doubtDepartures(state: ClusterState, names: readonly string[]): 
   }
 }
 
-/** These absent nodes count as isolated, by the word of a person who has seen that they are off. */
+/** These absent nodes count as isolated, by the word of a person or a device that they are off. */
 export function isolatedByWord(state: ClusterState, off: readonly string[]): void {
   for (const node of state.nodes) {
     if (!off.includes(node.name) || node.condition === 'never-seen') continue;

@@ -45,6 +45,7 @@ export type Sight = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
 
 /** The word by which the members of an epoch ceased to wait for others. */
 interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
+  readonly areOthersOff: boolean;
   readonly writer: Writer;
   readonly found: Whereabouts | null;
 }
@@ -296,6 +297,7 @@ export class Replica {
       summaries: [...round.summaries.values()],
       present: this.#presentMembers(agreement),
       recoveries,
+      areOthersOff: this.#goingOn?.areOthersOff ?? false,
     });
     oweAlerts(context);
     if (!agreement.live) this.consequences.push({ type: 'adopted' });
@@ -352,10 +354,11 @@ export class Replica {
     }
     if (message.recovery === null && round.agreement.soleLast !== this.nameOf(sender.node)) return;
     const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
+    const areOthersOff = message.recovery !== null || round.agreement.rival !== undefined;
     round.agreement = goOnRegardless(ordered);
     this.#summaryTimes.set(sender.node, epochMs);
     const context = this.context({ name: this.nameOf(sender.node), epochMs });
-    this.#goingOn = { recovery: message.recovery, writer: context.writer, found: foundBy(context) };
+    this.#goingOn = { recovery: message.recovery, areOthersOff, writer: context.writer, found: foundBy(context) };
     this.#follow(round);
   }
 
