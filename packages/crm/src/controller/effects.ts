@@ -159,6 +159,8 @@ export type AgentWork =
       readonly action: 'off' | 'reboot' | 'on';
       /** All must do it. None, of an unfencing, where the devices are gone from the configuration meanwhile. */
       readonly devices: readonly DeviceUse[];
+      /** Asked first about this node: where one says that it is cut off, nothing is done and the run has failed. */
+      readonly ownAccess?: readonly DeviceUse[];
     }
   /** End this run before its time, if it still is under way. It is answered as one that failed. */
   | { readonly type: 'cancel-fence'; readonly run: number }

@@ -3,15 +3,17 @@
  * agents, passes on what they write, and takes leave.
  */
 import type { LinkView } from '@nyx/membership/client';
-import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
+import type { ClusterConfiguration, DeviceUse, FenceDevice } from '../configuration/index.ts';
 import { placedPrimitives, splitSecrets, unfencingDevices, useOf, withCompanions } from '../configuration/index.ts';
 import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
+import { hasAccess } from './fencing/access.ts';
 import type { Observed, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
 import type { Consequence } from './replica/context.ts';
 import { makesRun, recordsOf } from './replica/records.ts';
 import type { Replica } from './replica/replica.ts';
+import { canBeCutOff } from './replica/unfencing.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
@@ -124,7 +126,19 @@ export class LocalDuties {
       target: order.target,
       action,
       devices: withCompanions(configuration, device).map((each) => useOf(configuration, each, order.target)),
+      ownAccess: this.#accessInDoubt(replica),
     });
+  }
+
+  /**
+   * One of two nodes that lost each other runs on when the other has cut it off, and must not strike back. The devices do not see to that: a
+   * switch obeys both, and newer versions of `fence_scsi` register whoever calls them.
+   */
+  #accessInDoubt({ configuration, state, standing }: Replica): readonly DeviceUse[] {
+    const self = this.#self;
+    if (!configuration || standing !== 'contender') return [];
+    if (!canBeCutOff(configuration, self) || !hasAccess(state, self)) return [];
+    return unfencingDevices(configuration, self).map((each) => useOf(configuration, each, self));
   }
 
   /**

@@ -186,11 +186,15 @@ export class AgentRunner {
    * The target is isolated once every device has switched it off, and unfenced once every one has let it in. Nobody waits for them to
    * switch it on again where that is wanted.
    */
-  async #fence({ run, target, action, devices }: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
+  async #fence({ run, target, action, devices, ownAccess = [] }: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
     let durationMs = 0;
     let reason = '';
-    for (const use of devices) {
-      const answer = await this.#useDevice(use, target, action === 'on' ? 'on' : 'off', run);
+    const steps = [
+      ...ownAccess.map((use) => () => this.#askOwnAccess(use, run)),
+      ...devices.map((use) => () => this.#useDevice(use, target, action === 'on' ? 'on' : 'off', run)),
+    ];
+    for (const step of steps) {
+      const answer = await step();
       durationMs += answer.durationMs;
       reason = answer.reason;
       if (reason !== '') break;
@@ -243,6 +247,21 @@ export class AgentRunner {
       secretParameters: Object.keys(secrets),
       timeoutMs,
     };
+  }
+
+  /** Why this node may isolate nobody, or an empty reason. A device that cannot tell is none: the next one may be there for just that. */
+  async #askOwnAccess(use: DeviceUse, run: number): Promise<{ readonly reason: string; readonly durationMs: number }> {
+    const { name } = this.#self;
+    const operationId = `access-${run}-${use.device}`;
+    this.#fencing.set(run, operationId);
+    const result = await this.#requestTo(use, name)
+      .then((request) => this.#ports.fencing.execute({ ...request, operationId, action: 'status' }))
+      .catch(() => null);
+    this.#fencing.delete(run);
+    const durationMs = durationOf(result?.durationMs ?? 0);
+    if (result?.status === 'cancelled') return { reason: this.#saidHere('it was cancelled'), durationMs };
+    const isCutOff = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
+    return { reason: isCutOff ? `${name} is cut off itself, as ${use.device} says` : '', durationMs };
   }
 
   /** Why the device has not done it, or an empty reason. Never rejects. */

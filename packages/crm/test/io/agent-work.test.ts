@@ -18,7 +18,7 @@ const check = (ip: string): AgentWork => ({
 function slowDevices(kernel: KernelAnswer = 'silent') {
   const asked: {
     readonly request: FenceRequest;
-    readonly end: (exitReason: string, power?: FenceResult['power']) => void;
+    readonly end: (exitReason: string, power?: FenceResult['power'], stdoutTail?: string) => void;
   }[] = [];
   const fed: InputBody[] = [];
   const cancelled: string[] = [];
@@ -29,7 +29,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
         execute: (request) =>
           new Promise<FenceResult>((resolve) => {
             const { operationId, device, action } = request;
-            const end = (exitReason: string, power: FenceResult['power'] = 'unknown'): void =>
+            const end = (exitReason: string, power: FenceResult['power'] = 'unknown', stdoutTail = ''): void =>
               resolve({
                 operationId,
                 device,
@@ -37,7 +37,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
                 target: null,
                 status: 'done',
                 power,
-                stdoutTail: '',
+                stdoutTail,
                 stderrTail: '',
                 startedAtMs: 0,
                 succeeded: exitReason === '',
@@ -176,3 +176,27 @@ test('a run whose target is isolated otherwise is ended, and nothing once it is 
   runner.carryOut({ type: 'cancel-fence', run: 7 });
   expect(cancelled).toHaveLength(1);
 });
+
+test.each([
+  ['Status: OFF', '', false],
+  ['Status: ON', '', true],
+  ['nothing', 'no such disk', true],
+])(
+  'a node of whose own access the device says %s isolates its peer unless it is cut off',
+  async (said, trouble, succeeded) => {
+    const { runner, asked, fed } = slowDevices();
+    runner.carryOut({
+      type: 'fence',
+      run: 1,
+      target: 'beta',
+      action: 'off',
+      devices: [use('left')],
+      ownAccess: [use('disk')],
+    });
+    await vi.waitFor(() => expect(asked).toMatchObject([{ request: { action: 'status', target: 'alpha' } }]));
+    asked[0]?.end(trouble, 'unknown', said);
+    await vi.waitFor(() => expect(asked.length + fed.length).toBe(2));
+    asked[1]?.end('');
+    await vi.waitFor(() => expect(fed).toMatchObject([{ type: 'fence-ended', succeeded }]));
+  },
+);

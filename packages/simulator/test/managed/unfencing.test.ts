@@ -157,6 +157,14 @@ it('a node that was cut off by a device that is gone since takes part once it ha
   cluster.expectService('node-3');
 });
 
+it('a node that was cut off does not turn to the power of the one that has gone on', () => {
+  const cluster = started({ document: document().replace('fencing:', `fencing:\n  ${DISK}`) });
+  cluster.cut('node-2');
+  cluster.runFor(30_000);
+  expect(cluster.fenced).toEqual(['fenced node-2 by node-1']);
+  cluster.expectService('node-1');
+});
+
 function threeNodes(): string {
   const device = DISK.replace('node-2]', 'node-2, node-3]');
   return document('', 3).replace(/fencing:(\n {2}.*)+/, `fencing:\n  ${device}`);

@@ -419,6 +419,7 @@ export class ManagedCluster implements Checker {
     work: Extract<Effects['agents'][number], { type: 'fence' }>,
   ): void {
     const { run, target, action, devices } = work;
+    if (work.ownAccess?.length && !this.canWrite(host)) return this.#register(host, manager, work);
     if (action === 'on' || devices.every(({ unfence }) => unfence)) return this.#register(host, manager, work);
     const timeoutMs = Math.max(...devices.map((device) => device.timeoutMs));
     const { agents } = host;
