@@ -65,7 +65,7 @@ export const Summary = Type.Object({
   /** Milliseconds since the last answer of each peer that has just been lost, by its name. */
   silentMs: Type.Record(Type.String(), Type.Number()),
   absent: Type.Array(AbsentNode),
-  /** What its copy has told people to be amiss while its members could not decide, so that others may not know. */
+  /** What its copy has told people to be amiss while its members could not decide or had no majority, so that others may not know. */
   toldApart: Type.Optional(Type.Array(Nullable(Name))),
   /** The present boot of its host. */
   boot: Type.Optional(Type.String()),
