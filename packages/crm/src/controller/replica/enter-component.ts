@@ -78,7 +78,7 @@ function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry):
   for (const { name, id, incarnation } of present) {
     const node = nodeRecord(state, name, id);
     const boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
-    if (node.boot === boot) carryDoubtOver(state, name, incarnation);
+    carryDoubtOver(state, name, incarnation, node.boot !== boot);
     node.boot = boot;
   }
 }

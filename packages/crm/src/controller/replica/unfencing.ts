@@ -127,10 +127,11 @@ export function abandonUnfencing(state: ClusterState, node: string): void {
   if (recordOf(state, node)?.phase === 'running') doubtAccess(state, node);
 }
 
-/** A new start of nyxd ends nothing that runs on its host: that nobody remembers whether the node was cut off holds for that start too. */
-export function carryDoubtOver(state: ClusterState, node: string, incarnation: number): void {
+/** A new start of nyxd ends nothing that runs on its host: that nobody remembers whether the node was cut off holds for that start too, until a boot. */
+export function carryDoubtOver(state: ClusterState, node: string, incarnation: number, hasBooted: boolean): void {
   const known = recordOf(state, node);
-  if (known?.definition === FORGOTTEN) put(state, node, { ...known, incarnation });
+  if (known?.definition !== FORGOTTEN || known.incarnation === incarnation) return;
+  put(state, node, hasBooted ? null : { ...known, incarnation });
 }
 
 /** In place of what the devices were: nobody remembers whether the node was cut off since, and what it ran taken over. */
