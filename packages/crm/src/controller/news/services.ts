@@ -13,6 +13,7 @@ import {
 } from '../../configuration/index.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
+import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { makesRun, mayRunAt, recordsOf } from '../replica/records.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
@@ -107,7 +108,7 @@ function seeAbsence(
   const isUnprobed = state.nodes.some(
     (node) => counts(node) && names.every((name) => recordsOf(state, name, node.name).length === 0),
   );
-  if (!lost && !isFailed && isUnprobed) return { is: 'unknown' };
+  if (!lost && !isFailed && (isUnprobed || state.nodes.some(isCatchingUpUncertain))) return { is: 'unknown' };
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);

@@ -52,6 +52,9 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   }
   const names = present.map((member) => member.name);
   noteBoots(state, entry);
+  // A rival that is here may run anything too, until it has told.
+  for (const node of state.nodes)
+    if (names.includes(node.name) && source.rivals?.includes(node.name)) node.uncertain = true;
   // One of two nodes does not get here before its rival was seen to be off.
   if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals ?? []);
   applyAbsence(state, absentNodes(source, summaries, names), names);

@@ -27,7 +27,9 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
     case 'one':
       return oneDc(cluster);
     case 'lost':
-      return lost(cluster);
+      return told(cluster, 'node-lost');
+    case 'untold':
+      return told(cluster, second);
     case 'status':
       return status(cluster, Number(second), others);
     default:
@@ -78,9 +80,9 @@ function oneDc({ hosts }: ManagedCluster): string | null {
   return inCharge.length === 1 ? null : `${inCharge.map(({ name }) => name).join(' ') || 'nobody'} is in charge`;
 }
 
-function lost({ hosts }: ManagedCluster): string | null {
+function told({ hosts }: ManagedCluster, what: string): string | null {
   const entries = hosts.flatMap(({ manager }) => manager?.core.state.journal ?? []);
-  return entries.find(({ kind }) => kind === 'node-lost')?.message ?? null;
+  return entries.find(({ kind }) => kind === what)?.message ?? null;
 }
 
 function status({ hosts }: ManagedCluster, id: number, [resource, ...expected]: readonly string[]): string | null {

@@ -31,7 +31,8 @@
  *     repeat 20 | end                 does so often what stands between these two lines
  *
  * Conditions: `settled`; `web on 2`, `web anywhere`, `web nowhere`, `data promoted 2`; `power 1 2`: these hosts are on, and no others; `accepted`, `refused`: the answer
- * to the latest request; `standby 2`, `no standby`; `one dc`; `access 1`: it can write to the shared disk; `lost nobody`; `status 1 web stopped`: what a manager says.
+ * to the latest request; `standby 2`, `no standby`; `one dc`; `access 1`: it can write to the shared disk; `lost nobody`;
+ * `untold service-down`: no journal has such an entry; `status 1 web stopped`: what a manager says.
  * Durations are written `250ms` and `10s`.
  */
 import { assert } from '@nyx/foundation';
