@@ -251,7 +251,7 @@ export class AgentRunner {
 
   /** Why this node may isolate nobody, or an empty reason. A device that cannot tell is none: the next one may be there for just that. */
   async #askOwnAccess(use: DeviceUse, run: number): Promise<{ readonly reason: string; readonly durationMs: number }> {
-    const { name } = this.#self;
+    const { name } = this.#node;
     const operationId = `access-${run}-${use.device}`;
     this.#fencing.set(run, operationId);
     const result = await this.#requestTo(use, name)
