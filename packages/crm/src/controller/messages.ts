@@ -65,12 +65,14 @@ export const Summary = Type.Object({
   /** Milliseconds since the last answer of each peer that has just been lost, by its name. */
   silentMs: Type.Record(Type.String(), Type.Number()),
   absent: Type.Array(AbsentNode),
-  /** What its copy has told people to be amiss while its members could not decide, so that others may not know. */
+  /** What its copy has told people to be amiss while its members could not decide or had no majority, so that others may not know. */
   toldApart: Type.Optional(Type.Array(Nullable(Name))),
   /** The present boot of its host. */
   boot: Type.Optional(Type.String()),
   /** Nodes that may have gone on while its host was off, whatever its disk says of them. */
   rivals: Type.Optional(Type.Array(Name)),
+  /** A node that it had lost may have cut it off, and gone on. */
+  mayBeCutOff: Type.Optional(Type.Boolean()),
   /** It takes commands about users. A member of an earlier version says nothing of them. */
   knowsUsers: Type.Optional(Type.Boolean()),
 });

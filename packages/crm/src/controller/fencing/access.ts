@@ -28,6 +28,10 @@ export function accessRecord(state: ClusterState, node: string): UnfencingRecord
   return isPresent ? record : null;
 }
 
+/** Whether the node was unfenced in its present start, and is not known to be cut off since. */
+export const hasAccess = (state: ClusterState, node: string): boolean =>
+  (accessRecord(state, node)?.unfencedMs ?? null) !== null;
+
 /** Whether a resource needs that its node is not cut off. What is gone from the configuration may need it. */
 function needsAccess(configuration: ClusterConfiguration, resource: string): boolean {
   const requires = primitiveOf(configuration, resource)?.meta.requires ?? null;
@@ -58,8 +62,10 @@ export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfig
 function runsAlone(state: ClusterState, configuration: ClusterConfiguration, node: string): boolean {
   const running = stillToStop(state, configuration, node);
   if (running === null) return false;
+  const isUntold = (other: NodeRecord): boolean =>
+    other.uncertain || (counts(other) && !isProbed(state, configuration, other.name));
   const isElsewhere = (resource: string): boolean =>
-    state.nodes.some(({ name }) => name !== node && mayRunAt(state, resource, name));
+    state.nodes.some((other) => other.name !== node && (isUntold(other) || mayRunAt(state, resource, other.name)));
   return running.every(
     (resource) =>
       !primitiveOf(configuration, resource) || placesOf(configuration, resource).running > 1 || !isElsewhere(resource),

@@ -9,7 +9,7 @@ import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, isRecorded, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
-import { applyArrival, beginFromDisk } from './manager-restart.ts';
+import { applyArrival, beginFromDisk, forgetResources } from './manager-restart.ts';
 import { noteToldByAll, recallTold } from './news.ts';
 import {
   announceConditions,
@@ -20,6 +20,7 @@ import {
   nodeRecord,
   type Presence,
 } from './presence.ts';
+import { canBeCutOff, carryDoubtOver, noteCutOff } from './unfencing.ts';
 
 export interface ComponentEntry {
   readonly agreement: Agreed;
@@ -28,6 +29,8 @@ export interface ComponentEntry {
   readonly present: readonly Presence[];
   /** 1 where a person has said that the absent nodes are off. */
   readonly recoveries: number;
+  /** A person or their fence devices have said so. */
+  readonly areOthersOff: boolean;
 }
 
 export function enterComponent(context: ApplyContext, entry: ComponentEntry): void {
@@ -48,17 +51,19 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
     if (!agreement.live || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
   const names = present.map((member) => member.name);
-  for (const { name, id } of present) {
-    nodeRecord(state, name, id).boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
-  }
+  noteBoots(state, entry);
+  // A rival that is here may run anything too, until it has told.
+  for (const node of state.nodes)
+    if (names.includes(node.name) && source.rivals?.includes(node.name)) node.uncertain = true;
   // One of two nodes does not get here before its rival was seen to be off.
   if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals ?? []);
   applyAbsence(state, absentNodes(source, summaries, names), names);
-  if (recoveries > 0)
+  if (entry.areOthersOff)
     isolatedByWord(
       state,
       namesOf(state).filter((name) => !names.includes(name)),
     );
+  dropOvertakenRecords(state, entry);
   announceConditions(state, writer, source.silentMs);
   recallTold(context, summaries, agreement.live);
   if (agreement.standing === 'primary') promote(context, names, recoveries);
@@ -70,6 +75,31 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   noteFiles(state, summaries);
   determineDc(state, writer);
   decideProposals(context);
+}
+
+function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry): void {
+  for (const { name, id, incarnation } of present) {
+    const node = nodeRecord(state, name, id);
+    const boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
+    carryDoubtOver(state, name, incarnation, node.boot !== boot);
+    node.boot = boot;
+  }
+}
+
+/**
+ * A member has gone on by a word that the source does not know of, so all others have been off since: what they ran has ended. Left on
+ * record it would have the copy stopped that serves clients now. They stay uncertain, so nothing is started before they have told or are isolated.
+ */
+function dropOvertakenRecords(state: ClusterState, { agreement, source, summaries }: ComponentEntry): void {
+  if (agreement.live) return;
+  for (const { component, cameFrom } of summaries) {
+    if (cameFrom === null || component.recoveries <= source.component.recoveries) continue;
+    for (const { name, uncertain } of state.nodes) {
+      if (!uncertain || component.members.includes(name)) continue;
+      forgetResources(state, name);
+      state.starts = state.starts.filter(({ node }) => node !== name);
+    }
+  }
 }
 
 const namesOf = ({ nodes }: ClusterState): readonly string[] => nodes.map((node) => node.name);
@@ -112,6 +142,8 @@ export function promote(context: ApplyContext, members: readonly string[], recov
   for (const proposal of state.proposals) proposal.durableOn = [];
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
+    // Those who are off now may have cut these members off before, and have written since.
+    for (const name of members) if (canBeCutOff(configuration, name)) noteCutOff(state, name);
     const message = `${members.join(' and ')} may decide alone from now on, by the word of a person`;
     trigger(state, writeEntry(state, context.writer, { kind: 'quorum', message, data: { recovered: true } }));
   }

@@ -9,7 +9,7 @@ import { type ClusterState, counts, findNode, type NodeCondition, type NodeRecor
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { holdings, mayRun, mayRunAt, mayRunOn } from './records.ts';
-import { doubtAccess } from './unfencing.ts';
+import { abandonUnfencing, doubtAccess } from './unfencing.ts';
 
 export interface Presence {
   readonly name: string;
@@ -127,6 +127,7 @@ export function setAbsent(state: ClusterState, node: NodeRecord, condition: Node
 /** Nothing runs there any more. */
 function forgetAll(state: ClusterState, node: NodeRecord): void {
   state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
+  abandonUnfencing(state, node.name);
   const runsElsewhere = (resource: string): boolean =>
     state.nodes.some(({ name }) => name !== node.name && mayRunAt(state, resource, name));
   const ended = mayRunOn(state, node.name).filter(runsElsewhere);
@@ -163,7 +164,7 @@ export function doubtDepartures(state: ClusterState, names: readonly string[]): 
   }
 }
 
-/** These absent nodes count as isolated, by the word of a person who has seen that they are off. */
+/** These absent nodes count as isolated, by the word of a person or a device that they are off. */
 export function isolatedByWord(state: ClusterState, off: readonly string[]): void {
   for (const node of state.nodes) {
     if (!off.includes(node.name) || node.condition === 'never-seen') continue;

@@ -11,7 +11,7 @@ import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
-import { type Agreed, goOnRegardless, type Standing } from '../sync/primary-component.ts';
+import { type Agreed, goOnRegardless, isMajority, type Standing } from '../sync/primary-component.ts';
 import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { applyMessage } from './apply.ts';
@@ -21,7 +21,9 @@ import { enterComponent, promote } from './enter-component.ts';
 import { nameOfId } from './names.ts';
 import { oweAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
+import { recoveryRefusal } from './requests.ts';
 import { followRestarts } from './restarts.ts';
+import { canBeCutOff } from './unfencing.ts';
 import { foundBy } from './whereabouts.ts';
 
 /** What a member knows of itself, from its own file. */
@@ -43,6 +45,7 @@ export type Sight = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
 
 /** The word by which the members of an epoch ceased to wait for others. */
 interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
+  readonly areOthersOff: boolean;
   readonly writer: Writer;
   readonly found: Whereabouts | null;
 }
@@ -52,6 +55,9 @@ const WORD_OVERTAKEN: Refusal = {
   message: 'the members have changed, or have gone on already, since that was said',
   remedy: 'See what is awaited now: nyxctl recover',
 };
+
+const isWordTaken = (context: ApplyContext, body: Envelope['body']): boolean =>
+  body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;
 
 export class Replica {
   state: ClusterState;
@@ -181,6 +187,7 @@ export class Replica {
     const { state, configuration } = this;
     const digest = (state.founding && this.fileDigest) ?? file.digest;
     const fencing = configuration?.fencing.enabled ?? true;
+    const canBeOverruled = this.#past !== null && !isMajority(this.roster, state.component.members);
     return {
       type: 'summary',
       epoch: this.epoch,
@@ -208,9 +215,20 @@ export class Replica {
       fencing,
       boot,
       rivals: fencing && this.#past === null ? rivalsOf(state, this.#self) : [],
+      mayBeCutOff: this.#mayBeCutOff,
       knowsUsers: true,
-      toldApart: state.troubles.filter(({ isToldApart }) => isToldApart).map(({ subject }) => subject),
+      toldApart: state.troubles
+        .filter(({ isTold, isToldApart }) => isToldApart || (isTold && canBeOverruled))
+        .map(({ subject }) => subject),
     };
+  }
+
+  /** Whether a node that this one had lost may have isolated it, although it lives. */
+  get #mayBeCutOff(): boolean {
+    const { name } = this.#self;
+    return (
+      canBeCutOff(this.configuration, name) && this.state.nodes.some((node) => node.name !== name && node.uncertain)
+    );
   }
 
   /** Takes the next message of the agreed order. */
@@ -227,14 +245,15 @@ export class Replica {
     const { body } = envelope;
     const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
     const context = this.context(sender);
+    const recoveries = isWordTaken(context, body) ? 1 : 0;
     applyMessage(context, body);
     followRestarts(context);
     oweAlerts(context);
     if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
     if (!this.inStep || this.standing === 'primary') return;
-    const recoveries = body.type === 'command' && body.command.type === 'recover' ? 1 : 0;
     // Its peer was isolated, or a person has said that everybody else is off.
     if ((this.standing === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
+    if (recoveries === 0 && this.#mayBeCutOff) return;
     this.standing = 'primary';
     this.isRecovered ||= recoveries > 0;
     promote(this.context(sender), context.members, recoveries);
@@ -281,6 +300,7 @@ export class Replica {
       summaries: [...round.summaries.values()],
       present: this.#presentMembers(agreement),
       recoveries,
+      areOthersOff: this.#goingOn?.areOthersOff ?? false,
     });
     oweAlerts(context);
     if (!agreement.live) this.consequences.push({ type: 'adopted' });
@@ -338,10 +358,11 @@ export class Replica {
     }
     if (message.recovery === null && round.agreement.soleLast !== this.nameOf(sender.node)) return;
     const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
+    const areOthersOff = message.recovery !== null || round.agreement.rival !== undefined;
     round.agreement = goOnRegardless(ordered);
     this.#summaryTimes.set(sender.node, epochMs);
     const context = this.context({ name: this.nameOf(sender.node), epochMs });
-    this.#goingOn = { recovery: message.recovery, writer: context.writer, found: foundBy(context) };
+    this.#goingOn = { recovery: message.recovery, areOthersOff, writer: context.writer, found: foundBy(context) };
     this.#follow(round);
   }
 
