@@ -332,8 +332,8 @@ export interface HostUnit {
 /** An event of the cluster, as whoever is told of it needs it. */
 export interface AlertNews {
   readonly cluster: string;
-  /** The kind by which the configuration selects it. */
-  readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
+  /** The kind by which the configuration selects it; `test` where a person has asked for a message. */
+  readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation' | 'test';
   /** What has happened exactly: the kind of the journal's entry, such as `node-lost`. */
   readonly event: string;
   /** The entry's place in the journal. */

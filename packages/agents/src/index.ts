@@ -7,6 +7,7 @@ export type {
   ParameterDescription,
   ParameterType,
 } from './core/agent-metadata.ts';
+export { FENCE_PARAMETERS_BY_EXECUTOR } from './core/fence-protocol.ts';
 export { describeOcfExit, OCF_EXIT } from './core/ocf-exit-code.ts';
 export {
   type AgentInspection,

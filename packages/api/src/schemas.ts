@@ -203,3 +203,9 @@ export const LinkTrend = Type.Object(
 export type LinkTrend = Static<typeof LinkTrend>;
 
 export const Health = Type.Object({ status: Type.Literal('ok') }, { $id: 'Health', additionalProperties: false });
+
+export const NotedAttribute = Type.Object(
+  { node: Type.String(), name: Type.String(), value: Type.String() },
+  { $id: 'NotedAttribute', additionalProperties: false },
+);
+export type NotedAttribute = Static<typeof NotedAttribute>;

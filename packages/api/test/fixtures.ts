@@ -9,6 +9,7 @@ import { createApi, type StartApiOptions, type StartedApi, startApi, type TokenS
 import type { InvitationStore } from '../src/io/invitation-store.ts';
 import { Sessions } from '../src/io/sessions.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
+import { scriptedEquipment } from './scripted-equipment.ts';
 
 const systemRandom: Random = {
   bytes: (count) => new Uint8Array(randomBytes(count)),
@@ -63,7 +64,9 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
   createApi({
     service,
     doctor: service,
+    equipment: scriptedEquipment,
     volumes: async () => volumes,
+    outages: () => [...service.eventsAfter(0)],
     tokens: emptyTokens(),
     invitations: emptyInvitations(),
     sessions: new Sessions({ service, ...systemPorts }),
@@ -99,6 +102,7 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
       const api = await startApi({
         service,
         doctor: service,
+        equipment: scriptedEquipment,
         volumes: async () => [],
         certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,

@@ -2,4 +2,5 @@
 export { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM } from './fixtures.ts';
 export * as recoveries from './recoveries.ts';
 export { ScriptedCluster } from './scripted-cluster.ts';
+export { scriptedEquipment } from './scripted-equipment.ts';
 export * as statuses from './statuses.ts';

@@ -10,6 +10,7 @@ import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { type ApiClient, createApiClient } from '../src/client/index.ts';
 import { type StartedApi, startApi } from '../src/index.ts';
 import { type ApiBed, apiBed, CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts } from './fixtures.ts';
+import { scriptedEquipment } from './scripted-equipment.ts';
 
 const PASSWORD = 'correct horse';
 const OTHER = 'battery staple';
@@ -259,6 +260,7 @@ describe('on two nodes', () => {
       const api = await startApi({
         service,
         doctor: { examine: () => Promise.reject(new Error('nobody asks')) },
+        equipment: scriptedEquipment,
         certificateSource: async () => ({ ...CERTIFICATE_SOURCE, names: [name] }),
         log: bed.node(name).log,
         ...systemPorts,

@@ -25,9 +25,34 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         load: async () => (await import('./commands/events.ts')).events,
       },
       {
+        words: 'outages',
+        summary: 'Show earlier outages, from cause to end',
+        load: async () => (await import('./commands/events.ts')).outagesCommand,
+      },
+      {
         words: 'doctor',
         summary: 'Say what would go wrong on the hosts, and what to type',
         load: async () => (await import('./commands/doctor.ts')).doctor,
+      },
+      {
+        words: 'fence test',
+        summary: 'Ask a fence device now whether it works',
+        load: async () => (await import('./commands/equipment.ts')).fenceTest,
+      },
+      {
+        words: 'alert test',
+        summary: 'Send a test message to a receiver of alerts',
+        load: async () => (await import('./commands/equipment.ts')).alertTest,
+      },
+      {
+        words: 'agents',
+        summary: 'List the agents of this host, or the parameters of one',
+        load: async () => (await import('./commands/equipment.ts')).agentsCommand,
+      },
+      {
+        words: 'attributes',
+        summary: 'Show what people and agents have noted about nodes',
+        load: async () => (await import('./commands/equipment.ts')).attributesCommand,
       },
       {
         words: 'console',

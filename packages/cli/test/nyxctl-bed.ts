@@ -6,7 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
-import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, ScriptedCluster } from '@nyx/api/testing';
+import {
+  CERTIFICATE_SOURCE,
+  ISSUER_PROGRAM,
+  PROXY_PROGRAM,
+  ScriptedCluster,
+  scriptedEquipment,
+} from '@nyx/api/testing';
 import { silentLog } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal.ts';
@@ -141,6 +147,7 @@ export function nyxctlBed(): NyxctlBed {
       const api = await startApi({
         service,
         doctor: service,
+        equipment: scriptedEquipment,
         volumes: async () => [],
         certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,

@@ -3,6 +3,7 @@ export { PROGRAM_NAMES } from './agent-programs/answer-program.ts';
 export type { Effects, Input } from './controller/effects.ts';
 export { advance, begin, type MachineStep, type MachineTimer } from './controller/machine.ts';
 export { ManagerCore, type ManagerCoreOptions } from './controller/manager-core.ts';
+export { deliverAlert } from './io/alerts.ts';
 export { type ManagerEnd, type ManagerOptions, type RunningManager, startManager } from './io/manager.ts';
 export { listenForPrograms } from './io/program-socket.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';

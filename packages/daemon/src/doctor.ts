@@ -3,7 +3,6 @@ import { hostname } from 'node:os';
 import type { Agents } from '@nyx/agents';
 import { VERSION } from '@nyx/api';
 import type { RunningManager } from '@nyx/crm';
-import type { Doctor } from '@nyx/crm/contract';
 import { Examiner, secretsIn } from '@nyx/doctor';
 import type { Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
@@ -21,7 +20,7 @@ export interface DoctorParts {
 }
 
 /** From then on this node answers others. */
-export function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Doctor> {
+export function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
   // Before the founding the file is all that there is.
   const document = (): string => manager.configurationDocument().document || local.document;
   return Examiner.begin({

@@ -20,6 +20,7 @@ import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
 import { startDoctor } from './doctor.ts';
+import { equipmentOf } from './equipment.ts';
 import { checkFoundingFile } from './founding-file.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
 import { type LocalConfiguration, managerStateIn } from './local-configuration.ts';
@@ -86,15 +87,17 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   });
   const programCalls = await listenForPrograms(programs.socket, (call) => manager.answerProgram(call), log);
   stopped.then(() => leave(manager, log));
+  const examiner = await startDoctor({ ring, manager, agents, options, local, log });
   const api = await startApi({
     service: manager,
     volumes: () => disks.volumes(),
-    doctor: await startDoctor({ ring, manager, agents, options, local, log }),
+    doctor: examiner,
+    equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
     certificateSource: () => certificateSource(local, network),
     log,
     wallClock,
     random: cryptographicRandom,
-    tls: { host: '0.0.0.0', port: local.settings.ports.api },
+    tls: { host: '::', port: local.settings.ports.api },
     proxyProgram: new URL('./nyx-proxy.ts', import.meta.url),
     consoleDirectory: consoleDirectory(),
     issuerProgram: new URL('./nyx-issuer.ts', import.meta.url),

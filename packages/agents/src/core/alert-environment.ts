@@ -29,6 +29,8 @@ export function alertEnvironment(news: AlertNews, atMs: number, recipient: strin
 }
 
 function details({ kind, event, text, resource, data }: AlertNews): Details {
+  // They know no test. That the sender is a member is true, and alarms nobody.
+  if (kind === 'test') return { kind: 'node', desc: 'member' };
   if (kind === 'node') return { kind: 'node', desc: event === 'node-joined' ? 'member' : 'lost' };
   if (kind === 'fencing') {
     return {

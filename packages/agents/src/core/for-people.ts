@@ -1,4 +1,4 @@
 import type { AlertNews } from '../contract.ts';
 
 /** What the event means is all that it says: nobody need know its kind to understand it. */
-export const isForPeople = ({ kind }: AlertNews): boolean => kind === 'service' || kind === 'redundancy';
+export const isForPeople = ({ kind }: AlertNews): boolean => ['service', 'redundancy', 'test'].includes(kind);

@@ -5,6 +5,7 @@
  * It needs no server code and starts fast, because `nyxctl` begins with it.
  */
 import type {
+  AgentManual,
   ConfigurationChange,
   ConfigurationCheck,
   ConfigurationEdition,
@@ -12,6 +13,7 @@ import type {
   EditionWithDocument,
   Examination,
   ExpectedVotesReport,
+  InstalledAgents,
   JournalEntry,
   Newcomer,
   NodeFiles,
@@ -23,6 +25,7 @@ import type {
   Simulation,
   SimulationRequest,
   StatusView,
+  TestReport,
   TicketState,
   User,
   WhatIfAnswer,
@@ -37,6 +40,7 @@ import type {
   CreatedSession,
   CreatedToken,
   EventList,
+  NotedAttribute,
   RehearsalReport,
   SessionView,
   SignInCode,
@@ -93,6 +97,16 @@ export interface ApiClient {
   recovery(): Promise<Recovery>;
   /** Has every host of the cluster looked at. */
   examine(): Promise<Examination>;
+  /** The agents of the node that is asked. */
+  agents(): Promise<InstalledAgents>;
+  manualOf(agent: string): Promise<AgentManual>;
+  /** Has the device asked for the power of its targets; switches nothing. */
+  testDevice(device: string): Promise<TestReport>;
+  /** Has the node that is asked send a test message. */
+  testAlert(alert: string): Promise<TestReport>;
+  attributes(): Promise<NotedAttribute[]>;
+  /** The entries that tell of outages, also those that the journal has dropped. */
+  outages(): Promise<JournalEntry[]>;
   /** Says that these absent nodes are off. */
   recover(confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
   /** Leaves nodes and resources alone, or the cluster where none is named; or ends that. */
@@ -160,6 +174,18 @@ const RING_TIMEOUT_MS = 75_000;
 const ACCEPTANCE_TIMEOUT_MS = 120_000;
 /** On a busy host an answer takes its time; the server may take more, and nobody waits for that. */
 const QUESTION_TIMEOUT_MS = 60_000;
+
+const inspectionCalls = (
+  question: <Answer>(method: string, path: string) => Promise<Answer>,
+): Pick<ApiClient, 'examine' | 'agents' | 'manualOf' | 'testDevice' | 'testAlert' | 'attributes' | 'outages'> => ({
+  examine: () => question('POST', '/api/v1/doctor'),
+  agents: () => question('GET', '/api/v1/agents'),
+  manualOf: (agent) => question('GET', `/api/v1/agents/${segment(agent)}`),
+  testDevice: (device) => question('POST', `/api/v1/fence-devices/${segment(device)}/test`),
+  testAlert: (alert) => question('POST', `/api/v1/alerts/${segment(alert)}/test`),
+  attributes: () => question('GET', '/api/v1/attributes'),
+  outages: () => question('GET', '/api/v1/outages'),
+});
 
 function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' | 'reload' | 'expectVotes'> {
   const demand = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
@@ -279,7 +305,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     fence: (node, confirm, wait) => change(`/api/v1/nodes/${segment(node)}/fence`, { confirm }, wait),
     ...rehearsalCalls(change),
     recovery: () => ask('/api/v1/recovery'),
-    examine: () => question('POST', '/api/v1/doctor'),
+    ...inspectionCalls(question),
     recover: (confirm, wait) => change('/api/v1/recovery', { confirm }, wait),
     maintenance: (body, wait) => change('/api/v1/maintenance', body, wait),
     hold: (verb, resource, wait) => change(`/api/v1/resources/${segment(resource)}/${verb}`, undefined, wait),

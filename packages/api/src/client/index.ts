@@ -8,6 +8,7 @@ export type {
   CreatedToken,
   EventList,
   LinkTrend,
+  NotedAttribute,
   PeerView,
   SessionView,
   TokenScope,

@@ -8,7 +8,7 @@ import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { INVITATION_SECRET_BYTES } from '../invitation.ts';
 import type { KnownCaller } from '../proxy/messages.ts';
-import { digestOfSecret, openDigestFile } from './digest-file.ts';
+import { digestOfSecret, openListFile } from './list-file.ts';
 
 const VALID_MS = 3_600_000;
 /** Whoever comes too late is told so for another while; then the invitation is as unknown as any other text. */
@@ -43,7 +43,7 @@ export async function openInvitationStore(
   { random, wallClock }: { readonly random: Random; readonly wallClock: WallClock },
 ): Promise<InvitationStore> {
   const form = { key: 'invitations', entry: StoredInvitation, entriesMax: INVITATIONS_MAX };
-  const { entries, change, onChange } = await openDigestFile(path, form);
+  const { entries, change, onChange } = await openListFile(path, form);
   const drawn = (count: number): Buffer => Buffer.from(random.bytes(count));
   return {
     stored: () => entries().map(({ name, sha256 }) => ({ name, scope: 'join', sha256 })),

@@ -183,7 +183,8 @@ export async function listenWithTls(
   answerGarbage(server);
   const shown = (port: number) => `${isIPv6(bind.host) ? `[${bind.host}]` : bind.host}:${port}`;
   try {
-    await listening(server, () => server.listen({ host: bind.host, port: bind.port }));
+    // Given no host, Node takes both families, and IPv4 alone where the kernel has no IPv6.
+    await listening(server, () => server.listen(bind.host === '::' ? { port: bind.port } : bind));
   } catch (cause) {
     const errno = (cause as NodeJS.ErrnoException).code ?? '';
     const because = REASON_OF_ERRNO[errno] ?? (cause as Error).message;

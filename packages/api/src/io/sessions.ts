@@ -8,7 +8,7 @@ import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { KnownCaller } from '../proxy/messages.ts';
 import type { CreatedSession, SignInCode, TokenScope } from '../schemas.ts';
 import { formatSessionToken } from '../session-token.ts';
-import { digestOfSecret } from './digest-file.ts';
+import { digestOfSecret } from './list-file.ts';
 import { Passwords } from './passwords.ts';
 
 const SESSION_MS = 12 * 3_600_000;

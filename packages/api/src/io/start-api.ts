@@ -7,13 +7,14 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ClusterService, Doctor, ReplicatedVolume, Warning } from '@nyx/crm/contract';
+import type { ClusterService, Doctor, Equipment, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { CertificateView } from '../schemas.ts';
 import { createApi } from '../server/create-api.ts';
 import { type CertificateSource, currentCertificate, type ServerCertificate } from './certificate.ts';
 import { type InvitationStore, openInvitationStore } from './invitation-store.ts';
 import { listenOnSocket, type TlsListener } from './listener.ts';
+import { openOutageStore } from './outage-store.ts';
 import { type KnownCallers, startProxy } from './proxy-thread.ts';
 import { Sessions } from './sessions.ts';
 import { openTokenStore, type TokenStore } from './token-store.ts';
@@ -21,6 +22,7 @@ import { openTokenStore, type TokenStore } from './token-store.ts';
 export interface StartApiOptions {
   readonly service: ClusterService;
   readonly doctor: Doctor;
+  readonly equipment: Equipment;
   /** The replicated disks of this host, for its metrics. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
   /** What the certificate of the TLS listener follows from, as it is at the moment. */
@@ -32,7 +34,7 @@ export interface StartApiOptions {
   readonly socketPath?: string;
   /** Where the certificate and the tokens are kept; `/var/lib/nyx/api` by default. */
   readonly directory?: string;
-  /** Where the TLS listener is; `0.0.0.0:2224` by default, none with `null`. */
+  /** Where the TLS listener is; port 2224 of `::`, which is every address of both families, by default, none with `null`. */
   readonly tls?: { readonly host: string; readonly port: number } | null;
   /** The program of the thread that takes what comes over TLS; it calls `serveProxy`. */
   readonly proxyProgram: URL;
@@ -160,7 +162,7 @@ class TlsPart {
 
 /** Resolves once the socket listens, and TLS too where it could. Rejects with `NYX_API_SOCKET_IN_USE` among others. */
 export async function startApi(options: StartApiOptions): Promise<StartedApi> {
-  const { service, doctor, volumes, log } = options;
+  const { service, log } = options;
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
@@ -175,6 +177,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   };
   const tokens = await opened(() => openTokenStore(join(directory, 'tokens.json'), options));
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
+  const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessions = new Sessions(options);
   // A store that cannot be read may have tokens, whose bearers know this node by its certificate.
   const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
@@ -183,13 +186,11 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const tls = new TlsPart(look, parts, log);
   const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
-    service,
-    doctor,
-    volumes,
+    ...options,
+    outages: outages.entries,
     tokens,
     invitations,
     sessions,
-    log,
     // The socket answers a moment before anybody knows whether TLS does.
     certificate: async () => {
       await tlsTried.promise;
@@ -200,7 +201,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API listens', { address: socketPath });
-  const bind = options.tls === undefined ? { host: '0.0.0.0', port: API_PORT } : options.tls;
+  const bind = options.tls === undefined ? { host: '::', port: API_PORT } : options.tls;
   if (bind !== null) {
     const callers = knownCallers(tokens, invitations, sessions);
     const { consoleDirectory = '' } = options;
@@ -212,7 +213,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const close = async (): Promise<void> => {
     // The application first: it ends the streams in order, so that their readers know.
     await app.close();
-    await Promise.all([socket.close(), tls.close()]);
+    await Promise.all([socket.close(), tls.close(), outages.close()]);
   };
   let closed: Promise<void> | null = null;
   return {

@@ -6,7 +6,7 @@
 import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { type CreatedToken, TokenName, TokenScope, type TokenSummary } from '../schemas.ts';
-import { digestOfSecret, openDigestFile } from './digest-file.ts';
+import { digestOfSecret, openListFile } from './list-file.ts';
 
 const TOKEN_PREFIX = 'nyx_';
 const TOKEN_BYTES = 32;
@@ -42,7 +42,7 @@ export async function openTokenStore(
   ports: { readonly random: Random; readonly wallClock: WallClock },
 ): Promise<TokenStore> {
   const form = { key: 'tokens', entry: StoredToken, entriesMax: TOKENS_MAX };
-  const { entries, change, onChange } = await openDigestFile(path, form);
+  const { entries, change, onChange } = await openListFile(path, form);
   return {
     list: () => entries().map(summaryOf),
     stored: entries,

@@ -76,3 +76,18 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
     },
   );
 };
+
+export const outageRoutes: RoutePlugin = async (app, { outages }) => {
+  app.get(
+    '/outages',
+    {
+      schema: {
+        operationId: 'listOutages',
+        summary: 'The entries that tell of outages, also those that the journal has dropped',
+        tags: ['events'],
+        response: { 200: Type.Array(Type.Ref('JournalEntry')) },
+      },
+    },
+    async () => outages(),
+  );
+};

@@ -143,3 +143,23 @@ export const nodeRoutes: RoutePlugin = async (app, { service }) => {
   routesOfOneNode(app, service);
   fenceRoute(app, service);
 };
+
+export const attributeRoutes: RoutePlugin = async (app, { service }) => {
+  app.get(
+    '/attributes',
+    {
+      schema: {
+        operationId: 'listAttributes',
+        summary: 'What people and agents have noted about nodes',
+        tags: ['status'],
+        response: { 200: Type.Array(Type.Ref('NotedAttribute')) },
+      },
+    },
+    async () =>
+      service
+        .monitoring()
+        .nodes.flatMap(({ name: node, attributes }) =>
+          Object.entries(attributes).map(([name, value]) => ({ node, name, value })),
+        ),
+  );
+};

@@ -8,6 +8,7 @@ import { type Log, NyxError, printable } from '@nyx/foundation';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { CALLER_HEADER, type KnownCaller, SCOPE_HEADER, SESSION_HEADER } from '../proxy/messages.ts';
 import type { SessionView } from '../schemas.ts';
+import { pathOf } from './problem.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -58,7 +59,7 @@ function checkScope(request: FastifyRequest): void {
   });
 }
 
-/** Checks each request before its body is read, and logs who changes something. */
+/** Checks each request before its body is read, and logs who changes something: without the query, where careless clients put their token. */
 export function guardAccess(app: FastifyInstance, log: Log): void {
   app.decorateRequest('caller', LOCAL_CALLER);
   app.addHook('onRequest', async (request) => {
@@ -67,6 +68,6 @@ export function guardAccess(app: FastifyInstance, log: Log): void {
     if (isHandedOn(request)) checkScope(request);
   });
   app.addHook('preValidation', async ({ caller, method, url }) => {
-    if (method !== 'GET') log.log('info', 'A change is asked for', { by: caller, method, path: url });
+    if (method !== 'GET') log.log('info', 'A change is asked for', { by: caller, method, path: pathOf(url) });
   });
 }

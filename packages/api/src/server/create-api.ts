@@ -9,12 +9,13 @@ import { type Log, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
 import { doctorRoutes } from '../routes/doctor-routes.ts';
-import { eventRoutes } from '../routes/event-routes.ts';
+import { agentRoutes, testRoutes } from '../routes/equipment-routes.ts';
+import { eventRoutes, outageRoutes } from '../routes/event-routes.ts';
 import { explanationRoutes } from '../routes/explanation-routes.ts';
 import { joiningRoutes } from '../routes/joining-routes.ts';
 import { localNodeRoutes } from '../routes/local-node-routes.ts';
 import { maintenanceRoutes } from '../routes/maintenance-routes.ts';
-import { nodeRoutes } from '../routes/node-routes.ts';
+import { attributeRoutes, nodeRoutes } from '../routes/node-routes.ts';
 import { recoveryRoutes } from '../routes/recovery-routes.ts';
 import { rehearsalRoutes } from '../routes/rehearsal-routes.ts';
 import { resourceRoutes } from '../routes/resource-routes.ts';
@@ -66,6 +67,10 @@ const SHARED_SCHEMAS = [
   contract.Recovery,
   contract.HostFinding,
   contract.Examination,
+  contract.InstalledAgents,
+  contract.AgentManual,
+  contract.ReceiverSummary,
+  contract.TestReport,
   contract.CommandAcceptance,
   contract.CommandOutcome,
   contract.ConfigurationCheck,
@@ -94,6 +99,7 @@ const SHARED_SCHEMAS = [
   schemas.CertificateView,
   schemas.PeerView,
   schemas.LinkTrend,
+  schemas.NotedAttribute,
   schemas.Health,
   schemas.Problem,
 ];
@@ -172,7 +178,11 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   app.setErrorHandler((error, request, reply) =>
     sendProblem(error, request, reply, (fault) => {
       const text = fault instanceof Error ? (fault.stack ?? fault.message) : String(fault);
-      log.log('error', 'A request could not be answered', { method: request.method, path: request.url, fault: text });
+      log.log('error', 'A request could not be answered', {
+        method: request.method,
+        path: pathOf(request.url),
+        fault: text,
+      });
     }),
   );
   guardAccess(app, log);
@@ -200,6 +210,10 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
     nodeRoutes,
     recoveryRoutes,
     doctorRoutes,
+    agentRoutes,
+    testRoutes,
+    attributeRoutes,
+    outageRoutes,
     rehearsalRoutes,
     maintenanceRoutes,
     resourceRoutes,

@@ -1,6 +1,14 @@
 import type { ServerResponse } from 'node:http';
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import type { ClusterService, Doctor, ReplicatedVolume, StatusView, Warning } from '@nyx/crm/contract';
+import type {
+  ClusterService,
+  Doctor,
+  Equipment,
+  JournalEntry,
+  ReplicatedVolume,
+  StatusView,
+  Warning,
+} from '@nyx/crm/contract';
 import type { InvitationStore } from '../io/invitation-store.ts';
 import type { Sessions } from '../io/sessions.ts';
 import type { TokenStore } from '../io/token-store.ts';
@@ -10,6 +18,9 @@ import type { CertificateView } from '../schemas.ts';
 export interface RouteOptions {
   readonly service: ClusterService;
   readonly doctor: Doctor;
+  readonly equipment: Equipment;
+  /** The entries that tell of outages, also those that the journal has dropped. */
+  readonly outages: () => JournalEntry[];
   /** The replicated disks of this host as they are now. Never rejects. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
   readonly tokens: TokenStore;

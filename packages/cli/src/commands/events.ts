@@ -98,3 +98,23 @@ export const events: Command = {
     return EXIT.done;
   },
 };
+
+export const outagesCommand: Command = {
+  summary: 'Show earlier outages, from cause to end',
+  argumentsUsage: '',
+  argumentCount: [0, 0],
+  options: { json: { help: 'Print each event as one line of JSON' } },
+  details: ['Each node keeps the events of 40 outages, also when newer events have taken their place in the journal.'],
+  examples: [],
+  async run(context, _given, options) {
+    const entries = await context.api().outages();
+    if (entries.length === 0) context.terminal.note('This node knows of no outage.');
+    const asJson = options.has('json');
+    for (const [index, entry] of entries.entries()) {
+      const day = entry.at.slice(0, 10);
+      if (!asJson && !entries[index - 1]?.at.startsWith(day)) context.terminal.print(day);
+      show(context, asJson, entry);
+    }
+    return EXIT.done;
+  },
+};

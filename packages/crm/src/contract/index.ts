@@ -12,6 +12,7 @@ export {
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
 export { ConfigurationPlan } from './configuration-plan.ts';
+export { AgentManual, type Equipment, InstalledAgents, ReceiverSummary, TestReport } from './equipment.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
   BecauseSchema,

@@ -1,5 +1,5 @@
 /** Delivers what this node owes to receivers of alerts. Nothing ever waits for it, and nothing is lost with it: what is owed is replicated. */
-import type { AlertAddress } from '@nyx/agents/contract';
+import type { AlertAddress, AlertNews } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
 import type { AlertEffect } from '../controller/effects.ts';
@@ -61,17 +61,9 @@ export class Alerts {
     if (!this.#isClosed) this.#timer = setTimeout(() => this.#proceed(), delayMs);
   }
 
-  async #attempt(alert: KeptAlert, { receiver, timeoutMs }: AlertConfiguration): Promise<void> {
-    const { sender, log, wallClock } = this.#options;
-    let reason: string | null = null;
-    try {
-      for (const address of await this.#addresses(receiver)) {
-        const delivery = await sender.send({ address, news: alert.news, timeoutMs });
-        if (!delivery.delivered) reason ??= delivery.reason;
-      }
-    } catch (error) {
-      reason = error instanceof Error ? error.message : String(error);
-    }
+  async #attempt(alert: KeptAlert, receiver: AlertConfiguration): Promise<void> {
+    const { log, wallClock } = this.#options;
+    const reason = await deliverAlert(this.#options, receiver, alert.news);
     if (reason === null) {
       this.#queue.delivered(alert);
       if (!this.#isClosed) this.#options.onDelivered(alert.alert, alert.news.seq);
@@ -88,27 +80,45 @@ export class Alerts {
     this.#proceed();
   }
 
-  /** Where the messages go that tell `receiver`, one for each recipient of an alert agent. */
-  async #addresses(receiver: AlertConfiguration['receiver']): Promise<readonly AlertAddress[]> {
-    if (receiver.to === 'mail') return [receiver];
-    if (receiver.to !== 'ocf') return [{ to: receiver.to, webhook: await this.#resolve(receiver.webhook) }];
-    const { to, program, user } = receiver;
-    const resolved = Object.entries(receiver.parameters).map(
-      async ([name, value]) => [name, await this.#resolve(value)] as const,
-    );
-    const parameters = Object.fromEntries(await Promise.all(resolved));
-    const recipients = receiver.recipients.length === 0 ? [''] : receiver.recipients;
-    return recipients.map((recipient) => ({ to, program, user, parameters, recipient }));
-  }
-
-  async #resolve(value: ParameterValue): Promise<string> {
-    return typeof value === 'string' ? value : this.#options.resolveSecret(value.secret);
-  }
-
   #tellTrouble(): void {
     const trouble = this.#queue.trouble();
     if (trouble === this.#trouble || this.#isClosed) return;
     this.#trouble = trouble;
     this.#options.onTrouble(trouble);
+  }
+}
+
+/** Where the messages go that tell `receiver`, one for each recipient of an alert agent. */
+async function addressesOf(
+  receiver: AlertConfiguration['receiver'],
+  resolveSecret: ResolveSecret,
+): Promise<readonly AlertAddress[]> {
+  const resolve = (value: ParameterValue) => (typeof value === 'string' ? value : resolveSecret(value.secret));
+  if (receiver.to === 'mail') return [receiver];
+  if (receiver.to !== 'ocf') return [{ to: receiver.to, webhook: await resolve(receiver.webhook) }];
+  const { to, program, user } = receiver;
+  const resolved = Object.entries(receiver.parameters).map(
+    async ([name, value]) => [name, await resolve(value)] as const,
+  );
+  const parameters = Object.fromEntries(await Promise.all(resolved));
+  const recipients = receiver.recipients.length === 0 ? [''] : receiver.recipients;
+  return recipients.map((recipient) => ({ to, program, user, parameters, recipient }));
+}
+
+/** One attempt to tell a receiver. Resolves with why it has failed, or with `null`; never rejects. */
+export async function deliverAlert(
+  { sender, resolveSecret }: Pick<AlertsOptions, 'sender' | 'resolveSecret'>,
+  { receiver, timeoutMs }: AlertConfiguration,
+  news: AlertNews,
+): Promise<string | null> {
+  try {
+    let reason: string | null = null;
+    for (const address of await addressesOf(receiver, resolveSecret)) {
+      const delivery = await sender.send({ address, news, timeoutMs });
+      if (!delivery.delivered) reason ??= delivery.reason;
+    }
+    return reason;
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
   }
 }

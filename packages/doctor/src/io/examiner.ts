@@ -8,12 +8,13 @@
 
 import { randomUUID } from 'node:crypto';
 import { type ClusterConfiguration, readConfiguration } from '@nyx/crm/configuration';
-import type { Doctor, Examination, RehearsalResult } from '@nyx/crm/contract';
+import type { Doctor, Examination, RehearsalResult, TestReport } from '@nyx/crm/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupHandle, GroupMember, RingClient } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';
 import { Compile } from 'typebox/compile';
+import { deviceReport } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
@@ -67,6 +68,8 @@ export class Examiner implements Doctor {
   #members: readonly GroupMember[] = [];
   #question: (Question & { readonly id: string }) | null = null;
   #looking: Promise<HostFacts> | null = null;
+  #read = intentOf('');
+  #asking: Promise<readonly ExaminedHost[]> | null = null;
   #examination: Promise<Examination> | null = null;
 
   private constructor(options: ExaminerOptions, group: GroupHandle) {
@@ -80,6 +83,18 @@ export class Examiner implements Doctor {
     return new Examiner(options, await options.ring.join(DOCTOR_GROUP));
   }
 
+  /** The configuration that hosts are examined by; `null` where the document has mistakes. */
+  configuration(): ClusterConfiguration | null {
+    return this.#intent().configuration;
+  }
+
+  /** Each document is read once. */
+  #intent(): Intent {
+    const document = this.#options.document();
+    if (this.#read.document !== document) this.#read = intentOf(document);
+    return this.#read;
+  }
+
   examine(): Promise<Examination> {
     this.#examination ??= this.#examine().finally(() => {
       this.#examination = null;
@@ -87,8 +102,19 @@ export class Examiner implements Doctor {
     return this.#examination;
   }
 
-  async #examine(): Promise<Examination> {
-    const { ring, document, lastRehearsal, wallClock, look } = this.#options;
+  /** What a look at every host says of one fence device with these targets. Never rejects. */
+  async testDevice(device: string, targets: readonly string[]): Promise<TestReport> {
+    return deviceReport(device, targets, await this.#hosts());
+  }
+
+  #hosts(): Promise<readonly ExaminedHost[]> {
+    this.#asking ??= this.#askHosts().finally(() => {
+      this.#asking = null;
+    });
+    return this.#asking;
+  }
+
+  async #askHosts(): Promise<readonly ExaminedHost[]> {
     const question = { id: randomUUID(), answers: new Map(), all: Promise.withResolvers<void>() } as const;
     this.#question = question;
     await within(this.#send({ format: 1, type: 'look', question: question.id }), RING_LIMIT_MS);
@@ -98,8 +124,13 @@ export class Examiner implements Doctor {
     this.#question = null;
     const { node } = this.#group.self;
     if (!question.answers.has(node)) question.answers.set(node, { facts: await own, clockMs: null });
-    const { configuration } = intentOf(document());
-    const hosts = hostsOf(question.answers, configuration);
+    return hostsOf(question.answers, this.configuration());
+  }
+
+  async #examine(): Promise<Examination> {
+    const { ring, lastRehearsal, wallClock, look } = this.#options;
+    const hosts = await this.#hosts();
+    const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
     const present = new Set(status?.membership.configuration.members.map(({ name }): string => name));
     const silent = (configuration?.nodes ?? [])
@@ -152,8 +183,8 @@ export class Examiner implements Doctor {
   }
 
   #look(): Promise<HostFacts> {
-    const { look, ring, document } = this.#options;
-    this.#looking ??= lookAtHost({ ...look, ringStatus: () => ring.status() }, intentOf(document())).finally(() => {
+    const { look, ring } = this.#options;
+    this.#looking ??= lookAtHost({ ...look, ringStatus: () => ring.status() }, this.#intent()).finally(() => {
       this.#looking = null;
     });
     return this.#looking;

@@ -86,6 +86,14 @@ export const CLUSTER_ERRORS = {
     meaning: 'The command names a resource that the configuration does not have.',
     remedy: 'See the names with: nyxctl status',
   },
+  NYX_CLUSTER_UNKNOWN_DEVICE: {
+    meaning: 'The configuration has no fence device of that name.',
+    remedy: 'See the names under fencing with: nyxctl config show',
+  },
+  NYX_CLUSTER_UNKNOWN_ALERT: {
+    meaning: 'The configuration has no receiver of alerts of that name.',
+    remedy: 'See the names under alerts with: nyxctl config show',
+  },
   NYX_CLUSTER_UNKNOWN_TICKET: {
     meaning: 'No constraint of the configuration is about a ticket of that name.',
     remedy: 'See the constraints with: nyxctl constraint list',

@@ -1,4 +1,4 @@
-/** A file with a short list of entries that are kept by the digests of their secrets. It is rewritten whole at each change. */
+/** A file with a short list of entries, rewritten whole at each change. Secrets are kept in it by their digests. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
@@ -11,7 +11,7 @@ const FORMAT_VERSION = 1;
 /** What is kept of a secret. It has so many random bits that it cannot be searched, and nothing slower is needed. */
 export const digestOfSecret = (secret: string): string => createHash('sha256').update(secret).digest('hex');
 
-export interface DigestFile<Entry> {
+export interface ListFile<Entry> {
   entries(): readonly Entry[];
   /** One change after the other: what `next` makes of the entries holds once it is stored, and not at all where it cannot be. */
   change(next: (now: readonly Entry[]) => readonly Entry[]): Promise<void>;
@@ -20,13 +20,13 @@ export interface DigestFile<Entry> {
 }
 
 /** How a kind of file is written: the key of its list, what an entry is, and how many there are at most. */
-export interface DigestFileForm<Schema extends TSchema> {
+export interface ListFileForm<Schema extends TSchema> {
   readonly key: string;
   readonly entry: Schema;
   readonly entriesMax: number;
 }
 
-async function readEntries(path: string, { key, entry, entriesMax }: DigestFileForm<TSchema>): Promise<unknown[]> {
+async function readEntries(path: string, { key, entry, entriesMax }: ListFileForm<TSchema>): Promise<unknown[]> {
   let text: string;
   try {
     text = await readFile(path, 'utf8');
@@ -60,10 +60,10 @@ async function readEntries(path: string, { key, entry, entriesMax }: DigestFileF
 }
 
 /** Opens the entries at `path`; a file that is not there has none. Throws `NYX_API_STORED_FILE_INVALID`. */
-export async function openDigestFile<Schema extends TSchema>(
+export async function openListFile<Schema extends TSchema>(
   path: string,
-  form: DigestFileForm<Schema>,
-): Promise<DigestFile<Static<Schema>>> {
+  form: ListFileForm<Schema>,
+): Promise<ListFile<Static<Schema>>> {
   let entries = (await readEntries(path, form)) as readonly Static<Schema>[];
   const listeners: (() => Promise<void>)[] = [];
   let lastChange: Promise<unknown> = Promise.resolve();

@@ -1,0 +1,94 @@
+/** What the port of the console gives to strangers, and to whoever has stolen a token that may read. */
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { type ClientHttp2Session, connect } from 'node:http2';
+import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
+import type { Log } from '@nyx/foundation';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { createApiClient } from '../src/client/index.ts';
+import { apiBed } from './fixtures.ts';
+
+const bed = apiBed();
+const logged: string[] = [];
+const log: Log = { log: (...line) => void logged.push(JSON.stringify(line)), child: () => log };
+const browsers: ClientHttp2Session[] = [];
+let port = '';
+let token = '';
+
+beforeAll(async () => {
+  mkdirSync(join(bed.directory, 'console'));
+  writeFileSync(join(bed.directory, 'console', 'index.html'), '<title>Nyx</title>');
+  const api = await bed.start({ log, tls: { host: '::', port: 0 } });
+  port = api.certificate().address?.split(':').at(-1) ?? '';
+  ({ token } = await createApiClient({ socketPath: bed.socketPath }).createToken('monitoring', 'read'));
+});
+afterAll(async () => {
+  for (const browser of browsers) browser.destroy();
+  await bed.remove();
+});
+
+async function ask(method: string, path: string, more: Record<string, string> = {}, host = '127.0.0.1') {
+  const browser = connect(`https://${host}:${port}`, { rejectUnauthorized: false, servername: 'localhost' });
+  browsers.push(browser);
+  const stream = browser.request({ ':method': method, ':path': path, ...more }, { endStream: true });
+  const [headers] = await once(stream, 'response');
+  return { status: headers[':status'], headers, body: (await stream.toArray()).join('') };
+}
+
+const hasIpv6 = Object.values(networkInterfaces()).some((own) => own?.some(({ address }) => address === '::1'));
+
+it.each(hasIpv6 ? ['127.0.0.1', '[::1]'] : ['127.0.0.1'])(
+  'the page at %s runs nothing foreign, cannot be framed and tells no referrer',
+  async (host) => {
+    const { status, headers } = await ask('GET', '/', {}, host);
+    expect([status, headers['referrer-policy']]).toEqual([200, 'no-referrer']);
+    expect(headers['content-security-policy'].split('; ')).toEqual(
+      expect.arrayContaining([
+        "default-src 'none'",
+        "script-src 'self'",
+        "frame-ancestors 'none'",
+        "trusted-types 'none'",
+      ]),
+    );
+  },
+);
+
+it.each(['/../lib/tokens.json', '/assets/..%2f..%2flib/tokens.json'])('%s is no page', async (path) => {
+  expect((await ask('GET', path)).status).toBe(401);
+});
+
+it('a token in an address or a cookie lets nobody in, and is repeated in no answer and no log', async () => {
+  const answers = [
+    await ask('GET', `/api/v1/status?access_token=${token}`),
+    await ask('GET', '/api/v1/status', { cookie: `token=${token}` }),
+    await ask('POST', `/api/v1/doctor?token=${token}`, { authorization: `Bearer ${token}` }),
+  ];
+  expect(answers.map(({ status }) => status)).toEqual([401, 401, 400]);
+  expect(logged.join()).toContain('/api/v1/doctor');
+  expect(JSON.stringify([answers, logged])).not.toContain(token);
+});
+
+it('a token that may read is refused by every route but those that change nothing', async () => {
+  const { paths } = JSON.parse((await ask('GET', '/openapi.json')).body);
+  const changing = Object.entries<object>(paths).flatMap(([path, operations]) =>
+    Object.keys(operations).flatMap((method) => (method === 'get' ? [] : [[method.toUpperCase(), path] as const])),
+  );
+  const open: string[] = [];
+  for (const [method, path] of [...changing, ['GET', '/api/v1/tokens'], ['GET', '/api/v1/users']] as const) {
+    const { body } = await ask(method, path.replace(/\{\w+\}/, 'any'), { authorization: `Bearer ${token}` });
+    if (!body.includes('NYX_API_FORBIDDEN')) open.push(`${method} ${path.replace('/api/v1/', '')}`);
+  }
+  expect(open.sort()).toEqual([
+    'DELETE session',
+    'POST configuration/check',
+    'POST configuration/plan',
+    'POST doctor',
+    'POST fence-devices/{id}/test',
+    'POST session',
+    'POST simulate',
+    'POST what-if',
+    'PUT session/password',
+  ]);
+  expect(bed.service.commands).toEqual([]);
+});

@@ -1,0 +1,43 @@
+/** What happened at night can be read a week later, whatever has filled the journal since. */
+import type { JournalEntry } from '@nyx/crm/contract';
+import { expect, it, onTestFinished } from 'vitest';
+import { createApiClient } from '../src/client/index.ts';
+import { entriesOfOutages, OUTAGES_MAX, outagesToKeep } from '../src/server/outages.ts';
+import { apiBed } from './fixtures.ts';
+
+it('an outage is told with its causes after the journal has dropped it and the manager has restarted', async () => {
+  const bed = apiBed();
+  onTestFinished(() => bed.remove());
+  const api = await bed.start({ tls: null });
+  bed.service.append('node-lost', 'alpha is silent');
+  bed.service.append('link-down', 'something else');
+  bed.service.append('fencing-succeeded', 'alpha is off', { cause: 1 });
+  bed.service.append('service-back', 'shop is back', { cause: 1 });
+  await api.close();
+  bed.service.oldest = 5;
+  await bed.start({ tls: null });
+  const client = createApiClient({ socketPath: bed.socketPath });
+  expect((await client.events(0)).events).toEqual([]);
+  expect((await client.outages()).map(({ seq }) => seq)).toEqual([1, 3, 4]);
+});
+
+const back = (seq: number, day: number, awayMs: number): JournalEntry => ({
+  seq,
+  at: new Date(Date.UTC(2026, 0, day)).toISOString(),
+  by: 'beta',
+  kind: 'service-back',
+  message: 'shop is back',
+  node: null,
+  resource: 'shop',
+  cause: null,
+  data: { awayMs },
+});
+
+it.each([
+  ['a week', 8, true],
+  ['a month', 31, false],
+])('whether a long outage outlasts a hundred short ones %s later', (_, day, isKept) => {
+  const short = Array.from({ length: 100 }, (_each, index) => back(index + 2, day, 200));
+  const kept = entriesOfOutages(outagesToKeep([[back(1, 1, 60_000)]], short));
+  expect([kept.length, kept[0]?.seq === 1]).toEqual([OUTAGES_MAX, isKept]);
+});

@@ -1,0 +1,14 @@
+/** A host with two agents, a fence device that works and a receiver that does not. The real ones are tried with real nodes. */
+import type { Equipment } from '@nyx/crm/contract';
+
+export const scriptedEquipment: Equipment = {
+  agents: async () => ({ resourceAgents: ['ocf:heartbeat:IPaddr2'], fenceAgents: ['fence_ipmilan'] }),
+  manualOf: async (agent) => ({
+    agent,
+    description: 'Manages an address',
+    parameters: [{ name: 'ip', description: 'The address', required: true, defaultValue: null, values: [] }],
+  }),
+  testDevice: async (device) => ({ works: true, attempts: [{ works: true, message: `${device} answers` }] }),
+  receivers: () => [{ id: 'chat', to: 'mattermost', events: ['service'] }],
+  testAlert: async (alert) => ({ works: false, attempts: [{ works: false, message: `${alert} is silent` }] }),
+};

@@ -1,0 +1,19 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+
+let bed: NyxctlBed;
+beforeAll(async () => {
+  bed = nyxctlBed();
+  await bed.startApi();
+});
+afterAll(() => bed.remove());
+
+it.each([
+  ['agents', 0, /^ocf:heartbeat:IPaddr2\nfence_ipmilan\n$/],
+  ['agents ocf:heartbeat:IPaddr2', 0, /ip +\(required\) +The address/],
+  ['attributes', 0, /nyx-secondary +rack +r2/],
+  ['fence test power', 0, /works {2}power answers/],
+  ['alert test chat', 1, /FAILS {2}chat is silent/],
+])('nyxctl %s ends with %i and says what was found', async (words, code, said) => {
+  expect(await bed.ask(...words.split(' '))).toMatchObject({ code, stdout: expect.stringMatching(said) });
+});

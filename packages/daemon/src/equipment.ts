@@ -1,0 +1,89 @@
+/** Joins the agents, the examiner and the sender of alerts of this node to what the API offers of them. */
+import { type Agents, type AlertNews, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
+import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
+import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
+import type { Examiner } from '@nyx/doctor';
+import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
+
+interface EquipmentParts {
+  readonly manager: Pick<RunningManager, 'status'>;
+  readonly agents: Pick<Agents, 'catalogue' | 'alerts'>;
+  readonly examiner: Examiner;
+  readonly resolveSecret: ResolveSecret;
+}
+
+function named<Entry extends { readonly id: string }>(
+  entries: readonly Entry[],
+  id: string,
+  code: NyxErrorCode,
+): Entry {
+  const found = entries.find((entry) => entry.id === id);
+  if (found) return found;
+  throw new NyxError(code, `there is no ${id}; configured: ${entries.map((entry) => entry.id).join(', ') || 'none'}`);
+}
+
+async function manualOf({ agents }: EquipmentParts, agent: string): Promise<AgentManual> {
+  const metadata = await agents.catalogue.metadata(agent);
+  if (isNyxError(metadata)) throw metadata;
+  const supplied = agent.startsWith('fence_') ? FENCE_PARAMETERS_BY_EXECUTOR : [];
+  const parameters = metadata.parameters
+    .filter(({ name, deprecated }) => !deprecated && !supplied.includes(name))
+    .map(({ name, shortDescription, required, defaultValue, type, options }) => ({
+      name,
+      description: shortDescription,
+      required,
+      defaultValue,
+      values: type === 'boolean' ? ['true', 'false'] : [...options],
+    }));
+  return { agent, description: metadata.shortDescription, parameters };
+}
+
+async function testAlert(parts: EquipmentParts, id: string, by: string): Promise<TestReport> {
+  const { manager, agents, examiner, resolveSecret } = parts;
+  const alert = named(examiner.configuration()?.alerts ?? [], id, 'NYX_CLUSTER_UNKNOWN_ALERT');
+  const { cluster, seenBy, at, nodes } = manager.status();
+  const news: AlertNews = {
+    cluster,
+    kind: 'test',
+    event: 'test',
+    seq: 0,
+    at,
+    text: `This is a test that ${by} has sent from ${seenBy}. Nothing has happened.`,
+    node: seenBy,
+    nodeId: nodes.find(({ name }) => name === seenBy)?.id ?? null,
+    resource: null,
+    data: {},
+  };
+  const reason = await deliverAlert({ sender: agents.alerts, resolveSecret }, alert, news);
+  const works = reason === null;
+  const message = works ? `${seenBy} has handed a test to ${id}` : `${seenBy} could not reach ${id}: ${reason}`;
+  return { works, attempts: [{ works, message }] };
+}
+
+export function equipmentOf(parts: EquipmentParts): Equipment {
+  const { manager, agents, examiner } = parts;
+  // Asking about agents starts programs. Callers take turns, so that nobody who may only read can fill the host with them.
+  let last: Promise<unknown> = Promise.resolve();
+  const inTurn = <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
+    const answer = last.then(ask);
+    last = answer.catch(() => {});
+    return answer;
+  };
+  return {
+    agents: () =>
+      inTurn(async () => ({
+        resourceAgents: [...(await agents.catalogue.listResourceAgents())],
+        fenceAgents: [...(await agents.catalogue.listFenceAgents())],
+      })),
+    manualOf: (agent) => inTurn(() => manualOf(parts, agent)),
+    testDevice: async (id) =>
+      examiner.testDevice(id, named(manager.status().fencing.devices, id, 'NYX_CLUSTER_UNKNOWN_DEVICE').targets),
+    receivers: () =>
+      (examiner.configuration()?.alerts ?? []).map(({ id, receiver, events }) => ({
+        id,
+        to: receiver.to,
+        events: [...events],
+      })),
+    testAlert: (id, by) => testAlert(parts, id, by),
+  };
+}
