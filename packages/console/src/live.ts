@@ -12,7 +12,8 @@ import { ApiRefusal, get, send, session } from './session.ts';
 
 /** So many entries are told at first; who wants to see more asks for them. */
 const ENTRIES_AT_FIRST = 300;
-const ENTRIES_MAX = 2000;
+/** More than a node keeps, its outages included. */
+const ENTRIES_MAX = 6000;
 const OLD_AFTER_MS = 3000;
 const RETRY_MS = 1000;
 /** So often what shows a time is drawn anew. */
@@ -33,6 +34,8 @@ const offsetMs = signal(0);
 export const nodeMs = computed(() => localMs.value + offsetMs.value);
 /** The same, as it was when the present minute began. */
 export const minuteMs = computed(() => Math.floor(nodeMs.value / 60_000) * 60_000);
+/** What it showed at the last sign of life. */
+export const seenMs = computed(() => (heardAtMs.value || localMs.value) + offsetMs.value);
 /** For how long the node has been silent, in seconds; 0 while the picture is fresh. */
 export const silentS = computed(() => {
   const silentMs = localMs.value - heardAtMs.value;
@@ -116,10 +119,14 @@ export function followCluster(): void {
   });
 }
 
-/** Fetches the entries before those that are here. */
+/** Fetches the entries before those that are here, and before these the outages that the journal has dropped. */
 export async function fetchOlder(): Promise<void> {
-  const { events } = await get<EventList>('events?format=json');
-  const [first] = journal.value;
-  journal.value = [...events.filter(({ seq }) => first === undefined || seq < first.seq), ...journal.value];
+  const [{ events }, outages] = await Promise.all([
+    get<EventList>('events?format=json'),
+    get<JournalEntry[]>('outages'),
+  ]);
+  const before = (later: readonly JournalEntry[], earlier: readonly JournalEntry[]): readonly JournalEntry[] =>
+    earlier.filter(({ seq }) => seq < (later[0]?.seq ?? Number.POSITIVE_INFINITY)).concat(later);
+  journal.value = before(before(journal.value, events), outages);
   hasOlder.value = false;
 }

@@ -45,13 +45,13 @@ function Page() {
   if (view === null) return <p class="waiting">{texts().page.loading}</p>;
   return (
     <>
-      <a class="skip" href="#content">
+      <button type="button" class="skip" onClick={() => document.querySelector('main')?.focus()}>
         {texts().page.skip}
-      </a>
+      </button>
       <TopBar status={view} />
       <Old status={view} />
       <div class="body" data-old={silentS.value > 0} data-panel={place.value.panel !== null}>
-        <main id="content" tabIndex={-1}>
+        <main tabIndex={-1}>
           <Screen view={view} />
         </main>
         <Panel status={view} />

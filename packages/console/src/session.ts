@@ -7,6 +7,7 @@
 import type { CreatedSession } from '@nyx/api/client';
 import { signal } from '@preact/signals';
 import { readTold } from './model/told.ts';
+import { texts } from './texts/index.ts';
 
 /** The token that somebody signed in with, with what it stands for. */
 type Session = CreatedSession;
@@ -45,8 +46,6 @@ export class ApiRefusal extends Error {
   }
 }
 
-const UNREACHABLE = 'This node does not answer.';
-
 interface Problem {
   readonly detail: string;
   readonly remedy: string;
@@ -84,13 +83,13 @@ export async function send(
     });
   } catch (cause) {
     if (signal?.aborted) throw cause;
-    throw new ApiRefusal(0, UNREACHABLE);
+    throw new ApiRefusal(0, texts().page.unreachable);
   }
   if (answer.ok) return answer;
   const problem = await toldBy<Partial<Problem>>(answer).catch((): Partial<Problem> => ({}));
   // Another page may have signed in anew meanwhile.
   if (answer.status === 401 && token !== undefined && session.value?.token === token) keepSession(null);
-  throw new ApiRefusal(answer.status, problem.detail ?? UNREACHABLE, problem.remedy);
+  throw new ApiRefusal(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
 }
 
 export const get = async <Answer>(path: string, signal?: AbortSignal): Promise<Answer> =>

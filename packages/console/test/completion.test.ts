@@ -1,34 +1,58 @@
-/** What the editor offers at a place of the configuration. */
+/** What the editor offers at a place of the configuration. `|` is the cursor. */
 import { editorSchema } from '@nyx/crm/configuration';
 import { expect, it } from 'vitest';
-import { type OfferSchema, offersAt } from '../src/model/completion.ts';
+import { type OfferSchema, type OfferSources, offersAt } from '../src/model/completion.ts';
 
-const LINES = [
-  'cluster: shop',
-  'timing: ',
-  'resources:',
-  '  web:',
-  '    group:',
-  '      server:',
-  '        agent: ocf:heartbeat:nginx',
-  '        ',
-  'quorum:',
-  '  two-node: ',
-  '',
-];
-const wordsAt = (line: number): readonly string[] =>
-  offersAt(editorSchema() as OfferSchema, LINES, line).map(({ word }) => word);
+const parameter = (name: string, ...values: string[]) => ({
+  name,
+  values,
+  description: '',
+  required: false,
+  defaultValue: null,
+});
+const SOURCES: OfferSources = {
+  schema: async () => editorSchema() as OfferSchema,
+  agents: async () => ({ resourceAgents: ['ocf:heartbeat:nginx'], fenceAgents: ['fence_ipmilan'] }),
+  manualOf: async (agent) => ({
+    agent,
+    description: '',
+    parameters:
+      agent === 'fence_ipmilan' ? [parameter('ip'), parameter('method', 'onoff', 'cycle')] : [parameter('httpd')],
+  }),
+};
+
+async function wordsAt(text: string): Promise<readonly string[]> {
+  const [before = '', after = ''] = text.split('|');
+  return (await offersAt(SOURCES, before, after)).map(({ word }) => word);
+}
+
+const WEB = 'resources:\n  web:\n';
+const NGINX = '    agent: ocf:heartbeat:nginx\n';
+const POWER = 'fencing:\n  power: { agent: fence_ipmilan, targets: [a, b], parameters: {';
 
 it.each([
-  ['the keys of the document', 10, ['nodes', 'resources', 'fencing']],
-  ['the keys of a resource in a group', 7, ['agent', 'parameters', 'operations']],
-  ['the words that a value may be', 1, ['fast', 'default']],
-  ['yes and no', 9, ['true', 'false']],
-])('%s', (_, line, expected) => {
-  expect(wordsAt(line)).toEqual(expect.arrayContaining([...expected]));
+  ['the keys of the document', `${WEB}${NGINX}|`, 'fencing', 'agent'],
+  ['the keys of a resource in a group', `${WEB}    group:\n      server:\n\n# why\n        |`, 'operations', 'nodes'],
+  ['no key twice', `${WEB}    |\n${NGINX}`, 'parameters', 'agent'],
+  ['the keys of an entry of a list', 'constraints:\n  - { colocate: a, with: b }\n  - { |', 'colocate', 'cluster'],
+  ['the words that a value may be', 'timing: |', 'fast', 'true'],
+  ['yes and no', 'quorum:\n  two-node: |', 'true', 'fast'],
+])('the schema gives %s', async (_, text, offered, foreign) => {
+  const words = await wordsAt(text);
+  expect(words).toContain(offered);
+  expect(words).not.toContain(foreign);
 });
 
-it('offers nothing of one place at another', () => {
-  expect(wordsAt(7)).not.toContain('nodes');
-  expect(wordsAt(10)).not.toContain('agent');
+it.each([
+  ['resource agents for a resource', `${WEB}    agent: |`, ['ocf:heartbeat:nginx']],
+  ['fence agents for a device', 'fencing:\n  power: { agent: | }', ['fence_ipmilan']],
+  ['the parameters of an agent named above', `${WEB}${NGINX}    parameters:\n      |`, ['httpd']],
+  ['those of one named below', `${WEB}    parameters:\n      |\n${NGINX}`, ['httpd']],
+  ['those that are not written yet', `${POWER} password: { secret: x }, ip: "a, b: }", | } }`, ['method']],
+  ['the values of a parameter', `${POWER} method: | } }`, ['onoff', 'cycle']],
+  ["nothing of a neighbour's agent", `${WEB}${NGINX}  other:\n    parameters:\n      |`, []],
+  ['nothing of an agent that it has not', `${WEB}    agent: ocf:heartbeat:ngin\n    parameters: { |`, []],
+  ['nothing in a comment', `${WEB}    agent: # |`, []],
+])('the host gives %s', async (_, text, words) => {
+  expect(await wordsAt(text)).toEqual(words);
 });

@@ -42,3 +42,14 @@ it('counts an outage from the last sign of life, and not from an earlier one', (
   const truth = truthOf(picture({ resources: AWAY }), [before, settled, ...failover.slice(0, 4)]);
   expect(truth).toMatchObject({ sinceMs: Date.parse('2026-12-21T02:59:59.800Z') });
 });
+
+it('counts on while the cluster can do nothing about an outage', () => {
+  const journal = [
+    ...failover.slice(0, 1),
+    entry(2, 10, 'settled'),
+    entry(3, 9000, 'service-down', { resource: 'shop', cause: 1 }),
+  ];
+  expect(truthOf(picture({ resources: AWAY }), journal)).toMatchObject({
+    sinceMs: Date.parse('2026-12-21T02:59:59.800Z'),
+  });
+});

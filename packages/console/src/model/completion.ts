@@ -1,7 +1,6 @@
-/**
- * What may be written at a place of the configuration, by the schema that editors get. The place is found by indentation, as people write such files;
- * a half-written line has no syntax tree.
- */
+/** What may be written at a place of the configuration: by the schema that editors get, and by what the agents of the host say of themselves. */
+import type { AgentManual, InstalledAgents } from '@nyx/crm/contract';
+import { type Outline, outlineOf } from './outline.ts';
 
 export interface OfferSchema {
   readonly description?: string;
@@ -18,21 +17,14 @@ export interface Offer {
   readonly description: string;
   /** A key takes a colon; a value stands for itself. */
   readonly isKey: boolean;
+  readonly isRequired?: boolean;
+  readonly defaultValue?: string | null;
 }
 
-const KEY = /^(\s*)(?:- )?([\w.#/-]+|"[^"]*"):/;
-
-/** The keys that lead to the line, from the outside: what is indented less, going up. */
-export function pathTo(lines: readonly string[], line: number): readonly string[] {
-  const path: string[] = [];
-  let indent = /^\s*/.exec(lines[line] ?? '')?.[0].length ?? 0;
-  for (let above = line - 1; above >= 0 && indent > 0; above--) {
-    const [, space = '', key = ''] = KEY.exec(lines[above] ?? '') ?? [];
-    if (key === '' || space.length >= indent) continue;
-    indent = space.length;
-    path.unshift(key.replaceAll('"', ''));
-  }
-  return path;
+export interface OfferSources {
+  schema(): Promise<OfferSchema>;
+  agents(): Promise<InstalledAgents>;
+  manualOf(agent: string): Promise<AgentManual>;
 }
 
 /** Every schema that the same place may have. */
@@ -47,20 +39,53 @@ const below = (node: OfferSchema, key: string): readonly OfferSchema[] =>
     return found.length > 0 || items === undefined ? found : below(items, key);
   });
 
-/** The offers for the line as far as it is written: keys before a colon, words of the schema after it. */
-export function offersAt(schema: OfferSchema, lines: readonly string[], line: number): readonly Offer[] {
-  const written = lines[line] ?? '';
-  const [, , key] = KEY.exec(written) ?? [];
-  const path = key === undefined ? pathTo(lines, line) : [...pathTo(lines, line), key];
+const asValues = (words: readonly string[]): readonly Offer[] =>
+  [...new Set(words)].map((word) => ({ word, description: '', isKey: false }));
+
+function ofSchema(schema: OfferSchema, { path, next }: Outline): readonly Offer[] {
   const nodes = path.reduce<readonly OfferSchema[]>((at, name) => at.flatMap((node) => below(node, name)), [schema]);
-  const variants = nodes.flatMap(variantsOf);
-  if (key !== undefined) {
-    const words = variants.flatMap((node) =>
-      typeof node.const === 'string' ? [node.const] : node.type === 'boolean' ? ['true', 'false'] : [],
+  const variants = nodes.flatMap(variantsOf).flatMap((node) => variantsOf(node.items ?? node));
+  if (next === 'value') {
+    return asValues(
+      variants.flatMap((node) =>
+        typeof node.const === 'string' ? [node.const] : node.type === 'boolean' ? ['true', 'false'] : [],
+      ),
     );
-    return [...new Set(words)].map((word) => ({ word, description: '', isKey: false }));
   }
-  const all = variants.flatMap((node) => Object.entries((node.items ?? node).properties ?? {}));
-  const offers = new Map(all.map(([word, { description = '' }]) => [word, { word, description, isKey: true }]));
-  return [...offers.values()];
+  const all = variants.flatMap((node) => Object.entries(node.properties ?? {}));
+  return [...new Map(all.map(([word, { description = '' }]) => [word, { word, description, isKey: true }])).values()];
+}
+
+async function ofAgent(sources: OfferSources, agent: string, { path, next }: Outline): Promise<readonly Offer[]> {
+  const { resourceAgents, fenceAgents } = await sources.agents();
+  if (![...resourceAgents, ...fenceAgents].includes(agent)) return [];
+  const { parameters } = await sources.manualOf(agent);
+  if (next === 'value') return asValues(parameters.find(({ name }) => name === path.at(-1))?.values ?? []);
+  return parameters.map(({ name, description, required, defaultValue }) => ({
+    word: name,
+    description,
+    isKey: true,
+    isRequired: required,
+    defaultValue,
+  }));
+}
+
+/** The offers for the word between these two parts of the document. */
+export async function offersAt(sources: OfferSources, before: string, after: string): Promise<readonly Offer[]> {
+  const place = outlineOf(before);
+  const { path, next } = place;
+  if (next === 'comment') return [];
+  if (next === 'value' && path.at(-1) === 'agent') {
+    const { resourceAgents, fenceAgents } = await sources.agents();
+    return asValues(path[0] === 'fencing' ? fenceAgents : resourceAgents);
+  }
+  const { values } = outlineOf(before + after);
+  const mapping = next === 'key' ? path : path.slice(0, -1);
+  const offers =
+    mapping.at(-1) === 'parameters'
+      ? await ofAgent(sources, values.get(mapping.with(-1, 'agent').join(' ')) ?? '', place)
+      : ofSchema(await sources.schema(), place);
+  // The entries of a list have one path, so what one of them has is no reason not to offer it.
+  if (path[0] === 'constraints') return offers;
+  return offers.filter(({ word }) => !values.has([...path, word].join(' ')));
 }

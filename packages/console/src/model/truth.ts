@@ -20,20 +20,28 @@ export type Truth =
 export function awaySinceMs(journal: readonly JournalEntry[], services: readonly Service[]): number | null {
   const names = services.flatMap(({ id, members }) => [id, ...members.map((member) => member.id)]);
   const back = journal.findLastIndex(({ kind }) => kind === 'settled');
-  const cause = journal
-    .slice(back + 1)
-    .find(
-      ({ kind, resource, data }) =>
-        kind === 'node-lost' ||
-        (resource !== null && names.includes(resource) && (kind === 'failure' || data.operation === 'stop')),
-    );
+  // A cluster that can do no more has settled too, and the outage goes on.
+  const told = journal.findLast(({ kind, resource }) => kind.startsWith('service-') && names.includes(resource ?? ''));
+  const lasting = told?.kind === 'service-down' ? (journal.find(({ seq }) => seq === told.cause) ?? told) : undefined;
+  const cause =
+    lasting ??
+    journal
+      .slice(back + 1)
+      .find(
+        ({ kind, resource, data }) =>
+          kind === 'node-lost' ||
+          (resource !== null && names.includes(resource) && (kind === 'failure' || data.operation === 'stop')),
+      );
   if (!cause) return null;
   const { silentMs = 0 } = cause.data;
   return Date.parse(cause.at) - (typeof silentMs === 'number' ? silentMs : 0);
 }
 
+export const isClusterLeftAlone = ({ holds }: StatusView): boolean =>
+  holds.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null);
+
 export function truthOf(status: StatusView, journal: readonly JournalEntry[]): Truth {
-  const { manager, quorum, holds, nodes } = status;
+  const { manager, quorum, nodes } = status;
   const services = servicesOf(status);
   if (manager.state === 'down' || manager.state === 'refused')
     return { type: 'apart', tone: 'bad', reason: manager.reason };
@@ -44,7 +52,7 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
     const tone = missing.every(({ state }) => state === 'changing') ? 'busy' : 'bad';
     return { type: 'down', tone, services: missing, sinceMs: awaySinceMs(journal, missing) };
   }
-  if (holds.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null)) {
+  if (isClusterLeftAlone(status)) {
     return { type: 'left-alone', tone: 'warn' };
   }
   if (services.length === 0) return { type: 'empty', tone: 'good' };

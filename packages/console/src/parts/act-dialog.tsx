@@ -17,10 +17,10 @@ export const askFor = (act: Act): void => {
 };
 
 /** A button that asks; none for who may only look. */
-export const ActButton = ({ act, quiet = false }: { readonly act: Act; readonly quiet?: boolean }) =>
+export const ActButton = ({ act, words }: { readonly act: Act; readonly words?: string }) =>
   session.value?.scope === 'admin' ? (
-    <button type="button" class={quiet ? 'quiet' : ''} data-weight={act.weight} onClick={() => askFor(act)}>
-      {texts().actWords(act)}
+    <button type="button" data-weight={act.weight} onClick={() => askFor(act)}>
+      {words ?? texts().actWords(act)}
       {act.weight === 'light' ? '' : '…'}
     </button>
   ) : null;

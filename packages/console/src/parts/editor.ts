@@ -16,7 +16,8 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { ConfigurationProblem } from '@nyx/crm/contract';
-import { type OfferSchema, offersAt } from '../model/completion.ts';
+import { type OfferSources, offersAt } from '../model/completion.ts';
+import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 export interface Editor {
@@ -29,34 +30,37 @@ export interface Editor {
   close(): void;
 }
 
-let schema: Promise<OfferSchema> | null = null;
-const schemaOnce = (): Promise<OfferSchema> => {
-  schema ??= fetch('/schema.json').then((answer) => answer.json());
-  return schema;
+const SOURCES: OfferSources = {
+  schema: async () => (await fetch('/schema.json')).json(),
+  agents: () => get('agents'),
+  manualOf: (agent) => get(`agents/${encodeURIComponent(agent)}`),
 };
 
+/** A key, a value, or the name of an agent. */
+const WORD = /[\w:.@-]*/;
+
 async function complete(context: CompletionContext): Promise<CompletionResult | null> {
-  const word = context.matchBefore(/[\w-]*/);
+  const word = context.matchBefore(WORD);
   if (!word || (word.from === word.to && !context.explicit)) return null;
-  const { doc } = context.state;
-  const line = doc.lineAt(context.pos);
-  const lines = doc.toString().split('\n');
-  lines[line.number - 1] = line.text.slice(0, context.pos - line.from);
-  const offers = offersAt(await schemaOnce(), lines, line.number - 1);
+  const { state } = context;
+  // Where the node does not answer, the page says so; writing goes on without offers.
+  const offers = await offersAt(SOURCES, state.sliceDoc(0, word.from), state.sliceDoc(word.to)).catch(() => []);
   return {
     from: word.from,
+    validFor: WORD,
     options: offers.map((offer) => ({
       label: offer.word,
       apply: offer.isKey ? `${offer.word}: ` : offer.word,
-      type: offer.isKey ? 'property' : 'constant',
+      detail: offer.isRequired ? texts().configuration.required : (offer.defaultValue ?? ''),
+      boost: offer.isRequired ? 1 : 0,
       ...(offer.description === '' ? {} : { info: offer.description }),
     })),
   };
 }
 
 const LOOK = EditorView.theme({
-  '&': { color: 'var(--ink)', backgroundColor: 'var(--card)', height: '100%', fontSize: '13.5px' },
-  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6' },
+  '&': { color: 'var(--ink)', backgroundColor: 'var(--card)', height: '100%', fontSize: '13px' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', wordSpacing: 'normal' },
   '.cm-gutters': { backgroundColor: 'transparent', color: 'var(--soft)', border: 'none' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in oklab, var(--night) 7%, transparent)' },
   '.cm-cursor': { borderLeftColor: 'var(--night)' },
@@ -69,11 +73,31 @@ const LOOK = EditorView.theme({
     color: 'var(--ink)',
     border: '1px solid var(--line)',
     borderRadius: '10px',
+    boxShadow: '0 8px 24px oklch(0.15 0.05 278 / 0.18)',
   },
   '.cm-tooltip-autocomplete ul li[aria-selected]': { backgroundColor: 'var(--night)', color: 'var(--on-night)' },
-  '.cm-completionInfo': { maxWidth: '320px', padding: '8px 12px', fontFamily: 'system-ui', whiteSpace: 'normal' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)', padding: '4px', maxHeight: '14em' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '4px 8px', borderRadius: '6px' },
+  '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '700' },
+  '.cm-content': { padding: '12px 0' },
+  // What is wrapped hangs: at the margin it would look like a key of the document.
+  '.cm-line, .cm-deletedLine': { paddingLeft: '10ch', textIndent: '-10ch' },
+  '.cm-changedText': { background: 'color-mix(in oklab, var(--good) 16%, transparent) !important' },
+  '.cm-deletedText': { background: 'color-mix(in oklab, var(--bad) 16%, transparent) !important' },
+  '.cm-completionDetail': { float: 'right', marginLeft: '16px', fontStyle: 'normal', opacity: '0.75' },
+  '.cm-completionInfo-left-narrow, .cm-completionInfo-right-narrow': {
+    inset: '100% 0 auto !important',
+    maxWidth: 'none !important',
+  },
+  '.cm-lineNumbers': { paddingLeft: '8px' },
+  '.cm-tooltip.cm-completionInfo': {
+    maxWidth: '320px',
+    padding: '8px 12px',
+    fontFamily: 'inherit',
+    whiteSpace: 'normal',
+  },
   '.cm-changedLine, .cm-insertedLine': { backgroundColor: 'var(--good-wash) !important' },
-  '.cm-deletedChunk': { backgroundColor: 'var(--bad-wash) !important', paddingLeft: '6px' },
+  '.cm-deletedChunk': { backgroundColor: 'var(--bad-wash) !important', paddingLeft: '0' },
 });
 
 const COLOURS = HighlightStyle.define([
@@ -104,7 +128,7 @@ export function openEditor(parent: HTMLElement, original: string, text: string, 
       yaml(),
       syntaxHighlighting(COLOURS),
       syntaxHighlighting(defaultHighlightStyle, { fallback: true }),
-      autocompletion({ override: [complete] }),
+      autocompletion({ override: [complete], icons: false }),
       lintGutter(),
       unifiedMergeView({ original, mergeControls: false, gutter: false }),
       keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),

@@ -1,5 +1,6 @@
 /** One node: what runs on it, what could, how it is reached, and how it would be isolated. */
 import type { NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import type { ComponentChildren } from 'preact';
 import { isAt, type Service, servicesOf } from '../model/services.ts';
 import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';
@@ -140,7 +141,13 @@ function Power({ status, node }: { readonly status: StatusView; readonly node: s
   );
 }
 
-export const Host = ({ status, node }: { readonly status: StatusView; readonly node: NodeStatus }) => (
+interface HostProperties {
+  readonly status: StatusView;
+  readonly node: NodeStatus;
+  readonly children: ComponentChildren;
+}
+
+export const Host = ({ status, node, children }: HostProperties) => (
   <article class="host" data-tone={TONE_OF_NODE[node.state]}>
     <header>
       <h2>
@@ -153,10 +160,13 @@ export const Host = ({ status, node }: { readonly status: StatusView; readonly n
         </span>
       ) : null}
     </header>
-    {node.awaiting === null ? null : <p class="awaiting">{node.awaiting}</p>}
     {servicesOf(status).map((service) => (
       <Chain key={service.id} status={status} service={service} node={node} />
     ))}
-    <Power status={status} node={node.name} />
+    <footer>
+      <Power status={status} node={node.name} />
+      {children}
+    </footer>
+    {node.awaiting === null ? null : <p class="awaiting">{node.awaiting}</p>}
   </article>
 );

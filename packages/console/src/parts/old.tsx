@@ -11,7 +11,7 @@ export function Old({ status }: { readonly status: StatusView }) {
   const hostOf = (address: string): string => (address.includes(':') ? `[${address}]` : address);
   return (
     <section class="old" role="alert">
-      <b>{t.title(status.seenBy, silentS.value)}</b> {t.detail}
+      <b>{t.title(status.seenBy, silentS.value)}</b> {t.detail}{' '}
       {others.map(({ name, links }) => (
         <span key={name}>
           <a href={`https://${name}:${port}/${location.hash}`}>{name}</a>

@@ -1,11 +1,18 @@
 /** The nodes as they are connected, with what runs on them. What moves is seen moving. Below them what runs nowhere. */
 import type { StatusView } from '@nyx/crm/contract';
+import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Host, Nowhere } from './host.tsx';
 import { useMoving } from './moving.ts';
 import { Wires } from './wires.tsx';
 
-function Nodes({ status }: { readonly status: StatusView }) {
+interface StageProperties {
+  readonly status: StatusView;
+  /** What stands at the foot of a node. */
+  readonly footOf?: (node: string) => ComponentChildren;
+}
+
+function Nodes({ status, footOf }: StageProperties) {
   const stage = useRef<HTMLDivElement>(null);
   useMoving(stage);
   const { nodes } = status;
@@ -15,7 +22,9 @@ function Nodes({ status }: { readonly status: StatusView }) {
       <div class="stage" ref={stage}>
         {nodes.map((node) => (
           <div class="seat" key={node.name}>
-            <Host status={status} node={node} />
+            <Host status={status} node={node}>
+              {footOf?.(node.name)}
+            </Host>
             {node.links.length === 0 ? null : <Wires node={node} />}
           </div>
         ))}
@@ -24,16 +33,20 @@ function Nodes({ status }: { readonly status: StatusView }) {
   }
   return (
     <div class="stage" ref={stage} data-nodes="two">
-      <Host status={status} node={first} />
+      <Host status={status} node={first}>
+        {footOf?.(first.name)}
+      </Host>
       <Wires node={first.links.length > 0 ? first : second} />
-      <Host status={status} node={second} />
+      <Host status={status} node={second}>
+        {footOf?.(second.name)}
+      </Host>
     </div>
   );
 }
 
-export const Stage = ({ status }: { readonly status: StatusView }) => (
+export const Stage = (properties: StageProperties) => (
   <>
-    <Nodes status={status} />
-    <Nowhere status={status} />
+    <Nodes {...properties} />
+    <Nowhere status={properties.status} />
   </>
 );

@@ -16,7 +16,9 @@ export const Tape = ({ parts }: { readonly parts: readonly Part[] }) =>
         <li
           key={`${part.kind} ${part.subject} ${part.operation} ${index}`}
           data-kind={part.kind}
-          style={{ flexGrow: Math.max(1, part.durationMs) }}
+          style={{
+            '--share': Math.max(1, part.durationMs) / Math.max(1, ...parts.map(({ durationMs }) => durationMs)),
+          }}
         >
           <span>{labelOf(part)}</span>
           <b>{duration(part.durationMs)}</b>

@@ -1,6 +1,6 @@
 /** The cluster's name, the way to the screens, whose view this is, and what is the visitor's own. */
 import type { StatusView } from '@nyx/crm/contract';
-import { nodeMs } from '../live.ts';
+import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
 import { LANGUAGES, type Language, language, speak, texts } from '../texts/index.ts';
@@ -53,7 +53,7 @@ function Own() {
 
 const Seen = ({ node }: { readonly node: string }) => (
   <p class="seen">
-    {texts().page.seenBy(node)}, <time>{secondsOf(new Date(nodeMs.value).toISOString())}</time>
+    {texts().page.seenBy(node)}, <time>{secondsOf(new Date(seenMs.value).toISOString())}</time>
   </p>
 );
 

@@ -1,8 +1,7 @@
 /** The links between the node that answers and another one, as lines. */
 import type { NodeStatus } from '@nyx/crm/contract';
 import { texts } from '../texts/index.ts';
-
-const roundTrip = (us: number | null): string => (us === null ? '' : `${(us / 1000).toFixed(1)} ms`);
+import { roundTripWords } from '../texts/times.ts';
 
 export const Wires = ({ node }: { readonly node: NodeStatus }) => {
   const t = texts().node;
@@ -11,7 +10,7 @@ export const Wires = ({ node }: { readonly node: NodeStatus }) => {
       {node.links.map(({ link, state, roundTripUs }) => (
         <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>
           <span>{t.link(link)}</span>
-          <b>{state === 'up' ? roundTrip(roundTripUs) : t.linkDown}</b>
+          <b>{state === 'up' ? roundTripWords(roundTripUs) : t.linkDown}</b>
         </li>
       ))}
     </ul>

@@ -2,9 +2,11 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { journal, minuteMs, nodeMs } from '../live.ts';
+import { ACTS } from '../model/acts.ts';
 import type { Service } from '../model/services.ts';
 import { storiesOf } from '../model/stories.ts';
-import { type Truth, truthOf } from '../model/truth.ts';
+import { isClusterLeftAlone, type Truth, truthOf } from '../model/truth.ts';
+import { ActButton } from '../parts/act-dialog.tsx';
 import { OtherViews } from '../parts/other-views.tsx';
 import { Stage } from '../parts/stage.tsx';
 import { StoryCard } from '../parts/story-card.tsx';
@@ -36,9 +38,9 @@ function Headline({ truth }: { readonly truth: Truth }) {
         const [service, between, node] = t.runs(only.id, only.node);
         return (
           <h1>
-            {service}
+            <span class="whole">{service}</span>
             <span class="between">{between}</span>
-            {node}
+            <span class="whole">{node}</span>
           </h1>
         );
       }
@@ -131,24 +133,36 @@ function Warnings({ status }: { readonly status: StatusView }) {
 export function ClusterScreen({ status }: { readonly status: StatusView }) {
   const t = texts();
   const truth = truthOf(status, journal.value);
+  const isAlone = isClusterLeftAlone(status);
+  const footOf = (node: string) =>
+    status.nodes.some(({ name, state }) => name === node && (state === 'lost' || state === 'fencing')) ? (
+      <ActButton act={ACTS.confirmOff(node)} />
+    ) : null;
   const latest = storiesOf(journal.value).slice(0, LATEST);
   return (
     <>
       <section class="verdict" data-tone={truth.tone} aria-live="polite">
-        <p class="mood">{t.truth[truth.tone]}</p>
+        <p class="mood">{t.truth[truth.type === 'stopped' || truth.type === 'left-alone' ? 'held' : truth.tone]}</p>
         <Headline truth={truth} />
         <Detail status={status} truth={truth} />
+        {truth.type === 'apart' || (truth.type === 'down' && !isAlone) ? null : (
+          <ActButton act={ACTS.maintenance(!isAlone, '', null)} words={t.wholeCluster[isAlone ? 'end' : 'begin']} />
+        )}
       </section>
-      <Stage status={status} />
+      <Stage status={status} footOf={footOf} />
       <OtherViews status={status} />
       <Warnings status={status} />
       {latest.length === 0 ? null : (
         <section class="latest">
-          <h2>{t.latest}</h2>
-          {latest.map((story) => (
-            <StoryCard key={story.first.seq} story={story} />
-          ))}
-          <a href={linkTo('stories')}>{t.allStories}</a>
+          <header>
+            <h2>{t.latest}</h2>
+            <a href={linkTo('stories')}>{t.allStories}</a>
+          </header>
+          <div class="stories">
+            {latest.map((story) => (
+              <StoryCard key={story.first.seq} story={story} />
+            ))}
+          </div>
         </section>
       )}
     </>

@@ -6,6 +6,7 @@ import type { ConfigurationInForce } from '@nyx/api/client';
 import type { ConfigurationEdition, ConfigurationPlan, EditionWithDocument, StatusView } from '@nyx/crm/contract';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
+import { Card, CardRow } from '../parts/card.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
 import { ApiRefusal, get, post, send, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
@@ -59,31 +60,27 @@ function Consequences({ plan }: { readonly plan: ConfigurationPlan }) {
 
 function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
   const t = texts().configuration;
-  const [editions, setEditions] = useState<readonly ConfigurationEdition[]>([]);
+  const [editions, setEditions] = useState<readonly ConfigurationEdition[]>();
   useEffect(() => {
     get<readonly ConfigurationEdition[]>('configuration/versions').then(setEditions, () => {});
   }, [current]);
   return (
-    <section class="versions">
-      <h2>{t.versions}</h2>
-      <ol>
-        {editions.map(({ version, by, at, reason }) => (
-          <li key={version}>
-            <span>
-              {t.versionLine(version, by, moment(at, minuteMs.value))}
-              {reason === '' ? null : <em> {reason}</em>}
-            </span>
-            <button
-              type="button"
-              class="quiet"
-              onClick={async () => take((await get<EditionWithDocument>(`configuration/versions/${version}`)).document)}
-            >
-              {t.take}
-            </button>
-          </li>
-        ))}
-      </ol>
-    </section>
+    <Card title={t.versions} command="nyxctl config history" empty="">
+      {editions?.map(({ version, by, at, reason }) => (
+        <CardRow
+          key={version}
+          name={t.versionLine(version)}
+          detail={[moment(at, minuteMs.value), by, reason].filter((part) => part !== '').join(' · ')}
+        >
+          <button
+            type="button"
+            onClick={async () => take((await get<EditionWithDocument>(`configuration/versions/${version}`)).document)}
+          >
+            {t.take}
+          </button>
+        </CardRow>
+      ))}
+    </Card>
   );
 }
 
@@ -155,6 +152,10 @@ function Follows({ draft, isChanged, plan, revert }: FollowsProperties) {
           ) : null}
         </div>
       )}
+      <p class="command">
+        {texts().ask.same}
+        <code>nyxctl edit</code>
+      </p>
     </section>
   );
 }
@@ -190,7 +191,10 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
         <p class="muted">{t.inForce(version, author)}</p>
       </header>
       <div class="draft">
-        <div class="editor" ref={place} />
+        <div>
+          <div class="editor" ref={place} />
+          <p class="hint">{t.keys}</p>
+        </div>
         <Follows
           draft={draft}
           isChanged={isChanged}

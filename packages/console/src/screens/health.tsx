@@ -1,208 +1,119 @@
-/** What the cluster stands on: links, ring, fence devices, and what a look at every host finds. */
-import type { CertificateView, LinkTrend } from '@nyx/api/client';
-import type { Examination, StatusView, User } from '@nyx/crm/contract';
-import { useEffect, useState } from 'preact/hooks';
+/** What the cluster stands on: ring, links, fence devices, alerts, hosts, and who may get in. */
+import type { CertificateView, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
+import type { RingOperations, StatusView, User } from '@nyx/crm/contract';
 import { minuteMs } from '../live.ts';
+import { Card, CardRow } from '../parts/card.tsx';
 import { Curve } from '../parts/curve.tsx';
-import { ApiRefusal, get, post, session } from '../session.ts';
+import { AlertCard, DeviceCard, HostCard } from '../parts/equipment.tsx';
+import { useLatest } from '../parts/latest.ts';
+import { session } from '../session.ts';
 import { texts } from '../texts/index.ts';
-import { duration, moment } from '../texts/times.ts';
+import { duration, moment, roundTripWords } from '../texts/times.ts';
 
-/** What this screen shows of the ring. */
-interface Ring {
-  readonly suspicionTimeoutMs: number;
-  readonly stalls: readonly { readonly agoMs: number; readonly stallMs: number }[];
-  readonly watchdog: { readonly state: string; readonly reason: string };
-  readonly links: StatusView['nodes'][number]['links'];
-}
+type Ring = Awaited<ReturnType<RingOperations['status']>>;
 
-const LOOK_EVERY_MS = 2000;
+const RING_EVERY_MS = 2000;
+const RARELY_MS = 60_000;
+/** So far apart the API takes the values of a trend. */
+const TREND_STEP_MS = 10_000;
+const STALLS_SHOWN = 4;
 
-/** What `GET` answers for the path, asked again and again while somebody looks. */
-function useLatest<Answer>(path: string, everyMs: number): Answer | null {
-  const [answer, setAnswer] = useState<Answer | null>(null);
-  useEffect(() => {
-    const own = new AbortController();
-    const look = (): void => {
-      if (document.visibilityState === 'visible') get<Answer>(path, own.signal).then(setAnswer, () => {});
-    };
-    look();
-    const timer = setInterval(look, everyMs);
-    return () => {
-      clearInterval(timer);
-      own.abort();
-    };
-  }, [path, everyMs]);
-  return answer;
-}
+const highest = (values: LinkTrend['roundTripUs']): number => Math.max(0, ...values.map((value) => value ?? 0));
 
-/** An hour, as the API keeps it. */
-const TREND_LENGTH = 360;
-const TREND_EVERY_MS = 10_000;
-
-function Trends() {
+function Links({ ring }: { readonly ring: Ring | null }) {
   const t = texts().health;
-  const trends = useLatest<readonly LinkTrend[]>('ring/trends', TREND_EVERY_MS) ?? [];
-  const top = Math.max(...trends.flatMap(({ roundTripUs }) => roundTripUs.map((value) => value ?? 0)), 0);
-  return top === 0 ? null : (
-    <section>
-      <h2>{t.lastHour}</h2>
-      {trends.map(({ peer, link, roundTripUs }) => {
-        const label = `${peer}, ${texts().node.link(link)}`;
+  const trends = useLatest<readonly LinkTrend[]>('ring/trends', TREND_STEP_MS) ?? [];
+  const top = highest(trends.map(({ roundTripUs }) => highest(roundTripUs)));
+  return (
+    <Card title={t.links} command="nyxctl links" empty={t.none}>
+      {ring?.links.map(({ peer, link, localAddress, peerAddress, state, roundTripUs, sinceMs, flaps }) => {
+        const name = `${peer}, ${texts().node.link(link)}`;
+        const values = trends.find((each) => each.peer === peer && each.link === link)?.roundTripUs ?? [];
+        const caption = t.trend(duration(values.length * TREND_STEP_MS), roundTripWords(highest(values)));
         return (
-          <div key={label} class="trend">
-            <span>{label}</span>
-            <Curve label={label} values={roundTripUs} count={TREND_LENGTH} top={top} />
-            <b>{duration(Math.max(...roundTripUs.map((value) => value ?? 0)) / 1000)}</b>
-          </div>
+          <CardRow key={name} name={name} detail={`${localAddress} → ${peerAddress} · ${t.flaps(flaps)}`}>
+            <p class="measure" data-tone={state === 'up' ? 'good' : 'bad'}>
+              <b>{state === 'up' ? roundTripWords(roundTripUs) : t.down}</b>
+              <small>{t.lasting(state === 'up' ? t.up : t.down, duration(sinceMs))}</small>
+            </p>
+            {highest(values) === 0 ? null : (
+              <div class="trend">
+                <Curve label={name} values={values} top={top} />
+                <small>{caption}</small>
+              </div>
+            )}
+          </CardRow>
         );
       })}
-    </section>
+    </Card>
   );
 }
 
-const RARELY_MS = 60_000;
+function Stalls({ ring }: { readonly ring: Ring | null }) {
+  const t = texts().health;
+  return (
+    <Card title={t.stalls} command="nyxctl ring" empty={t.noStalls}>
+      {ring?.stalls.slice(0, STALLS_SHOWN).map(({ agoMs, stallMs }) => (
+        <CardRow key={agoMs} name={duration(stallMs)}>
+          <span>{t.ago(duration(agoMs))}</span>
+        </CardRow>
+      ))}
+    </Card>
+  );
+}
 
-/** Who may sign in, and by which certificate the node is known. */
+function Attributes() {
+  const t = texts().health;
+  return (
+    <Card title={t.attributes} command="nyxctl attributes" empty={t.none}>
+      {useLatest<readonly NotedAttribute[]>('attributes')?.map(({ node, name, value }) => (
+        <CardRow key={`${node} ${name}`} name={name} detail={node}>
+          <span>{value}</span>
+        </CardRow>
+      ))}
+    </Card>
+  );
+}
+
 function Access() {
-  const t = texts();
-  const users = useLatest<readonly User[]>('users', RARELY_MS);
-  const certificate = useLatest<CertificateView>('certificate', RARELY_MS);
+  const t = texts().health;
+  const row = ({ name, scope }: User | TokenSummary) => (
+    <CardRow key={name} name={name}>
+      <span>{t.scopes[scope]}</span>
+    </CardRow>
+  );
   return (
-    <section class="access">
-      {users === null ? null : (
-        <>
-          <h2>{t.health.users}</h2>
-          <ul>
-            {users.map(({ name, scope }) => (
-              <li key={name}>{t.page.signedInAs(name, scope === 'admin')}</li>
-            ))}
-          </ul>
-        </>
-      )}
-      {certificate?.fingerprint ? (
-        <>
-          <h2>{t.health.certificate}</h2>
-          {certificate.expires === null ? null : <p>{t.health.expires(moment(certificate.expires, minuteMs.value))}</p>}
-          <code>{certificate.fingerprint}</code>
-        </>
-      ) : null}
-    </section>
+    <>
+      <Card title={t.users} command="nyxctl user list" empty={t.none}>
+        {useLatest<readonly User[]>('users', RARELY_MS)?.map(row)}
+      </Card>
+      <Card title={t.tokens} command="nyxctl token list" empty={t.none}>
+        {useLatest<readonly TokenSummary[]>('tokens', RARELY_MS)?.map(row)}
+      </Card>
+    </>
   );
 }
 
-function Links({ links }: { readonly links: Ring['links'] }) {
+function Certificate() {
   const t = texts().health;
-  return (
-    <section>
-      <h2>{t.links}</h2>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{t.peer}</th>
-            <th scope="col">{t.address}</th>
-            <th scope="col">{t.roundTrip}</th>
-            <th scope="col">{t.state}</th>
-            <th scope="col">{t.flaps}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {links.map(({ peer, link, localAddress, peerAddress, state, roundTripUs, sinceMs, flaps }) => (
-            <tr key={`${peer} ${link}`}>
-              <td>
-                {peer}, {texts().node.link(link)}
-              </td>
-              <td>
-                {localAddress} → {peerAddress}
-              </td>
-              <td>{roundTripUs === null ? '' : duration(roundTripUs / 1000).replace(/^0 ms$/, '< 1 ms')}</td>
-              <td data-tone={state === 'up' ? 'good' : 'bad'}>
-                {state === 'up' ? t.up : t.down}, {duration(sinceMs)}
-              </td>
-              <td>{flaps}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+  const { expires, authority, fingerprint } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
+  if (!expires) return null;
+  const row = (
+    <CardRow name={t.expires(moment(expires, minuteMs.value))} detail={authority ? t.renewed : t.notRenewed}>
+      <code>{fingerprint}</code>
+    </CardRow>
   );
-}
-
-function Devices({ status }: { readonly status: StatusView }) {
-  const t = texts().health;
   return (
-    <section>
-      <h2>{t.fencing}</h2>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{t.device}</th>
-            <th scope="col">{t.isolates}</th>
-            <th scope="col">{t.state}</th>
-            <th scope="col">{t.lastOff}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {status.fencing.devices.map(({ id, agent, targets, state, lastOffMs }) => (
-            <tr key={id}>
-              <td>
-                {id} <span class="muted">{agent}</span>
-              </td>
-              <td>{targets.join(', ')}</td>
-              <td data-tone={state === 'working' ? 'good' : state === 'failing' ? 'bad' : 'warn'}>
-                {t.deviceStates[state]}
-              </td>
-              <td>{lastOffMs === null ? '' : duration(lastOffMs)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <p class="muted">{t.retry}</p>
-    </section>
-  );
-}
-
-function Hosts() {
-  const t = texts().health;
-  const [found, setFound] = useState<Examination | ApiRefusal | 'looking' | null>(null);
-  const look = async (): Promise<void> => {
-    setFound('looking');
-    setFound(
-      await post<Examination>('doctor').catch((error) =>
-        error instanceof ApiRefusal ? error : new ApiRefusal(0, texts().page.failed),
-      ),
-    );
-  };
-  const findings = found !== null && found !== 'looking' && !(found instanceof ApiRefusal) ? found.findings : null;
-  return (
-    <section>
-      <button type="button" disabled={found === 'looking'} onClick={look}>
-        {found === 'looking' ? t.examining : t.examine}
-      </button>
-      {found instanceof ApiRefusal ? <p class="refusal">{found.message}</p> : null}
-      {findings?.length === 0 ? <p data-tone="good">{t.sound}</p> : null}
-      <ul class="findings">
-        {findings?.map(({ nodes, message, remedy, severity, commands }) => (
-          <li key={message} data-tone={severity === 'fault' ? 'bad' : severity === 'warning' ? 'warn' : 'none'}>
-            <p>
-              <b>{nodes.join(', ')}</b> {message}
-            </p>
-            <p class="muted">{remedy}</p>
-            {commands.map(({ node, command }) => (
-              <code key={`${node} ${command}`}>{command}</code>
-            ))}
-          </li>
-        ))}
-      </ul>
-    </section>
+    <Card title={t.certificate} command="nyxctl certificate" empty="">
+      {[row]}
+    </Card>
   );
 }
 
 export function HealthScreen({ status }: { readonly status: StatusView }) {
   const t = texts().health;
-  const ring = useLatest<Ring>('ring', LOOK_EVERY_MS);
-  const { quorum } = status;
-  const [stall] = ring?.stalls ?? [];
+  const ring = useLatest<Ring>('ring', RING_EVERY_MS);
+  const { quorum, dc } = status;
   return (
     <>
       <header class="screen-head">
@@ -213,28 +124,33 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
           <dt>{t.quorum}</dt>
           <dd>{t.votes(quorum.votes, quorum.expectedVotes)}</dd>
         </div>
-        {ring === null ? null : (
-          <>
-            <div>
-              <dt>{t.detection}</dt>
-              <dd>{duration(ring.suspicionTimeoutMs)}</dd>
-            </div>
-            <div>
-              <dt>{t.stalls}</dt>
-              <dd>{stall === undefined ? t.noStalls : `${duration(stall.stallMs)}`}</dd>
-            </div>
-            <div>
-              <dt>{t.watchdog}</dt>
-              <dd title={ring.watchdog.reason}>{t.watchdogStates[ring.watchdog.state]}</dd>
-            </div>
-          </>
-        )}
+        <div>
+          <dt>{t.inCharge}</dt>
+          <dd>{dc ?? '–'}</dd>
+        </div>
+        <div>
+          <dt>{t.detection}</dt>
+          <dd>{ring === null ? '–' : duration(ring.suspicionTimeoutMs)}</dd>
+        </div>
+        <div>
+          <dt>{t.watchdog}</dt>
+          <dd title={ring?.watchdog.reason}>{t.watchdogStates[ring?.watchdog.state ?? ''] ?? '–'}</dd>
+        </div>
       </dl>
-      {ring === null ? null : <Links links={ring.links} />}
-      <Trends />
-      <Devices status={status} />
-      <Hosts />
-      {session.value?.scope === 'admin' ? <Access /> : null}
+      <div class="cards">
+        <div>
+          <Links ring={ring} />
+          <DeviceCard status={status} />
+          <AlertCard />
+          <HostCard />
+        </div>
+        <div>
+          <Stalls ring={ring} />
+          <Attributes />
+          {session.value?.scope === 'admin' ? <Access /> : null}
+          <Certificate />
+        </div>
+      </div>
     </>
   );
 }

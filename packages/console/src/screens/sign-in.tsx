@@ -71,7 +71,7 @@ export function SignInScreen() {
         </label>
         {state instanceof ApiRefusal ? (
           <p role="alert" class="refusal">
-            {state.message}
+            {{ 401: t.signIn.wrong, 429: t.signIn.tooMany }[state.status] ?? state.message}
           </p>
         ) : null}
         <button type="submit" class="main" disabled={state === 'working'}>

@@ -1,5 +1,5 @@
 /** The journal by first cause, the newest first. */
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { fetchOlder, hasOlder, journal } from '../live.ts';
 import { storiesOf } from '../model/stories.ts';
 import { StoryCard } from '../parts/story-card.tsx';
@@ -10,17 +10,25 @@ const AT_ONCE = 60;
 export function StoriesScreen() {
   const t = texts();
   const [wanted, setWanted] = useState('');
+  const [isOutagesOnly, setOutagesOnly] = useState(false);
   const [count, setCount] = useState(AT_ONCE);
+  // A search that finds nothing must have looked at everything.
+  useEffect(() => {
+    if (hasOlder.value) fetchOlder().catch(() => {});
+  }, [hasOlder.value]);
   const word = wanted.trim().toLowerCase();
-  const stories = storiesOf(journal.value).filter(
-    ({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)),
-  );
+  const stories = storiesOf(journal.value)
+    .filter(({ awayMs }) => !isOutagesOnly || awayMs !== null)
+    .filter(({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)));
   // The latest outage is what most people come for.
   const outage = word === '' ? stories.find(({ awayMs }) => awayMs !== null) : undefined;
   return (
     <>
       <header class="screen-head">
         <h1>{t.screens.stories}</h1>
+        <button type="button" aria-pressed={isOutagesOnly} onClick={() => setOutagesOnly(!isOutagesOnly)}>
+          {t.story.outagesOnly}
+        </button>
         <input
           type="search"
           id="find"
@@ -30,7 +38,7 @@ export function StoriesScreen() {
           onInput={({ currentTarget }) => setWanted(currentTarget.value)}
         />
       </header>
-      {stories.length === 0 ? <p class="muted">{word === '' ? t.story.empty : t.story.none}</p> : null}
+      {stories.length === 0 ? <p class="muted">{journal.value.length === 0 ? t.story.empty : t.story.none}</p> : null}
       <div class="stories">
         {stories.slice(0, count).map((story) => (
           <StoryCard key={story.first.seq} story={story} isOpen={story === outage} />

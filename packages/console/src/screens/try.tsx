@@ -15,12 +15,14 @@ interface Question {
 const ask = (assume: string, signal: AbortSignal): Promise<WhatIfAnswer> =>
   post('what-if', { assume: [assume] }, signal);
 
+const deathOf = (node: string): string => `node ${node} lost`;
+
 /** What people fear first: a node that dies, then what runs failing where it runs. */
 function failuresOf({ nodes }: StatusView, services: readonly Service[]): readonly Question[] {
   const t = texts().try;
   const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
   return [
-    ...present.map(({ name }) => ({ title: t.dies(name), assume: `node ${name} lost` })),
+    ...present.map(({ name }) => ({ title: t.dies(name), assume: deathOf(name) })),
     ...services.flatMap(({ members }) =>
       members.flatMap(({ id, node, state }) =>
         node === null || state !== 'started' ? [] : [{ title: t.fails(id, node), assume: `${id} failed on ${node}` }],
@@ -73,10 +75,11 @@ function Row({ title, answer, isChosen, choose }: RowProperties) {
   const words = (): string => {
     if (answer === undefined) return '';
     if (answer instanceof ApiRefusal) return answer.message;
-    return lost.length > 0 ? `${lost.join(', ')} ${t.stops}` : t.survives;
+    if (lost.length > 0) return `${lost.join(', ')} ${t.stops}`;
+    return answer.summary.some(({ fenceOperation }) => fenceOperation === null) ? t.recovers : t.survives;
   };
   return (
-    <tr>
+    <tr aria-busy={answer === undefined}>
       <th scope="row">
         <button type="button" aria-pressed={isChosen} onClick={choose}>
           {title}
@@ -132,6 +135,13 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
   const [chosen, setChosen] = useState('');
   const answer = answers.get(chosen);
   const drawn = answer === undefined || answer instanceof ApiRefusal ? null : answer;
+  const toggle = (assume: string): void => setChosen(chosen === assume ? '' : assume);
+  const footOf = (node: string) =>
+    questions.some(({ assume }) => assume === deathOf(node)) ? (
+      <button type="button" onClick={() => toggle(deathOf(node))}>
+        {chosen === deathOf(node) ? t.asItIs : t.onHost}
+      </button>
+    ) : null;
   return (
     <>
       <header class="screen-head">
@@ -141,7 +151,7 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
         </div>
       </header>
       <div class="assumed" data-assumed={drawn !== null}>
-        <Stage status={drawn === null ? status : assumedStatus(status, drawn)} />
+        <Stage status={drawn === null ? status : assumedStatus(status, drawn)} footOf={footOf} />
       </div>
       <div class="trial">
         <section>
@@ -154,7 +164,7 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
                   title={title}
                   answer={answers.get(assume)}
                   isChosen={chosen === assume}
-                  choose={() => setChosen(chosen === assume ? '' : assume)}
+                  choose={() => toggle(assume)}
                 />
               ))}
             </tbody>

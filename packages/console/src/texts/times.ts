@@ -1,5 +1,5 @@
 /** Moments and durations as people read them. */
-import { language } from './index.ts';
+import { language, texts } from './index.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -8,10 +8,11 @@ const DAY = 24 * HOUR;
 
 /** `235 ms`, `1.8 s`, `4 min`, `3 h`, `12 d`. */
 export function duration(ms: number): string {
+  const { second, minute, hour, day } = texts().units;
   if (ms < SECOND) return `${Math.round(ms)} ms`;
-  if (ms < MINUTE) return `${(ms / SECOND).toFixed(ms < 10 * SECOND ? 1 : 0)} s`;
-  if (ms < HOUR) return `${Math.floor(ms / MINUTE)} min`;
-  return ms < 2 * DAY ? `${Math.floor(ms / HOUR)} h` : `${Math.floor(ms / DAY)} d`;
+  if (ms < MINUTE) return `${(ms / SECOND).toFixed(ms < 10 * SECOND ? 1 : 0)} ${second}`;
+  if (ms < HOUR) return `${Math.floor(ms / MINUTE)} ${minute}`;
+  return ms < 2 * DAY ? `${Math.floor(ms / HOUR)} ${hour}` : `${Math.floor(ms / DAY)} ${day}`;
 }
 
 /** A stopwatch: `0:03.4`. */
@@ -31,3 +32,6 @@ export function moment(at: string | number, nowMs: number): string {
 }
 
 export const secondsOf = (at: string): string => new Date(at).toLocaleTimeString(language.value, { hourCycle: 'h23' });
+
+/** `0.4 ms`; nothing where there is none. */
+export const roundTripWords = (us: number | null): string => (us === null ? '' : `${(us / 1000).toFixed(1)} ms`);

@@ -1,0 +1,118 @@
+/** Fence devices, receivers of alerts and hosts, each with a way to try it before it is needed. */
+import type { Examination, ReceiverSummary, StatusView, TestReport } from '@nyx/crm/contract';
+import { useState } from 'preact/hooks';
+import { post, session } from '../session.ts';
+import { texts } from '../texts/index.ts';
+import { duration } from '../texts/times.ts';
+import { Card, CardRow } from './card.tsx';
+import { useLatest } from './latest.ts';
+
+/** A button that asks by `POST`, with the answer or with why there is none. */
+function useTrial<Answer>(path: string, words: string) {
+  const [isRunning, setRunning] = useState(false);
+  const [outcome, setOutcome] = useState<{ readonly answer?: Answer; readonly refusal?: string }>({});
+  const run = async (): Promise<void> => {
+    if (isRunning) return;
+    setRunning(true);
+    setOutcome({});
+    await post<Answer>(path).then(
+      (answer) => setOutcome({ answer }),
+      (error: Error) => setOutcome({ refusal: error.message }),
+    );
+    setRunning(false);
+  };
+  // A button that is disabled would lose the keyboard.
+  const button = (
+    <button type="button" aria-disabled={isRunning} onClick={run}>
+      {isRunning ? texts().health.testing : words}
+    </button>
+  );
+  const refusal = outcome.refusal === undefined ? null : <p data-tone="bad">{outcome.refusal}</p>;
+  return { button, refusal, answer: outcome.answer };
+}
+
+function TestNow({ path, words }: { readonly path: string; readonly words: string }) {
+  const { button, refusal, answer } = useTrial<TestReport>(path, words);
+  return (
+    <>
+      {button}
+      <div class="outcome" role="status">
+        {refusal}
+        {answer?.attempts.map(({ works, message }) => (
+          <p key={message} data-tone={works ? 'good' : 'bad'}>
+            {message}
+          </p>
+        ))}
+      </div>
+    </>
+  );
+}
+
+const TONE_OF_DEVICE = { working: 'good', failing: 'bad', unknown: 'warn' } as const;
+
+export function DeviceCard({ status }: { readonly status: StatusView }) {
+  const t = texts().health;
+  return (
+    <Card title={t.fencing} command="nyxctl fence test" empty={t.noDevices}>
+      {status.fencing.devices.map(({ id, agent, targets, state, lastOffMs }) => (
+        <CardRow
+          key={id}
+          name={id}
+          detail={[t.isolates(targets), agent, ...(lastOffMs === null ? [] : [t.lastOff(duration(lastOffMs))])].join(
+            ' · ',
+          )}
+        >
+          <span data-tone={TONE_OF_DEVICE[state]}>{t.deviceStates[state]}</span>
+          <TestNow path={`fence-devices/${encodeURIComponent(id)}/test`} words={t.testNow} />
+        </CardRow>
+      ))}
+    </Card>
+  );
+}
+
+export function AlertCard() {
+  const t = texts().health;
+  return (
+    <Card title={t.alerts} command="nyxctl alert test" empty={t.noAlerts}>
+      {useLatest<readonly ReceiverSummary[]>('alerts')?.map(({ id, to, events }) => (
+        <CardRow key={id} name={id} detail={`${to} · ${events.join(', ')}`}>
+          {session.value?.scope === 'admin' ? (
+            <TestNow path={`alerts/${encodeURIComponent(id)}/test`} words={t.sendTest} />
+          ) : null}
+        </CardRow>
+      ))}
+    </Card>
+  );
+}
+
+const TONE_OF_FINDING = { fault: 'bad', warning: 'warn', hint: 'none' } as const;
+
+export function HostCard() {
+  const t = texts().health;
+  const { button, refusal, answer } = useTrial<Examination>('doctor', t.examine);
+  const row = (
+    <CardRow name={t.everyHost} detail={t.examined}>
+      {button}
+      <div class="outcome" role="status">
+        {refusal}
+        {answer?.findings.length === 0 ? <p data-tone="good">{t.sound}</p> : null}
+        {answer?.findings.map(({ message, remedy, severity, commands }) => (
+          <div key={message} data-tone={TONE_OF_FINDING[severity]}>
+            <p>{message}</p>
+            <p class="muted">{remedy}</p>
+            {commands.map(({ node, command }) => (
+              <p key={`${node} ${command}`} class="muted">
+                {node}: <code>{command}</code>
+              </p>
+            ))}
+          </div>
+        ))}
+      </div>
+    </CardRow>
+  );
+  return (
+    <Card title={t.hosts} command="nyxctl doctor" empty="">
+      {[row]}
+    </Card>
+  );
+}
