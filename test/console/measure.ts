@@ -1,15 +1,20 @@
 /**
  * `pnpm bench:console`: how fast the console is, over a real cluster and with a real browser. Prints one JSON line: the bytes of the first load, how long a
- * processor that is four times slower takes until the page is of use, and how much later than `nyxctl events --follow` the page shows a failover.
+ * processor that is four times slower takes until the page is of use, how much later than `nyxctl events --follow` the page shows a failover,
+ * and what open pages cost a node.
  */
 import { once } from 'node:events';
+import { connect } from 'node:http2';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { withOwnLab } from '../lab/ownership.ts';
-import { Visitor } from './visitor.ts';
+import { untilWhole, Visitor } from './visitor.ts';
 
 const SLOWER = 4;
+const PAGES = 50;
+const WATCHED_S = 40;
 
 /** What the page loads, compressed as it travels, and when the sentence stands there. */
 async function firstLoad(
@@ -36,8 +41,11 @@ async function firstLoad(
 
 const shows = (page: Page, node: string): Promise<number> =>
   page
-    .getByRole('heading', { level: 1, name: `nyx-service runs on ${node}` })
-    .waitFor()
+    .evaluate(`new Promise((resolve) => {
+      const isShown = () => document.querySelector('h1').textContent === 'nyx-service runs on ${node}';
+      const look = () => (isShown() ? resolve() : requestAnimationFrame(look));
+      look();
+    })`)
     .then(() => performance.now());
 
 /** How much later than the last step of the failover on the command line the page shows that the service runs again. */
@@ -48,11 +56,13 @@ async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<
   const since = (await session.status())?.lastEvent ?? 0;
   const follower = await session.lab.spawnIn(
     other,
-    ['nyxctl', 'events', '--follow', '--json', '--since', String(since)],
+    ['nyxctl', 'events', '--follow', '--json', '--since', String(since - 1)],
     {
       stdio: ['ignore', 'pipe', 'inherit'],
     },
   );
+  // The last entry of before shows that it follows: its start is no part of what is compared.
+  if (follower.stdout) await once(follower.stdout, 'data');
   const told = new Promise<number>((resolve) => {
     follower.stdout?.on('data', (text) => {
       if (String(text).includes('"message":"res_mattermost runs on')) resolve(performance.now());
@@ -66,15 +76,48 @@ async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<
   return behindMs;
 }
 
+/** The percent of a core that the manager and the ring of a node use for a while. */
+async function processorUse({ lab }: ClusterSession, node: string): Promise<{ manager: number; ring: number }> {
+  const script =
+    'm=$(pgrep -of "[n]yx-manager"); cut -d" " -f14,15 /proc/$m/stat /proc/$(cut -d" " -f4 /proc/$m/stat)/stat';
+  const hundredths = async (): Promise<readonly number[]> =>
+    (await lab.exec(node, ['sh', '-c', script])).stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.split(' ').reduce((sum, ticks) => sum + Number(ticks), 0));
+  const before = await hundredths();
+  await delay(WATCHED_S * 1000);
+  const [manager = Number.NaN, ring = Number.NaN] = (await hundredths()).map(
+    (after, index) => (after - (before[index] ?? 0)) / WATCHED_S,
+  );
+  return { manager, ring };
+}
+
+/** The same while pages are open: each is a connection of its own with the stream that the first screen lives on. */
+async function useWithPages(session: ClusterSession, visitor: Visitor, node: string) {
+  const { token } = await session.lab.api(node).createToken('pages', 'read');
+  const url = await visitor.urlOf(node);
+  const browsers = Array.from({ length: PAGES }, () => connect(url, { rejectUnauthorized: false }));
+  for (const browser of browsers) {
+    await once(browser.request({ ':path': '/api/v1/live?after=0', authorization: `Bearer ${token}` }).resume(), 'data');
+  }
+  const use = await processorUse(session, node);
+  for (const browser of browsers) browser.destroy();
+  return use;
+}
+
 await buildConsole();
 await withOwnLab('console', async (directory) => {
   const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
   const visitor = await Visitor.begin(session);
   try {
-    await session.untilServing();
+    await untilWhole(session);
     const load = await firstLoad(visitor, session.nodes[0] ?? '');
+    const active = await session.activeNode();
+    const idle = session.nodes.find((name) => name !== active) ?? '';
+    const percent = { alone: await processorUse(session, idle), withPages: await useWithPages(session, visitor, idle) };
     const behindEventsMs = await behindEvents(session, visitor);
-    process.stdout.write(`${JSON.stringify({ ...load, behindEventsMs })}\n`);
+    process.stdout.write(`${JSON.stringify({ ...load, behindEventsMs, percent })}\n`);
   } finally {
     await visitor.end();
     await session.end();

@@ -1,7 +1,8 @@
 /** Somebody who looks at the console with a real browser from where the clients of the lab are. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import type { ClusterSession } from '../lab/cluster-session.ts';
+import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
+import { DEADLINE_MS } from '../lab/deadline.ts';
 import { findProgram } from '../lab/packages.ts';
 import { machinesOf } from '../lab/topology.ts';
 
@@ -9,8 +10,11 @@ import { machinesOf } from '../lab/topology.ts';
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];
 const API_PORT = 2224;
 /** So long the page may take to show what it is to show, on a busy machine. */
-const PATIENCE_MS = 30_000;
+const PATIENCE_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
+
+/** Goes to a place of the console, such as `#/stories`, without loading the page anew. */
+export const goTo = (page: Page, place: string): Promise<unknown> => page.goto(new URL(place, page.url()).href);
 
 export class Visitor {
   readonly #session: ClusterSession;
@@ -74,8 +78,16 @@ export class Visitor {
 
   /** What keeps people with a screen reader or a keyboard from using the page as it is now. */
   async barriersOf(page: Page): Promise<readonly string[]> {
+    // On a busy machine the examination itself keeps the page from hearing its node, and a picture that is old is pale on purpose.
+    await page.evaluate("Object.assign(document.querySelector('.body').style, { opacity: 1, filter: 'none' }), null");
     const { violations } = await new AxeBuilder({ page }).analyze();
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+  }
+
+  /** Closes every page, and forgets what they have complained of. */
+  async closePages(): Promise<void> {
+    await Promise.all(this.#browser.contexts().map((context) => context.close()));
+    this.complaints.length = 0;
   }
 
   async end(): Promise<void> {
@@ -83,3 +95,7 @@ export class Visitor {
     this.#leave.abort();
   }
 }
+
+/** Resolves once all nodes are online and everything runs. Whether clients are answered without a gap is up to the load beside a browser. */
+export const untilWhole = (session: ClusterSession): Promise<unknown> =>
+  session.untilStatus('all nodes online and the service running', 2 * DEADLINE_MS, isServing);

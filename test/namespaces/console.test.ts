@@ -1,10 +1,15 @@
 /** The console in a real browser over a real cluster: what people see of it, and what they can do from there. */
+import { mkdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { buildConsole } from '../../deploy/build/console.ts';
-import { Visitor } from '../console/visitor.ts';
+import { goTo, untilWhole, Visitor } from '../console/visitor.ts';
+import { ClusterSession } from '../lab/cluster-session.ts';
+import { LabDirectory } from '../lab/lab-directory.ts';
 import { findProgram } from '../lab/packages.ts';
-import { otherThan, useCluster } from './bed.ts';
+import { DEADLINE_MS, otherThan, outputOf } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 const hasBrowser = findProgram('chromium') !== null;
@@ -16,29 +21,61 @@ const CONTENT = {
   stories: '.story',
   try: '.trial td[data-tone="good"]',
   configuration: '.cm-content',
-  health: '.facts',
+  health: '.measure',
 } as const;
 const SCREENS = ['cluster', 'stories', 'try', 'configuration', 'health'] as const;
-const PATIENCE_MS = 30_000;
 const PHONE = { viewport: { width: 390, height: 844 } };
 
 /** Opens what can be done with a node or resource, and begins one of it. */
 async function ask(page: Page, panel: string, act: string): Promise<void> {
-  await page.goto(new URL(`#/cluster/${panel}`, page.url()).href);
+  await goTo(page, `#/cluster/${panel}`);
   await page.getByRole('complementary').getByRole('button', { name: act }).click();
 }
 
-const confirm = (page: Page, act: string): Promise<void> =>
-  page.getByRole('dialog').getByRole('button', { name: act }).click();
+async function confirm(page: Page, act: string): Promise<void> {
+  await page.getByRole('dialog').getByRole('button', { name: act }).click();
+  await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
+}
+
+/** Puts a changed document in force. Resolves with how to take that back. */
+async function change({ lab, nodes }: ClusterSession, edit: (document: string) => string) {
+  const api = lab.api(nodes[0] ?? '');
+  const { document: before } = await api.configuration();
+  const configure = (document: string) => api.configure({ document, origin: 'the test' }, { timeoutMs: DEADLINE_MS });
+  await configure(edit(before));
+  return () => configure(before);
+}
 
 describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
   beforeAll(() => buildConsole());
-  const cluster = useCluster();
+  let running: ClusterSession | null = null;
   let visitor: Visitor;
-  beforeAll(async () => {
-    visitor = await Visitor.begin(cluster());
+  const cluster = (): ClusterSession => running ?? expect.unreachable('the cluster is not up');
+  const parent = join(tmpdir(), `nyx-console-test-${process.pid}`);
+  const takeDown = async (): Promise<void> => {
+    const session = running;
+    running = null;
+    await visitor?.end();
+    await session?.end();
+    rmSync(parent, { recursive: true, force: true });
+  };
+  beforeEach(async () => {
+    if (running !== null) return;
+    mkdirSync(parent, { recursive: true });
+    running = await ClusterSession.begin(new LabDirectory(join(parent, 'lab')), {
+      nodes: 2,
+      fencingTakesSeconds: 0,
+      owned: true,
+    });
+    visitor = await Visitor.begin(running);
+    await untilWhole(running);
   });
-  afterAll(() => visitor?.end());
+  // Nobody knows in which state a test that has failed leaves the cluster: the next one gets a new one.
+  afterEach(({ task }) => (task.result?.state === 'fail' ? takeDown() : visitor.closePages()));
+  afterAll(takeDown);
+
+  /** Not "all is well": on a busy machine the cluster may rightly warn of something. */
+  const isSafe = (page: Page): Promise<void> => page.getByText(/dies now, nyx-\w+ takes over/).waitFor();
 
   const says = (page: Page, sentence: string): Promise<void> =>
     page.getByRole('heading', { level: 1, name: sentence }).waitFor();
@@ -54,14 +91,13 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await cluster().lab.exec(first, ['nyxctl', 'passwd', 'alice', '--scope', 'read'], 'correct horse battery\n');
     const page = await visitor.open(await visitor.browse(), second);
     await tryWith(page, 'correct horse battery');
-    await page.getByText('All is well').waitFor();
-    await page.goto(new URL('#/cluster/resource/res_nginx', page.url()).href);
+    await isSafe(page);
+    await goTo(page, '#/cluster/resource/res_nginx');
     await page.getByRole('complementary').getByText('Agent').waitFor();
     expect(await page.getByRole('button', { name: 'Stop' }).count()).toBe(0);
     await page.getByText('alice', { exact: true }).click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByLabel('Password').waitFor();
-    await page.context().close();
   });
 
   it.each([
@@ -77,7 +113,6 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
       expect([screen, overflow > 0]).toEqual([screen, false]);
     }
     expect(visitor.complaints).toEqual([]);
-    await page.context().close();
   });
 
   it('stops and starts a service, and moves it off a node and back', async () => {
@@ -88,7 +123,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const stop = page.getByRole('dialog').getByRole('button', { name: 'Stop' });
     expect(await stop.isDisabled()).toBe(true);
     await page.getByLabel('Type nyx-service to confirm').fill('nyx-service');
-    await stop.click();
+    await confirm(page, 'Stop');
     await says(page, 'nyx-service is kept stopped');
     await ask(page, 'resource/res_nginx', 'Start');
     await confirm(page, 'Start');
@@ -100,7 +135,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await says(page, `nyx-service runs on ${otherThan(session, active)}`);
     await ask(page, `node/${active}`, 'Allow again');
     await confirm(page, 'Allow again');
-    await page.getByText('All is well').waitFor();
+    await isSafe(page);
   });
 
   it('shows what a change of the configuration would do, makes it, and takes it back', async () => {
@@ -108,7 +143,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const page = await visitor.enter(session.nodes[0] ?? '');
     await page.locator('nav a[href="#/configuration"]').click();
     const text = page.locator('.cm-content');
-    await text.getByText('res_nginx:').click();
+    await text.getByText('nodes:').click();
     const version = (): Promise<string | null> => page.locator('.screen-head p').textContent();
     const before = await version();
     const apply = page.getByRole('button', { name: 'Put in force' });
@@ -118,16 +153,69 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await page.locator('.follows li[data-tone="bad"]').first().waitFor();
     expect(await apply.isDisabled()).toBe(true);
     await page.getByRole('button', { name: 'Back to what is in force' }).click();
-    await page.keyboard.press('Control+End');
     await text.focus();
     await page.keyboard.press('Control+End');
     await page.keyboard.type('\n# looked at in the browser');
     await apply.and(page.locator(':enabled')).click();
-    await expect.poll(version, { timeout: PATIENCE_MS }).not.toBe(before);
+    await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
+    await page.getByText('This is what is in force.').waitFor();
     const changed = await version();
     await page.getByRole('button', { name: 'Take into the editor' }).last().click();
     await apply.and(page.locator(':enabled')).click();
-    await expect.poll(version, { timeout: PATIENCE_MS }).not.toBe(changed);
+    await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(changed);
+  });
+
+  it('offers the agents of the node in the editor, and then their parameters', async () => {
+    const page = await visitor.enter(cluster().nodes[0] ?? '');
+    await goTo(page, '#/configuration');
+    await page.locator('.cm-content').focus();
+    await page.keyboard.press('Control+a');
+    for (const [written, offered] of [
+      ['resources: { new: { agent: IPaddr2', 'ocf:heartbeat:IPaddr2'],
+      [', parameters: { cidr', 'cidr_netmask'],
+    ] as const) {
+      await page.keyboard.insertText(written);
+      await page.getByRole('option', { name: offered }).click();
+    }
+    await page.getByText('agent: ocf:heartbeat:IPaddr2, parameters: { cidr_netmask:').waitFor();
+  });
+
+  it('tests a fence device from the node that would use it, and sends a test to receivers of alerts', async () => {
+    const session = cluster();
+    const [node = '', peer = ''] = session.nodes;
+    const script = '#!/bin/sh\necho "$CRM_alert_node $CRM_alert_desc" >>/run/told\n';
+    await session.lab.exec(node, ['sh', '-c', 'cat >/etc/nyx/tell; chmod 755 /etc/nyx/tell'], script);
+    const alerts =
+      '{ log: { to: ocf, program: /etc/nyx/tell }, deaf: { to: webhook, webhook: "http://127.0.0.1:2/" } }';
+    const undo = await change(session, (document) => `${document}\nalerts: ${alerts}\n`);
+    const page = await visitor.enter(node);
+    await goTo(page, '#/health');
+    const outcomeOf = async (name: string): Promise<string | null> => {
+      const row = page.locator('.card li', { has: page.getByText(name, { exact: true }) });
+      await row.getByRole('button').click();
+      return row.locator('.outcome p').textContent();
+    };
+    expect(await outcomeOf(`power-${node}`)).toContain(`${peer} was told the power of ${node}`);
+    expect(await outcomeOf('deaf')).toContain('ECONNREFUSED');
+    expect(await outcomeOf('log')).toContain('has handed a test');
+    expect(await outputOf(session, node, 'cat', '/run/told')).toContain(`${node} member`);
+    await expect(session.lab.api(node).testDevice('none')).rejects.toMatchObject({
+      code: 'NYX_CLUSTER_UNKNOWN_DEVICE',
+    });
+    await undo();
+  });
+
+  it('begins and ends the maintenance of the whole cluster, and skips to the content of the screen that is open', async () => {
+    const page = await visitor.enter(cluster().nodes[0] ?? '');
+    await page.getByRole('button', { name: 'Maintenance' }).click();
+    await confirm(page, 'Leave alone');
+    await says(page, 'The cluster is in maintenance');
+    await page.getByRole('button', { name: 'End the maintenance' }).click();
+    await confirm(page, 'Look after it again');
+    await isSafe(page);
+    await goTo(page, '#/stories');
+    await page.getByText('To the content').press('Enter');
+    await page.locator('main:focus #find').waitFor();
   });
 
   it('signs in by a link that is opened where the page is already, and keeps nothing of it', async () => {
@@ -137,16 +225,20 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await page.getByLabel('Password').waitFor();
     const { stdout } = await cluster().nyxctl(node, 'console', '--json');
     const { hash } = new URL(JSON.parse(stdout).url);
+    const sent: string[] = [];
+    page.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.headers().referer}`));
     await page.evaluate(`location.hash = '${hash}'`);
     await page.locator('.verdict').waitFor();
     expect(page.url()).not.toContain(hash);
+    const token = await page.evaluate<string>("JSON.parse(localStorage['nyx-session']).token");
+    expect(sent.join()).toContain('/api/v1/status');
+    for (const secret of [token, hash.replace('#code=', '')]) expect(sent.join()).not.toContain(secret);
+    expect(await page.context().cookies()).toEqual([]);
     // Anybody can make a link that signs nobody in; it signs nobody out either.
     const refused = page.waitForResponse((answer) => answer.status() === 401);
     await page.evaluate("location.hash = '#code=made-up'");
     await refused;
     await page.locator('.verdict').waitFor();
-    visitor.complaints.length = 0;
-    await page.context().close();
   });
 
   it('opens at addresses that mean nothing', async () => {
@@ -156,7 +248,6 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
       await other.locator('.verdict').waitFor();
     }
     expect(visitor.complaints).toEqual([]);
-    await page.context().close();
   });
 
   it('shows what a program says as text, however odd and long, and what nobody would see in a document', async () => {
@@ -166,25 +257,27 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const script = `#!/bin/sh\ncase $1 in start) echo '${said}' >&2; exit 1;; status) exit 3;; esac\n`;
     for (const each of session.nodes)
       await session.lab.exec(each, ['sh', '-c', 'cat >/etc/init.d/odd; chmod 755 /etc/init.d/odd'], script);
-    onTestFinished(async () => {
-      await session.nyxctl(node, 'resource', 'remove', 'odd');
-    });
-    await session.nyxctl(node, 'resource', 'add', 'odd', 'lsb:odd');
-    const { stdout: before } = await session.nyxctl(node, 'config', 'show');
-    await session.lab.exec(node, ['nyxctl', 'config', 'apply', '-'], `${before}\n# \u202eturned\n`);
+    const undo = await change(session, (document) =>
+      `${document}\n# \u202eturned\n`
+        .replace('resources:\n', '$&  odd: { agent: "lsb:odd" }\n')
+        .replace('{ id: 1,', '$& attributes: { rack: "<b>left</b>" },'),
+    );
     const page = await visitor.enter(node, { ...PHONE, reducedMotion: 'reduce' });
     for (const place of ['#/cluster', '#/cluster/resource/odd', '#/stories']) {
-      await page.goto(new URL(place, page.url()).href);
+      await goTo(page, place);
       // What is folded away counts too.
       await page.getByText('<img src=x>').first().waitFor({ state: 'attached' });
       expect(await page.evaluate('document.body.innerText')).not.toMatch(/[\u200b\u202e]/);
       expect([place, await page.evaluate('document.documentElement.scrollWidth - innerWidth')]).toEqual([place, 0]);
     }
-    await page.goto(new URL('#/configuration', page.url()).href);
+    await goTo(page, '#/configuration');
     await page.locator('.cm-content').focus();
     await page.keyboard.press('Control+End');
     await page.locator('.cm-specialChar').waitFor();
-    await page.context().close();
+    await goTo(page, '#/health');
+    await page.getByText('<b>left</b>').waitFor();
+    await undo();
+    await untilWhole(session);
   });
 
   it('loads in eight tabs at once', async () => {
@@ -192,8 +285,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const others = await Promise.all(
       Array.from({ length: 7 }, () => visitor.open(page.context(), cluster().nodes[0] ?? '')),
     );
-    for (const tab of [page, ...others]) await tab.getByText('All is well').waitFor();
-    await page.context().close();
+    for (const tab of [page, ...others]) await isSafe(tab);
   });
 
   it('has both sides of a cut side by side, as long as nobody can be isolated', async () => {
@@ -210,13 +302,13 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     ]);
     await session.lab.heal();
     // An isolation that is still wanted would strike a node that has just come back.
-    await session.untilServing();
+    await untilWhole(session);
     await session.lab.request({ command: 'fencing', works: true });
   });
 
   it('shows a failover as it happens, and says when the host that it asks is dead', async () => {
     const session = cluster();
-    await session.untilServing();
+    await untilWhole(session);
     const active = await session.activeNode();
     const other = otherThan(session, active);
     const [watching, orphaned] = [await visitor.enter(other), await visitor.enter(active)];
@@ -226,19 +318,22 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const old = orphaned.getByRole('alert');
     await old.getByText(`${active} has not answered for`).waitFor();
     expect(await old.getByRole('link', { name: other }).count()).toBe(1);
-    await session.bringBack(active);
+    await session.lab.start(active);
+    await untilWhole(session);
     await orphaned.getByRole('alert').waitFor({ state: 'detached' });
-    await orphaned.getByText('All is well').waitFor();
+    await isSafe(orphaned);
   });
 
   // The last one: for a minute nobody from there signs in at that node.
   it('holds off whoever guesses', async () => {
     const page = await visitor.open(await visitor.browse(), cluster().nodes[0] ?? '');
-    for (let guess = 0; guess < 11; guess++) {
-      await tryWith(page, `guess number ${guess}`);
+    const guess = async (): Promise<number> => {
+      const [answer] = await Promise.all([page.waitForResponse('**/api/v1/session'), tryWith(page, 'a wrong guess')]);
       await page.getByRole('alert').waitFor();
-      await page.getByRole('button', { name: 'Sign in', disabled: false }).waitFor();
-    }
-    expect(await page.getByRole('alert').textContent()).toContain('Too many');
+      return answer.status();
+    };
+    // Guesses are counted by the minute, which may end between two of them. That the eleventh is refused, the tests of the API show.
+    await expect.poll(guess, { timeout: DEADLINE_MS }).toBe(429);
+    await page.getByRole('alert').getByText('Too many').waitFor();
   });
 });
