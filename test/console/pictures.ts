@@ -1,54 +1,138 @@
 /**
- * `pnpm gen:pictures`: runs a cluster in the lab, lets its active node die, and takes the pictures of the console that the documentation shows.
+ * `pnpm gen:pictures`: runs a cluster in the lab, lets its active node die, and takes the pictures of the console that the documentation shows: each
+ * screen in both colours, on a desk and on a phone beside it.
  */
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { BrowserContextOptions, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { withOwnLab } from '../lab/ownership.ts';
-import { Visitor } from './visitor.ts';
+import { goTo, untilWhole, Visitor } from './visitor.ts';
 
 const DIRECTORY = fileURLToPath(new URL('../../docs/console/', import.meta.url));
-const DARK = { colorScheme: 'dark' } as const;
-const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2 } as const;
+const HEIGHT = 900;
+const WIDTHS = [1200, 390];
+const MARGIN = 24;
+const GROUNDS = { light: '#dedde4', dark: '#2b2c3d' } as const;
 
-interface Picture {
-  readonly name: string;
-  readonly screen: string;
-  readonly options: BrowserContextOptions;
-  /** What is there once the screen is. */
-  readonly shows: string;
-  readonly act?: (page: Page) => Promise<void>;
+/** Brings a page to where it shows what its picture is about. */
+type Scene = (page: Page) => Promise<unknown>;
+
+const at =
+  (place: string, shows: string): Scene =>
+  async (page) => {
+    await goTo(page, place);
+    await page.locator(shows).first().waitFor();
+    await page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' });
+  };
+
+const SCENES: Readonly<Record<string, Scene>> = {
+  cluster: at('#/cluster', '.host'),
+  stories: at('#/stories', '.story[open] .tape'),
+  async try(page) {
+    await at('#/try', '.trial')(page);
+    await page.locator('.host:has([data-moves]) button').click();
+    await page.locator('.answer').waitFor();
+  },
+  async configuration(page) {
+    await at('#/configuration', '.cm-content')(page);
+    await page.locator('.cm-content').focus();
+    const line = page.locator('.cm-line', { hasText: 'cidr_netmask' });
+    await line.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    await line.getByText('ip', { exact: true }).click({ position: { x: 1, y: 4 } });
+    await page.keyboard.insertText('iflabel: web, ');
+    await page.locator('.follows li').first().waitFor();
+    await page.keyboard.press('Control+Space');
+    await page.locator('.cm-completionInfo').waitFor();
+  },
+  async health(page) {
+    await at('#/health', '.curve')(page);
+    await page.getByRole('button', { name: 'Test now' }).first().click();
+    await page.locator('.outcome p').waitFor();
+  },
+  panel: at('#/cluster/resource/res_nginx', '.panel section > p:not(.muted)'),
+  async act(page) {
+    await page.getByRole('button', { name: 'Move to' }).click();
+    await page.locator('.consequences').waitFor();
+  },
+};
+
+/** The pages side by side, as a picture that the browser itself packs. */
+async function sideBySide(easel: Page, shots: readonly Buffer[], ground: string): Promise<Buffer> {
+  const images = shots.map(
+    (shot) => `<img style="border-radius:16px" src="data:image/png;base64,${shot.toString('base64')}">`,
+  );
+  await easel.setContent(
+    `<body style="margin:${MARGIN}px;display:flex;gap:${MARGIN}px;background:${ground}">${images.join('')}`,
+  );
+  const devtools = await easel.context().newCDPSession(easel);
+  const { data } = await devtools.send('Page.captureScreenshot', { format: 'webp', quality: 70 });
+  return Buffer.from(data, 'base64');
 }
 
-const PICTURES: readonly Picture[] = [
-  { name: 'cluster', screen: 'cluster', options: {}, shows: '.host' },
-  { name: 'cluster-dark', screen: 'cluster', options: DARK, shows: '.host' },
-  { name: 'cluster-phone', screen: 'cluster', options: PHONE, shows: '.host' },
-  { name: 'stories', screen: 'stories', options: {}, shows: 'details[open] .tape' },
-  {
-    name: 'try',
-    screen: 'try',
-    options: DARK,
-    shows: '.trial td[data-tone="good"]',
-    act: async (page) => {
-      await page.locator('.trial th button').nth(1).click();
-      await page.locator('.answer').waitFor();
-    },
-  },
-  { name: 'configuration', screen: 'configuration', options: {}, shows: '.cm-content' },
-  { name: 'health', screen: 'health', options: DARK, shows: '.facts' },
-];
+async function take(easel: Page, pages: readonly Page[], name: string, scene: Scene): Promise<void> {
+  for (const page of pages) await scene(page);
+  for (const colorScheme of ['light', 'dark'] as const) {
+    const shots = pages.map(async (page) => {
+      await page.emulateMedia({ colorScheme });
+      await page.mouse.move(0, 0);
+      await page.evaluate('scrollTo(0, 0)');
+      return page.screenshot();
+    });
+    const picture = await sideBySide(easel, await Promise.all(shots), GROUNDS[colorScheme]);
+    writeFileSync(`${DIRECTORY}${name}-${colorScheme}.webp`, picture);
+  }
+}
 
-async function take(visitor: Visitor, node: string, { name, screen, options, shows, act }: Picture): Promise<void> {
-  const page = await visitor.enter(node, { ...options, reducedMotion: 'reduce' });
-  await page.goto(new URL(`#/${screen}`, page.url()).href);
-  await page.locator(shows).first().waitFor();
-  await act?.(page);
-  await page.screenshot({ path: `${DIRECTORY}${name}.png` });
-  await page.context().close();
+/** Gives the cluster a past: a failover, and what people have set up. */
+async function liveThrough(session: ClusterSession): Promise<void> {
+  await untilWhole(session);
+  const active = await session.activeNode();
+  await session.nyxctl(active, 'node', 'set', active, 'attributes.rack=left');
+  await session.nyxctl(active, 'token', 'create', 'prometheus');
+  const { stdout: document } = await session.nyxctl(active, 'config', 'show');
+  const alerts = 'alerts:\n  chat: { to: mattermost, webhook: { secret: mattermost } }\n';
+  await session.lab.exec(active, ['nyxctl', 'config', 'apply', '-'], document + alerts);
+  await session.lab.kill(active);
+  // The story of an outage is whole once it is known how long clients were without.
+  await waitFor('the end of the outage', DEADLINE_MS, async () =>
+    (await session.eventsAfter(0)).some(({ kind }) => kind === 'service-back'),
+  );
+  await session.lab.start(active);
+  await untilWhole(session);
+}
+
+async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void> {
+  const viewport = { width: WIDTHS.reduce((sum, width) => sum + width + MARGIN, MARGIN), height: HEIGHT + 2 * MARGIN };
+  const easel = await (await visitor.browse({ viewport })).newPage();
+  const active = await session.activeNode();
+  const other = session.nodes.find((node) => node !== active) ?? '';
+  const enter = async (node: string, locale = 'en-GB'): Promise<readonly Page[]> => {
+    const entered: Page[] = [];
+    for (const width of WIDTHS) {
+      entered.push(await visitor.enter(node, { viewport: { width, height: HEIGHT }, reducedMotion: 'reduce', locale }));
+    }
+    return entered;
+  };
+  const pages = await enter(other);
+  for (const [name, scene] of Object.entries(SCENES)) await take(easel, pages, name, scene);
+  for (const page of pages) await page.getByRole('button', { name: 'Cancel' }).click();
+  const japanese = await enter(other, 'ja');
+  await take(easel, japanese, 'japanese', at('#/health', '.curve'));
+  for (const page of japanese) await page.close();
+  const orphans = await enter(active);
+  // Without power control the outage lasts, and can be looked at.
+  await session.lab.request({ command: 'fencing', works: false });
+  await session.lab.kill(active);
+  await take(easel, pages, 'outage', at('#/cluster', '.clock'));
+  await take(easel, orphans, 'old', (page) => page.locator('.old').waitFor());
+  await take(easel, pages, 'sign-in', async (page) => {
+    await page.locator('.own summary').click();
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
+    await page.getByLabel('Password').waitFor();
+  });
 }
 
 await buildConsole();
@@ -57,18 +141,8 @@ await withOwnLab('pictures', async (directory) => {
   const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
   const visitor = await Visitor.begin(session);
   try {
-    await session.untilServing();
-    const active = await session.activeNode();
-    await session.lab.kill(active);
-    await session.untilStatus('the service on the other node', DEADLINE_MS, ({ resources }) =>
-      resources.every(({ state, node }) => state === 'started' && node !== active),
-    );
-    await session.bringBack(active);
-    // The story of an outage is whole once it is known how long clients were without.
-    const isOver = async (): Promise<boolean> =>
-      (await session.eventsAfter(0)).some(({ kind }) => kind === 'service-back');
-    await waitFor('the end of the outage', DEADLINE_MS, isOver);
-    for (const picture of PICTURES) await take(visitor, session.nodes[0] ?? '', picture);
+    await liveThrough(session);
+    await takeAll(session, visitor);
   } finally {
     await visitor.end();
     await session.end();

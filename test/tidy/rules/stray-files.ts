@@ -17,7 +17,7 @@ const TOP: readonly RegExp[] = [
 
 const PLACES: readonly RegExp[] = [
   ...TOP,
-  /^docs\/.+\.(md|json|svg|txt|png)$/,
+  /^docs\/.+\.(md|json|svg|txt|png|webp)$/,
   /^deploy\/.+$/,
   /^packages\/[^/]+\/(package|tsconfig)\.json$/,
   /^packages\/[^/]+\/README\.md$/,
