@@ -40,6 +40,8 @@ const SCENES: Readonly<Record<string, Scene>> = {
     await at('#/configuration', '.cm-content')(page);
     await page.locator('.cm-content').focus();
     const line = page.locator('.cm-line', { hasText: 'cidr_netmask' });
+    // The editor draws only the lines near those that are seen.
+    for (let step = 0; step < 10 && (await line.count()) === 0; step++) await page.keyboard.press('PageDown');
     await line.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await line.getByText('ip', { exact: true }).click({ position: { x: 1, y: 4 } });
     await page.keyboard.insertText('iflabel: web, ');
