@@ -280,6 +280,13 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await untilWhole(session);
   });
 
+  it('looks old where the node falls silent after the first picture', async () => {
+    const page = await visitor.enter(cluster().nodes[0] ?? '');
+    await page.route(/\/api\/v1\/live/, (route) => route.abort());
+    await page.reload();
+    await page.getByRole('alert').getByText('has not answered for').waitFor();
+  });
+
   it('loads in eight tabs at once', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     const others = await Promise.all(

@@ -59,7 +59,11 @@ function append(entries: readonly JournalEntry[]): void {
 }
 
 async function follow(signal: AbortSignal): Promise<void> {
-  picture.value ??= await get<StatusView>('status', signal);
+  if (picture.value === null) {
+    picture.value = await get<StatusView>('status', signal);
+    // It grows old from now on, also where no stream ever follows.
+    heard(picture.value.at);
+  }
   const after = journal.value.at(-1)?.seq ?? Math.max(0, picture.value.lastEvent - ENTRIES_AT_FIRST);
   hasOlder.value ||= journal.value.length === 0 && after > 0;
   const { body } = await send('GET', `live?after=${after}`, undefined, signal);
