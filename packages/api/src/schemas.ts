@@ -190,6 +190,16 @@ export interface PeerView {
   reason: string | null;
 }
 
+export const ClusterSample = Type.Object(
+  {
+    nodesOnline: Type.Integer({ minimum: 0 }),
+    resourcesStarted: Type.Integer({ minimum: 0 }),
+    failures: Type.Integer({ minimum: 0, description: 'Failed operations that were remembered.' }),
+  },
+  { $id: 'ClusterSample', additionalProperties: false },
+);
+export type ClusterSample = Static<typeof ClusterSample>;
+
 export const LinkTrend = Type.Object(
   {
     peer: Type.String(),

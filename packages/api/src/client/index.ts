@@ -1,6 +1,7 @@
 export { type Invitation, parseInvitation } from '../invitation.ts';
 export type {
   CertificateView,
+  ClusterSample,
   CommandAnswer,
   ConfigurationInForce,
   CreatedInvitation,

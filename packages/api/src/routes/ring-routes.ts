@@ -1,26 +1,6 @@
 /** `ring`: the ring of the answering node, its status and what an operator may ask of it. */
 import { Type } from 'typebox';
-import { LinkTrends, SAMPLE_EVERY_MS } from '../server/link-trends.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
-
-/** `ring/trends`: an hour of each link, from the start of the API on. */
-export const trendRoutes: RoutePlugin = async (app, { service }) => {
-  const trends = new LinkTrends();
-  const sampling = setInterval(() => trends.take(service.status()), SAMPLE_EVERY_MS).unref();
-  app.addHook('onClose', async () => clearInterval(sampling));
-  app.get(
-    '/ring/trends',
-    {
-      schema: {
-        operationId: 'getLinkTrends',
-        summary: 'How the links of the answering node have been for the last hour',
-        tags: ['ring'],
-        response: { 200: Type.Array(Type.Ref('LinkTrend')) },
-      },
-    },
-    async () => trends.all(),
-  );
-};
 
 export const ringRoutes: RoutePlugin = async (app, { service }) => {
   app.get(

@@ -19,13 +19,14 @@ import { attributeRoutes, nodeRoutes } from '../routes/node-routes.ts';
 import { recoveryRoutes } from '../routes/recovery-routes.ts';
 import { rehearsalRoutes } from '../routes/rehearsal-routes.ts';
 import { resourceRoutes } from '../routes/resource-routes.ts';
-import { ringRoutes, trendRoutes } from '../routes/ring-routes.ts';
+import { ringRoutes } from '../routes/ring-routes.ts';
 import { rootRoutes } from '../routes/root-routes.ts';
 import { sessionRoutes } from '../routes/session-routes.ts';
 import { simulationRoutes } from '../routes/simulation-routes.ts';
 import { statusRoutes } from '../routes/status-routes.ts';
 import { ticketRoutes } from '../routes/ticket-routes.ts';
 import { tokenRoutes } from '../routes/token-routes.ts';
+import { trendRoutes } from '../routes/trend-routes.ts';
 import { userRoutes } from '../routes/user-routes.ts';
 import { viewRoutes } from '../routes/view-routes.ts';
 import * as schemas from '../schemas.ts';
@@ -98,6 +99,7 @@ const SHARED_SCHEMAS = [
   contract.NodeFiles,
   schemas.CertificateView,
   schemas.PeerView,
+  schemas.ClusterSample,
   schemas.LinkTrend,
   schemas.NotedAttribute,
   schemas.Health,

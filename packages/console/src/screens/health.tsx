@@ -1,5 +1,5 @@
 /** What the cluster stands on: ring, links, fence devices, alerts, hosts, and who may get in. */
-import type { CertificateView, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
+import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
 import type { RingOperations, StatusView, User } from '@nyx/crm/contract';
 import { minuteMs } from '../live.ts';
 import { Card, CardRow } from '../parts/card.tsx';
@@ -42,6 +42,27 @@ function Links({ ring }: { readonly ring: Ring | null }) {
                 <small>{caption}</small>
               </div>
             )}
+          </CardRow>
+        );
+      })}
+    </Card>
+  );
+}
+
+const METRICS = ['nodesOnline', 'resourcesStarted', 'failures'] as const;
+
+function Metrics() {
+  const t = texts().health;
+  const samples = useLatest<readonly ClusterSample[]>('status/trends', TREND_STEP_MS) ?? [];
+  if (samples.length === 0) return null;
+  return (
+    <Card title={t.lately(duration(samples.length * TREND_STEP_MS))} command="/metrics" empty="">
+      {METRICS.map((metric) => {
+        const values = samples.map((sample) => sample[metric]);
+        return (
+          <CardRow key={metric} name={t.metrics[metric]}>
+            <b>{values.at(-1)}</b>
+            {highest(values) === 0 ? null : <Curve label={t.metrics[metric]} values={values} top={highest(values)} />}
           </CardRow>
         );
       })}
@@ -145,6 +166,7 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
           <HostCard />
         </div>
         <div>
+          <Metrics />
           <Stalls ring={ring} />
           <Attributes />
           {session.value?.scope === 'admin' ? <Access /> : null}

@@ -217,6 +217,8 @@ export const english = {
     down: 'down',
     lasting: (state: string, time: string) => `${state} for ${time}`,
     flaps: (count: number): string => ['never lost', 'lost once'][count] ?? `lost ${count} times`,
+    lately: (time: string) => `The last ${time}`,
+    metrics: { nodesOnline: 'Nodes online', resourcesStarted: 'Resources started', failures: 'Failures remembered' },
     trend: (time: string, top: string) => `Round trips of the last ${time}, at most ${top}`,
     fencing: 'Fence devices',
     noDevices: 'None: no device could isolate a node.',

@@ -219,6 +219,12 @@ export const japanese: Wording = {
     down: '切断',
     lasting: (state, time) => `${state}から ${time}`,
     flaps: (count) => `切断 ${count} 回`,
+    lately: (time) => `過去 ${time}`,
+    metrics: {
+      nodesOnline: 'オンラインのノード',
+      resourcesStarted: '稼働中のリソース',
+      failures: '記録されている障害',
+    },
     trend: (time, top) => `過去 ${time} の往復時間（最大 ${top}）`,
     fencing: '隔離装置',
     noDevices: 'ノードを隔離できる装置がありません。',

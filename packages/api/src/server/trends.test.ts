@@ -1,10 +1,20 @@
 import type { LinkStatus } from '@nyx/crm/contract';
 import { expect, it } from 'vitest';
-import { LinkTrends } from './link-trends.ts';
+import { LinkTrends, withSample } from './trends.ts';
 
 const link = (number: number, roundTripUs: number, state: LinkStatus['state'] = 'up') =>
   ({ peer: 'beta', link: number, roundTripUs, state }) as LinkStatus;
 const seen = (...links: LinkStatus[]) => ({ nodes: [{ links }] }) as never;
+
+it('keeps an hour of what was online, started and failed', () => {
+  const status = {
+    nodes: [{ state: 'online' }, { state: 'lost' }],
+    resources: [{ state: 'started' }, { state: 'started' }, { state: 'blocked' }],
+    failures: [],
+  } as never;
+  const hour = Array.from({ length: 360 }, (_, failures) => ({ nodesOnline: 2, resourcesStarted: 3, failures }));
+  expect(withSample(hour, status)).toEqual([...hour.slice(1), { nodesOnline: 1, resourcesStarted: 2, failures: 0 }]);
+});
 
 it('keeps an hour of each link, with gaps where it was down or not there', () => {
   const trends = new LinkTrends();

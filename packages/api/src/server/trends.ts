@@ -1,9 +1,22 @@
-/** How the links of this node have been for the last hour, for curves. What is older is the business of who collects metrics. */
+/** How the cluster and the links of this node have been for the last hour, for curves. What is older is the business of who collects metrics. */
 import type { StatusView } from '@nyx/crm/contract';
-import type { LinkTrend } from '../schemas.ts';
+import type { ClusterSample, LinkTrend } from '../schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;
 const SAMPLES_MAX = 360;
+
+/** The last hour of `samples`, the oldest first, with the cluster as it is now at its end. */
+export function withSample(
+  samples: readonly ClusterSample[],
+  { nodes, resources, failures }: StatusView,
+): ClusterSample[] {
+  const now = {
+    nodesOnline: nodes.filter(({ state }) => state === 'online').length,
+    resourcesStarted: resources.filter(({ state }) => state === 'started').length,
+    failures: failures.length,
+  };
+  return [...samples, now].slice(-SAMPLES_MAX);
+}
 
 export class LinkTrends {
   readonly #links = new Map<string, { peer: string; link: number; roundTripUs: (number | null)[] }>();

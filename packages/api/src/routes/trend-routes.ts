@@ -1,0 +1,41 @@
+/** `status/trends` and `ring/trends`: the last hour, from the start of the API on. */
+import { Type } from 'typebox';
+import type { ClusterSample } from '../schemas.ts';
+import type { RoutePlugin } from '../server/route-options.ts';
+import { LinkTrends, SAMPLE_EVERY_MS, withSample } from '../server/trends.ts';
+
+export const trendRoutes: RoutePlugin = async (app, { service }) => {
+  const trends = new LinkTrends();
+  let samples: ClusterSample[] = [];
+  const sampling = setInterval(() => {
+    const status = service.status();
+    trends.take(status);
+    samples = withSample(samples, status);
+  }, SAMPLE_EVERY_MS).unref();
+  app.addHook('onClose', async () => clearInterval(sampling));
+  app.get(
+    '/status/trends',
+    {
+      schema: {
+        operationId: 'getClusterTrends',
+        summary: 'How the cluster has been for the last hour',
+        description: 'A sample every ten seconds, the oldest first.',
+        tags: ['status'],
+        response: { 200: Type.Array(Type.Ref('ClusterSample')) },
+      },
+    },
+    async () => samples,
+  );
+  app.get(
+    '/ring/trends',
+    {
+      schema: {
+        operationId: 'getLinkTrends',
+        summary: 'How the links of the answering node have been for the last hour',
+        tags: ['ring'],
+        response: { 200: Type.Array(Type.Ref('LinkTrend')) },
+      },
+    },
+    async () => trends.all(),
+  );
+};
