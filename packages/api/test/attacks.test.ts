@@ -58,6 +58,14 @@ it.each(['/../lib/tokens.json', '/assets/..%2f..%2flib/tokens.json'])('%s is no 
   expect((await ask('GET', path)).status).toBe(401);
 });
 
+it.each([
+  ['get', '/api/v1/status'],
+  ['Put', '/api/v1/session/password'],
+])('%s %s is not handed on, since neither revocations nor the limit of guesses would know it', async (method, path) => {
+  const { status, body } = await ask(method, path, { authorization: `Bearer ${token}` });
+  expect([status, JSON.parse(body).detail]).toEqual([400, 'The method must be written in capitals.']);
+});
+
 it('a token in an address or a cookie lets nobody in, and is repeated in no answer and no log', async () => {
   const answers = [
     await ask('GET', `/api/v1/status?access_token=${token}`),

@@ -120,7 +120,10 @@ export class Exchanges {
   }
 
   #begin(request: IncomingMessage, response: ServerResponse): Exchange {
-    const { socket, url = '' } = request;
+    const { socket, url = '', method = '' } = request;
+    // HTTP/2 lets `put` through, and Node would hand it on as `PUT`: the manager must be asked what the guard has judged.
+    if (method !== method.toUpperCase())
+      throw new NyxError('NYX_API_INVALID_REQUEST', 'The method must be written in capitals.');
     if (/[^\x21-\x7e]/.test(url))
       throw new NyxError('NYX_API_INVALID_REQUEST', 'The path has characters that no URL has.');
     const token = this.#guard.admit(request);
