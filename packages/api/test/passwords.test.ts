@@ -32,3 +32,9 @@ it('are refused where too many wait, and made again once these are done', async 
   for (const { reason } of refused) expect(reason).toMatchObject({ code: 'NYX_API_SIGN_IN_BUSY' });
   expect(await Promise.all(Array.from({ length: 18 }, () => passwords.matches('guess', null)))).not.toContain(true);
 });
+
+it('are made of a new password however many guesses wait', async () => {
+  const guesses = Promise.allSettled(Array.from({ length: 30 }, () => passwords.matches('guess', null)));
+  await expect(passwords.digestOf('correct horse')).resolves.toContain('$argon2id$');
+  await guesses;
+});

@@ -2,7 +2,7 @@
  * Passwords as they are kept: digests by Argon2id, written as PHC strings, so that each says how it was made.
  *
  * A digest takes 19 MiB and some 20 ms of a processor. They are made beside the thread that decides, two at a time, and whoever would have
- * to wait for long is sent away: so no number of sign-ins keeps the manager from its work.
+ * to wait for long to sign in is sent away: so no number of sign-ins keeps the manager from its work.
  */
 import { argon2, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
@@ -38,7 +38,7 @@ export class Passwords {
     this.#random = random;
   }
 
-  /** The digest to be kept, with a salt of its own. Rejects with `NYX_API_SIGN_IN_BUSY` where too many wait. */
+  /** The digest to be kept, with a salt of its own. It is never refused: guessers must not keep a password from being changed. */
   digestOf(password: string): Promise<string> {
     const salt = this.#random.bytes(SALT_BYTES);
     return this.#inTurn(async () => {
@@ -52,8 +52,12 @@ export class Passwords {
     });
   }
 
-  /** Whether `kept` is a digest of the password. Takes as long where it is null, and is false then. Rejects as {@link digestOf}. */
-  matches(password: string, kept: string | null): Promise<boolean> {
+  /** Whether `kept` is a digest of the password. Takes as long where it is null, and is false then. Rejects with `NYX_API_SIGN_IN_BUSY` where too many wait. */
+  async matches(password: string, kept: string | null): Promise<boolean> {
+    if (this.#waiting.length >= WAITING_MAX) {
+      const detail = 'Too many people sign in at this moment.';
+      throw new NyxError('NYX_API_SIGN_IN_BUSY', detail, { data: { retryAfterS: 1 } });
+    }
     const [, memory, passes, parallelism, salt = '', wanted = ''] = FORM.exec(kept ?? NOBODY) ?? [];
     const expected = Buffer.from(wanted, 'base64');
     return this.#inTurn(async () => {
@@ -71,7 +75,7 @@ export class Passwords {
 
   async #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     if (this.#running < AT_ONCE_MAX) this.#running += 1;
-    else await this.#turn();
+    else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
       return await work();
     } finally {
@@ -79,14 +83,5 @@ export class Passwords {
       if (next) next();
       else this.#running -= 1;
     }
-  }
-
-  /** Resolves when the place of somebody else is free. */
-  #turn(): Promise<void> {
-    if (this.#waiting.length >= WAITING_MAX) {
-      const detail = 'Too many people sign in at this moment.';
-      throw new NyxError('NYX_API_SIGN_IN_BUSY', detail, { data: { retryAfterS: 1 } });
-    }
-    return new Promise((resolve) => this.#waiting.push(resolve));
   }
 }
