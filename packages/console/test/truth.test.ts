@@ -6,6 +6,7 @@ import { entry, failover, picture, resource } from './pictures.ts';
 
 const AWAY = [resource('disk'), resource('web', { state: 'unknown' })];
 const STOPPED = [resource('disk', { state: 'stopped', node: null }), resource('web', { state: 'stopped', node: null })];
+const UNWATCHED = resource('disk', { state: 'maintenance' });
 const hold = (kind: 'stop' | 'maintenance', name: string | null): StatusView['holds'][number] => ({
   kind,
   node: null,
@@ -30,6 +31,8 @@ it.each<[string, Partial<StatusView>, string, string]>([
   ['what people have stopped', { resources: STOPPED, holds: [hold('stop', 'shop')] }, 'stopped', 'warn'],
   ['what stopped by itself', { resources: STOPPED }, 'down', 'bad'],
   ['maintenance of everything', { holds: [hold('maintenance', null)] }, 'left-alone', 'warn'],
+  ['a service that nobody watches', { resources: [UNWATCHED] }, 'unwatched', 'warn'],
+  ['a failure beside it', { resources: [UNWATCHED, resource('web', { state: 'failed' })] }, 'down', 'bad'],
   ['a lost quorum, whatever runs', { quorum: { ...picture().quorum, quorate: false } }, 'apart', 'bad'],
   ['no resources', { resources: [] }, 'empty', 'good'],
 ])('%s', (_, change, type, tone) => {

@@ -18,9 +18,9 @@ const isStopped = ({ holds }: StatusView, { id, group }: ResourceStatus): boolea
 
 function stateOf(status: StatusView, members: readonly ResourceStatus[]): Service['state'] {
   if (members.every(({ state }) => state === 'started')) return 'running';
-  if (members.some(({ state }) => state === 'maintenance')) return 'left-alone';
-  const missing = members.filter(({ state }) => state !== 'started');
-  if (missing.every((member) => isStopped(status, member) && member.state === 'stopped')) return 'stopped';
+  const missing = members.filter(({ state }) => state !== 'started' && state !== 'maintenance');
+  if (missing.every((member) => isStopped(status, member) && member.state === 'stopped'))
+    return members.some(({ state }) => state === 'maintenance') ? 'left-alone' : 'stopped';
   return missing.some(({ state }) => state === 'starting' || state === 'stopping') ? 'changing' : 'down';
 }
 

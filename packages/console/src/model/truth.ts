@@ -12,7 +12,7 @@ export type Truth =
       readonly sinceMs: number | null;
     }
   | { readonly type: 'apart'; readonly tone: 'warn' | 'bad'; readonly reason: string }
-  | { readonly type: 'stopped'; readonly tone: 'warn'; readonly services: readonly Service[] }
+  | { readonly type: 'stopped' | 'unwatched'; readonly tone: 'warn'; readonly services: readonly Service[] }
   | { readonly type: 'left-alone'; readonly tone: 'warn' }
   | { readonly type: 'empty'; readonly tone: 'good' };
 
@@ -56,6 +56,8 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
     return { type: 'left-alone', tone: 'warn' };
   }
   if (services.length === 0) return { type: 'empty', tone: 'good' };
+  const unwatched = services.filter(({ state }) => state === 'left-alone');
+  if (unwatched.length > 0) return { type: 'unwatched', tone: 'warn', services: unwatched };
   const running = services.filter(({ state }) => state !== 'stopped');
   if (running.length === 0) return { type: 'stopped', tone: 'warn', services };
   const isSafe = nodes.every(({ state }) => state === 'online') && status.takeoverGaps?.length === 0;

@@ -24,7 +24,8 @@ function Headline({ truth }: { readonly truth: Truth }) {
     case 'left-alone':
       return <h1>{t.leftAlone}</h1>;
     case 'stopped':
-      return <h1>{t.stopped(truth.services.map(({ id }) => id))}</h1>;
+    case 'unwatched':
+      return <h1>{t[truth.type](truth.services.map(({ id }) => id))}</h1>;
     case 'empty':
       return <h1>{t.empty}</h1>;
     case 'down': {
@@ -142,7 +143,7 @@ export function ClusterScreen({ status }: { readonly status: StatusView }) {
   return (
     <>
       <section class="verdict" data-tone={truth.tone} aria-live="polite">
-        <p class="mood">{t.truth[truth.type === 'stopped' || truth.type === 'left-alone' ? 'held' : truth.tone]}</p>
+        <p class="mood">{t.truth[['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? 'held' : truth.tone]}</p>
         <Headline truth={truth} />
         <Detail status={status} truth={truth} />
         {truth.type === 'apart' || (truth.type === 'down' && !isAlone) ? null : (

@@ -48,6 +48,8 @@ export const english = {
     down: (services: readonly string[]) => `${list(services)} ${services.length === 1 ? 'is' : 'are'} not running`,
     moving: (services: readonly string[]) => `${list(services)} ${services.length === 1 ? 'is' : 'are'} on the way`,
     stopped: (services: readonly string[]) => `${list(services)} ${services.length === 1 ? 'is' : 'are'} kept stopped`,
+    unwatched: (services: readonly string[]) =>
+      `${list(services)} ${services.length === 1 ? 'is' : 'are'} in maintenance`,
     apart: 'This node cannot speak for the cluster',
     leftAlone: 'The cluster is in maintenance: nobody looks after anything',
     empty: 'No service is configured',

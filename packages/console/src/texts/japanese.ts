@@ -48,6 +48,7 @@ export const japanese: Wording = {
     down: (services) => `${list(services)} が停止しています`,
     moving: (services) => `${list(services)} を起動しています`,
     stopped: (services) => `${list(services)} は停止されています`,
+    unwatched: (services) => `${list(services)} はメンテナンス中です`,
     apart: 'このノードはクラスタ全体の状態を答えられません',
     leftAlone: 'クラスタはメンテナンス中で、何も監視されていません',
     empty: 'サービスが設定されていません',
