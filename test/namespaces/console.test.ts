@@ -246,6 +246,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     for (const place of ['#/%', '#/cluster/node/%E0%A4%A', '#/nowhere/node/nobody']) {
       const other = await visitor.open(page.context(), cluster().nodes[0] ?? '', place);
       await other.locator('.verdict').waitFor();
+      expect(await other.locator('#panel-title').count()).toBe(0);
     }
     expect(visitor.complaints).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { followCluster, picture, silentS } from './live.ts';
 import { ActDialog } from './parts/act-dialog.tsx';
 import { Keys } from './parts/keys.tsx';
 import { Old } from './parts/old.tsx';
-import { Panel } from './parts/panel.tsx';
+import { openPanelOf, Panel } from './parts/panel.tsx';
 import { TopBar } from './parts/top-bar.tsx';
 import { place } from './place.ts';
 import { ClusterScreen } from './screens/cluster.tsx';
@@ -50,7 +50,7 @@ function Page() {
       </button>
       <TopBar status={view} />
       <Old status={view} />
-      <div class="body" data-old={silentS.value > 0} data-panel={place.value.panel !== null}>
+      <div class="body" data-old={silentS.value > 0} data-panel={openPanelOf(view) !== null}>
         <main tabIndex={-1}>
           <Screen view={view} />
         </main>

@@ -203,9 +203,17 @@ const Frame = ({ title, children }: { readonly title: string; readonly children:
   </aside>
 );
 
+/** What the address names, where the cluster has it. Anybody can make a link, and its words must not stand on the page. */
+export function openPanelOf({ nodes, resources }: StatusView): typeof place.value.panel {
+  const { panel } = place.value;
+  if (panel === null) return null;
+  const known = panel.kind === 'node' ? nodes.map(({ name }) => name) : resources.map(({ id }) => id);
+  return known.includes(panel.name) ? panel : null;
+}
+
 /** The panel, where one is open. */
 export function Panel({ status }: { readonly status: StatusView }) {
-  const { panel } = place.value;
+  const panel = openPanelOf(status);
   if (panel === null) return null;
   return (
     <Frame key={`${panel.kind} ${panel.name}`} title={panel.name}>
