@@ -288,6 +288,14 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await page.getByRole('alert').getByText('has not answered for').waitFor();
   });
 
+  it('says so where the sessions elsewhere could not be ended', async () => {
+    const page = await visitor.enter(cluster().nodes[0] ?? '');
+    await page.route(/\/api\/v1\/session$/, (route) => route.abort());
+    await page.locator('.own summary').click();
+    await page.getByRole('button', { name: 'Sign out everywhere' }).click();
+    await page.locator('.own').getByRole('alert').waitFor();
+  });
+
   it('loads in eight tabs at once', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     const others = await Promise.all(

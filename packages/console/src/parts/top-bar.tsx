@@ -1,5 +1,6 @@
 /** The cluster's name, the way to the screens, whose view this is, and what is the visitor's own. */
 import type { StatusView } from '@nyx/crm/contract';
+import { useState } from 'preact/hooks';
 import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
@@ -9,12 +10,14 @@ import { LOOKS, type Look, look, wear } from './look.ts';
 
 function Own() {
   const t = texts().page;
+  const [refusal, setRefusal] = useState<string | null>(null);
   const own = session.value;
   if (own === null) return null;
-  const everywhere = async (): Promise<void> => {
-    await send('DELETE', 'session').catch(() => {});
-    keepSession(null);
-  };
+  const everywhere = (): Promise<void> =>
+    send('DELETE', 'session').then(
+      () => keepSession(null),
+      (error: Error) => setRefusal(error.message),
+    );
   return (
     <details class="own">
       <summary>{own.name}</summary>
@@ -46,6 +49,11 @@ function Own() {
         <button type="button" class="quiet" onClick={everywhere}>
           {t.signOutEverywhere}
         </button>
+        {refusal === null ? null : (
+          <p role="alert" class="refusal">
+            {refusal}
+          </p>
+        )}
       </div>
     </details>
   );
