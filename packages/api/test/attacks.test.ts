@@ -70,10 +70,10 @@ it('a token in an address or a cookie lets nobody in, and is repeated in no answ
   const answers = [
     await ask('GET', `/api/v1/status?access_token=${token}`),
     await ask('GET', '/api/v1/status', { cookie: `token=${token}` }),
-    await ask('POST', `/api/v1/doctor?token=${token}`, { authorization: `Bearer ${token}` }),
+    await ask('POST', `/api/v1/simulate?token=${token}`, { authorization: `Bearer ${token}` }),
   ];
   expect(answers.map(({ status }) => status)).toEqual([401, 401, 400]);
-  expect(logged.join()).toContain('/api/v1/doctor');
+  expect(logged.join()).toContain('/api/v1/simulate');
   expect(JSON.stringify([answers, logged])).not.toContain(token);
 });
 
@@ -91,8 +91,6 @@ it('a token that may read is refused by every route but those that change nothin
     'DELETE session',
     'POST configuration/check',
     'POST configuration/plan',
-    'POST doctor',
-    'POST fence-devices/{id}/test',
     'POST session',
     'POST simulate',
     'POST what-if',

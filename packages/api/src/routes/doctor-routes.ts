@@ -6,8 +6,7 @@ export const doctorRoutes: RoutePlugin = async (app, { doctor }) => {
   app.post(
     '/doctor',
     {
-      // It changes nothing; it is no GET because it has every host work for a while.
-      config: { scope: 'read' },
+      // It changes nothing, and is not for readers: who asked without a pause would keep fence devices from answering when it counts.
       schema: {
         operationId: 'examineHosts',
         summary: 'What would go wrong on the hosts of the cluster, and what to type',

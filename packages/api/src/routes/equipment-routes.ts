@@ -37,8 +37,6 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
   app.post(
     '/fence-devices/:id/test',
     {
-      // It is a part of what `doctor` does.
-      config: { scope: 'read' },
       schema: {
         operationId: 'testFenceDevice',
         summary: 'Ask a fence device now, from every node that would use it',

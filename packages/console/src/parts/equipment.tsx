@@ -28,7 +28,7 @@ function useTrial<Answer>(path: string, words: string) {
     </button>
   );
   const refusal = outcome.refusal === undefined ? null : <p data-tone="bad">{outcome.refusal}</p>;
-  return { button, refusal, answer: outcome.answer };
+  return { button: session.value?.scope === 'admin' ? button : null, refusal, answer: outcome.answer };
 }
 
 function TestNow({ path, words }: { readonly path: string; readonly words: string }) {
@@ -76,9 +76,7 @@ export function AlertCard() {
     <Card title={t.alerts} command="nyxctl alert test" empty={t.noAlerts}>
       {useLatest<readonly ReceiverSummary[]>('alerts')?.map(({ id, to, events }) => (
         <CardRow key={id} name={id} detail={`${to} · ${events.join(', ')}`}>
-          {session.value?.scope === 'admin' ? (
-            <TestNow path={`alerts/${encodeURIComponent(id)}/test`} words={t.sendTest} />
-          ) : null}
+          <TestNow path={`alerts/${encodeURIComponent(id)}/test`} words={t.sendTest} />
         </CardRow>
       ))}
     </Card>

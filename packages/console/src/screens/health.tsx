@@ -163,7 +163,7 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
           <Links ring={ring} />
           <DeviceCard status={status} />
           <AlertCard />
-          <HostCard />
+          {session.value?.scope === 'admin' ? <HostCard /> : null}
         </div>
         <div>
           <Metrics />
