@@ -163,6 +163,12 @@ export const CONFIG_ERRORS = {
     meaning: 'An agent is not installed on this host.',
     remedy: 'Correct the name, or install the package that contains the agent on every node.',
   },
+  NYX_CONFIG_OPEN_PASSWORD: {
+    meaning:
+      'A password stands in the document, which every user and token that may read is shown, with its earlier versions.',
+    remedy:
+      'Write `{ secret: NAME }`, and put the password into /etc/nyx/secrets/NAME on every node. Change one that has been in force.',
+  },
   NYX_CONFIG_STARTED_AT_BOOT: {
     meaning: 'The host starts a service at boot that the cluster is to run: it may then run on two nodes.',
     remedy: 'Disable it on every node with the command that the message names.',

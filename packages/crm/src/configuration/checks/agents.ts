@@ -34,9 +34,9 @@ const onNodes = (use: object): AgentUse['parameters-on'] =>
 
 export function checkAgents(context: CheckContext): void {
   const { agents } = context.surroundings;
-  if (!agents) return;
   for (const use of agentUses(context.document)) {
-    if (!checkInstalled(context, use, agents)) continue;
+    checkPasswords(context, use);
+    if (!agents || !checkInstalled(context, use, agents)) continue;
     const description = agents.descriptions.get(use.agent);
     if (!description) continue;
     checkParameters(context, use, description);
@@ -44,6 +44,23 @@ export function checkAgents(context: CheckContext): void {
     checkBoot(context, use, description);
     checkPrograms(context, use, description);
     checkBuiltIn(context, use, description);
+  }
+}
+
+/** At the end of the name: `password_script` names a program. */
+const PASSWORD = /passw(or)?d$/i;
+
+/** Whoever may only read, and reads the password of a fence device, can switch nodes off. */
+function checkPasswords({ places, problems }: CheckContext, { path, parameters = {} }: AgentUse): void {
+  for (const [name, value] of Object.entries(parameters)) {
+    if (!PASSWORD.test(name) || typeof value === 'object' || value === undefined) continue;
+    // At the section: the line of a warning is quoted, also in the log.
+    problems.report(places.key(path.slice(0, 1)), {
+      severity: 'warning',
+      code: 'NYX_CONFIG_OPEN_PASSWORD',
+      message: `the parameter ${quoted(name)} of ${pathName(path)} is shown to everybody who may read the configuration`,
+      remedy: `Write \`${name}: { secret: NAME }\`, and put the password into /etc/nyx/secrets/NAME on every node.`,
+    });
   }
 }
 
