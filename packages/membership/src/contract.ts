@@ -248,7 +248,7 @@ export interface RingStatus {
   readonly state: 'gather' | 'commit' | 'recovery' | 'operational';
   readonly links: readonly LinkView[];
   readonly timing: TimingView;
-  /** The suspicion timeout in force: the configured one, widened while this node's own loop suffers. */
+  /** The suspicion timeout in force: the configured one, widened while this node's own loop suffers or its links lose heartbeats. */
   readonly suspicionTimeoutMs: number;
   /** When this node's own loop last stood still, the newest first. */
   readonly stalls: readonly StallView[];

@@ -301,7 +301,9 @@ export class LinksCore {
     if (echoesUs) peer.handshake.confirmAcceptance();
     probe.onHeartbeat(heartbeat.paddingBytes, heartbeat.longestArrived, nowMs);
     peer.heardAtMs = nowMs;
+    const gapMs = peer.isInDoubt(link, nowMs) ? detector.silentMs(nowMs) : null;
     const finding = detector.onHeartbeat(heartbeat, echoesUs, nowMs);
+    if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
     if (finding !== 'nothing' && peer.isCalledSilent) this.#tellSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
     // While a link is down each side answers at once what has proven nothing yet, so that it rises within

@@ -1,6 +1,6 @@
 /** What the links tell of a peer before anybody suspects it, and what they do with one that is said to be dead. */
 import { describe, expect, it } from 'vitest';
-import { LinksWorld } from '../../../test/links-world.ts';
+import { LinksWorld, seededRandom } from '../../../test/links-world.ts';
 import { TIMING_PROFILES } from '../../io/timing-profiles.ts';
 
 const { heartbeatIntervalMs, suspicionTimeoutMs } = TIMING_PROFILES.default;
@@ -53,6 +53,30 @@ describe('a peer', () => {
     world.runUntil(() => reached(world, 0).includes('peer-suspected'), 2 * suspicionTimeoutMs);
     world.passes = () => true;
     world.runUntil(() => world.at(0).silences.at(-1)?.isSilent === false, 1000);
+  });
+
+  it('is not suspected for standing still for 200 ms behind links that lose a fifth', () => {
+    const world = together();
+    const random = seededRandom(1);
+    world.passes = () => random.below(100) >= 20;
+    for (let count = 0; count < 150; count += 1) {
+      world.run(1000 + random.below(heartbeatIntervalMs));
+      world.at(1).stalledUntilMs = world.nowMs + 200;
+    }
+    expect([reached(world, 0), reached(world, 1)]).toEqual([['peer-reachable'], ['peer-reachable']]);
+  });
+
+  it('is given more time after a lost heartbeat, up to the cap, and the usual time once none is lost', () => {
+    const world = together();
+    const { core } = world.at(0);
+    world.passes = () => false;
+    world.run(2 * heartbeatIntervalMs);
+    world.passes = () => true;
+    world.run(heartbeatIntervalMs);
+    expect(core.suspicionTimeoutMs(world.nowMs)).toBeGreaterThan(suspicionTimeoutMs);
+    expect(core.suspicionTimeoutMs(world.nowMs)).toBeLessThanOrEqual(core.suspicionCapMs);
+    world.run(11_000);
+    expect(core.suspicionTimeoutMs(world.nowMs)).toBe(suspicionTimeoutMs);
   });
 
   it('that is said to be dead is suspected at once, and let in again if it answers', () => {

@@ -5,6 +5,7 @@
  * A timer that fires late means that nothing of this process ran in between: the host gave it no
  * processor, the heap was collected, someone stopped it. A node that suffers so is a poor witness.
  * It waits longer, in proportion to its worst lateness of late, but never longer than a published cap.
+ * So is a node whose links lose heartbeats: much of the timeout may be used up when a peer begins to stand still for a moment.
  */
 import type { StallView } from '../../contract.ts';
 
@@ -39,12 +40,17 @@ export class StallMeter {
   /** Takes the lateness of a timer that has just fired; tells what it means. */
   observe(latenessMs: number, nowMs: number): 'punctual' | 'late' | 'stalled' {
     if (latenessMs <= ORDINARY_LATENESS_MS) return 'punctual';
-    const worse = this.#worst.filter((each) => each.latenessMs > latenessMs && nowMs - each.atMs <= MEMORY_MS);
-    this.#worst = [...worse.slice(0, WORST_KEPT - 1), { atMs: nowMs, latenessMs }];
+    this.widen(latenessMs, nowMs);
     if (latenessMs < this.#stallMs) return 'late';
     this.#stalls.unshift({ atMs: nowMs, stallMs: latenessMs });
     if (this.#stalls.length > STALLS_KEPT) this.#stalls.pop();
     return 'stalled';
+  }
+
+  /** Takes a time for which this node has heard nothing of a peer that lived. */
+  widen(latenessMs: number, nowMs: number): void {
+    const worse = this.#worst.filter((each) => each.latenessMs > latenessMs && nowMs - each.atMs <= MEMORY_MS);
+    this.#worst = [...worse.slice(0, WORST_KEPT - 1), { atMs: nowMs, latenessMs }];
   }
 
   /** The suspicion timeout in force. */
