@@ -138,7 +138,9 @@ export const RingView = Type.Object(
     state: OneOf('gather', 'commit', 'recovery', 'operational'),
     links: Type.Array(Type.Ref('LinkStatus')),
     timing: Timing,
-    suspicionTimeoutMs: Type.Number({ description: 'The one in force, widened while this node is slow or its links lose heartbeats.' }),
+    suspicionTimeoutMs: Type.Number({
+      description: 'The one in force, widened while this node is slow or its links lose heartbeats.',
+    }),
     stalls: Type.Array(Type.Object({ agoMs: Type.Number(), stallMs: Type.Number() }, closed), {
       description: 'When the loop of the ring last stood still, the newest first.',
     }),

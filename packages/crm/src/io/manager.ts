@@ -266,7 +266,7 @@ class Manager implements RunningManager {
     if (effects.alerts !== null) this.#alerts.owe(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
     this.#ownPart.goBy(this.#core.configuration, () => this.#editions());
-    if (effects.planWanted) this.#queuePlan();
+    if (effects.planWanted) void this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
     if (effects.restart !== null) this.#finish({ kind: 'restart', reason: effects.restart });
@@ -278,10 +278,14 @@ class Manager implements RunningManager {
     for (const listener of this.#eventListeners) listener(entry);
   }
 
-  /** Plans once the events that wait in the event loop now have been taken: they may change the plan. */
-  #queuePlan(): void {
+  /**
+   * Plans once the ring has taken what waits to be sent, and the events that wait in the event loop have been taken: both may change the plan. The ring
+   * takes one message at a time, so a hundred results would otherwise cost a hundred plans; and a dispatch would wait behind them anyway.
+   */
+  async #queuePlan(): Promise<void> {
     if (this.#planQueued) return;
     this.#planQueued = true;
+    await this.#session.sent();
     setImmediate(() => {
       this.#planQueued = false;
       this.#feed({ type: 'plan' });

@@ -149,6 +149,11 @@ export class RingSession {
       });
   }
 
+  /** Resolves once the ring has taken, or refused, what was given to `send` until now. */
+  async sent(): Promise<void> {
+    await this.#sending;
+  }
+
   async #pollLinks(): Promise<void> {
     const status = await within(this.#ring.status(), LINK_POLL_MS);
     if (status) {

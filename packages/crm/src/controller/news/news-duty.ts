@@ -103,6 +103,7 @@ export class NewsDuty {
     const found = this.#lookForTakeover(view, model, plan, effects);
     const takeoverGaps = found === undefined ? state.takeoverGaps : found;
     const sights = new Map<Subject, Sight>([...seeServices(view, model), [null, redundancyOf(takeoverGaps)]]);
+    this.#forgetAllBut(state.troubles);
     const review = reviewTroubles(
       state.troubles,
       sights,
@@ -133,9 +134,12 @@ export class NewsDuty {
     });
   }
 
-  #ageOf(notedMs: number, { nowMs, epochMs, state: { troubles } }: NewsView): number {
+  #forgetAllBut(troubles: readonly Trouble[]): void {
     const known = new Set(troubles.flatMap((trouble) => [trouble.notedMs, trouble.overMs]));
-    for (const each of this.#seen.keys()) if (!known.has(each) && each !== notedMs) this.#seen.delete(each);
+    for (const each of this.#seen.keys()) if (!known.has(each)) this.#seen.delete(each);
+  }
+
+  #ageOf(notedMs: number, { nowMs, epochMs }: NewsView): number {
     const seenMs = this.#seen.get(notedMs) ?? nowMs - Math.min(PATIENCE_MAX_MS, Math.max(0, epochMs - notedMs));
     this.#seen.set(notedMs, seenMs);
     return nowMs - seenMs;

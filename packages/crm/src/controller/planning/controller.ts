@@ -29,6 +29,7 @@ import { blockedResources } from './awaited.ts';
 import { clearingModel, clearingNodes } from './clearing.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
 import { dispatchOf } from './dispatch.ts';
+import { HeadStart } from './head-start.ts';
 import { readyActions } from './next-steps.ts';
 import { stepNotices, toldInstances } from './notices.ts';
 import { OperationWatch } from './operation-watch.ts';
@@ -64,6 +65,7 @@ export class Controller {
   readonly #watch = new OperationWatch();
   readonly #absences = new AbsenceWatch();
   readonly #news = new NewsDuty();
+  readonly #headStart = new HeadStart();
   #inTransit = 0;
   #operationCount = 0;
   #shutdownsSent: readonly string[] = [];
@@ -109,6 +111,7 @@ export class Controller {
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
     this.#news.reset(effects);
+    this.#headStart.end(effects);
     this.#take({ type: 'EPOCH' }, effects);
   }
 
@@ -133,7 +136,8 @@ export class Controller {
     if (this.#transition.value !== 'due') return;
     if (!view) return this.#take({ type: 'NOTHING_READY' }, effects);
     const before = effects.send.length;
-    if (agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
+    const isPutOff = this.#headStart.putsOffPlan(view.state, effects);
+    if (!isPutOff && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
     this.#account(before, effects);
   }
@@ -187,6 +191,7 @@ export class Controller {
     if (dispatch) {
       this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
       effects.send.push(dispatch);
+      this.#headStart.consider(plan, dispatch, effects);
     } else if (
       isQuiet(state) &&
       !isBeingRecorded(state, configuration) &&
@@ -236,7 +241,7 @@ export class Controller {
 
   /** Takes a timer that fired; false where it is none of the controller's. */
   takeTimer(view: ControllerView | null, id: string, effects: Effects): boolean {
-    if (id === RECHECK_TIMER || this.#unfencing.takeTimer(id) || this.#news.takeTimer(id)) {
+    if (id === RECHECK_TIMER || [this.#unfencing, this.#news, this.#headStart].some((each) => each.takeTimer(id))) {
       this.noteChange(view, effects);
       return true;
     }

@@ -75,8 +75,8 @@ export function mayRunSomething(
   configuration: ClusterConfiguration | null,
   node: string,
 ): boolean {
-  if (!configuration || mayRunOn(state, node).length > 0) return true;
   if (state.operations.some((operation) => operation.node === node)) return true;
+  if (!configuration || mayRunOn(state, node).length > 0) return true;
   const stopped = new Set(state.history.filter((entry) => entry.node === node).map((entry) => entry.resource));
   return placedPrimitives(configuration)
     .flatMap((placed) => namesOnRecord(configuration, placed))
