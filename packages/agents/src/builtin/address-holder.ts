@@ -10,6 +10,8 @@ import { type AddressPlace, routes } from './network-place.ts';
 
 /** How long the owner may take to answer. */
 const ANSWER_MS = 30;
+/** The same where the address is taken whoever has it: every takeover waits so long, for the sake of a warning. */
+const ANSWER_FOR_WARNING_MS = 7;
 /** The port "discard": whoever has the address does nothing with what comes there. */
 const DISCARD_PORT = 9;
 
@@ -39,6 +41,7 @@ function neighbour(address: string, interfaceName: string): string | null {
 async function ipv4Holder(
   { address, interfaceName }: AddressPlace,
   { programs, signal }: BuiltinCall,
+  answerMs: number,
 ): Promise<string | null> {
   // What the kernel remembers is who had it, and that may have been the host that has just died.
   if (neighbour(address, interfaceName) !== null) {
@@ -46,7 +49,7 @@ async function ipv4Holder(
   }
   const gateway = gatewayOn(routes(false), interfaceName);
   await Promise.all([lookFor(address), gateway === null ? null : lookFor(gateway)]);
-  if (!(await becomes(() => neighbour(address, interfaceName) !== null, ANSWER_MS, signal))) return null;
+  if (!(await becomes(() => neighbour(address, interfaceName) !== null, answerMs, signal))) return null;
   const holder = neighbour(address, interfaceName);
   // A router that answers for every address of its networks has none of them.
   return gateway !== null && neighbour(gateway, interfaceName) === holder ? null : holder;
@@ -65,6 +68,8 @@ async function ipv6Holder(
   return holder;
 }
 
-/** The hardware address of another host that has the address now, or `null`. */
-export const holderOf = (place: AddressPlace, call: BuiltinCall): Promise<string | null> =>
-  place.address.includes(':') ? ipv6Holder(place, call) : ipv4Holder(place, call);
+/** The hardware address of another host that has the address now, or `null`. `isDecisive`: whether the start fails if there is one. */
+export const holderOf = (place: AddressPlace, call: BuiltinCall, isDecisive: boolean): Promise<string | null> =>
+  place.address.includes(':')
+    ? ipv6Holder(place, call)
+    : ipv4Holder(place, call, isDecisive ? ANSWER_MS : ANSWER_FOR_WARNING_MS);

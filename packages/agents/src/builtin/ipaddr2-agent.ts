@@ -79,10 +79,10 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   if (await isThere(place, programs)) return SUCCESS;
   const { address, interfaceName } = place;
   const wasUp = isUp(interfaceName);
-  const holder = wasUp && looksForHolder(parameters) ? await holderOf(place, call) : null;
+  const yields = address.includes(':') || isOn(parameters.run_arping);
+  const holder = wasUp && looksForHolder(parameters) ? await holderOf(place, call, yields) : null;
   const conflict = holder === null ? '' : `another host has ${address}: ${holder} on ${interfaceName}`;
-  if (conflict !== '' && (address.includes(':') || isOn(parameters.run_arping)))
-    return ocfAnswer(OCF_EXIT.genericError, conflict);
+  if (conflict !== '' && yields) return ocfAnswer(OCF_EXIT.genericError, conflict);
   const added = await programs.run('ip', 'address', 'add', ...addition(place, call));
   if (added.exitCode !== 0) return ocfAnswer(OCF_EXIT.genericError, added.complaint);
   if (!wasUp) {
