@@ -14,7 +14,9 @@ import { ADDRESS_OF_NOBODY } from './service-network.ts';
 const PORT = 9;
 /** Fresh connections to each address, one after the other: a packet may be lost. */
 const CONNECTIONS = 3;
-const LEARN_EVERY_MS = 30_000;
+/** The pause doubles from the first to the longest: a manager that is starting reads answers late, and would take kernels for slow. */
+const LEARN_PAUSE_FIRST_MS = 1_000;
+const LEARN_PAUSE_MAX_MS = 30_000;
 const LEARN_WAIT_MS = 500;
 /** Errors that say that nothing left this host. A host that is `EHOSTUNREACH` is one that nobody answers for. */
 const OWN_ERRORS: readonly string[] = [
@@ -34,7 +36,8 @@ export class KernelQuestions {
   readonly #clock: MonotonicClock;
   readonly #survey: NeighbourSurvey | null;
   readonly #witness = new KernelWitness();
-  #learntMs = Number.NEGATIVE_INFINITY;
+  #learnAtMs = Number.NEGATIVE_INFINITY;
+  #learnPauseMs = LEARN_PAUSE_FIRST_MS;
 
   constructor(clock: MonotonicClock, survey: NeighbourSurvey | null) {
     this.#clock = clock;
@@ -43,8 +46,9 @@ export class KernelQuestions {
 
   /** Finds out, now and then, on which ways the kernels at these addresses answer. */
   async learn(addresses: readonly string[]): Promise<void> {
-    if (this.#clock.nowMs() - this.#learntMs < LEARN_EVERY_MS) return;
-    this.#learntMs = this.#clock.nowMs();
+    if (this.#clock.nowMs() < this.#learnAtMs) return;
+    this.#learnAtMs = this.#clock.nowMs() + this.#learnPauseMs;
+    this.#learnPauseMs = Math.min(2 * this.#learnPauseMs, LEARN_PAUSE_MAX_MS);
     this.#witness.learn(await this.#ask(addresses, LEARN_WAIT_MS));
   }
 
