@@ -4,7 +4,7 @@ import { nodesConfiguration } from '../lab/cluster-files.ts';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../lab/topology.ts';
-import { DEADLINE_MS, useCluster } from './bed.ts';
+import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
 import { putInForce, recipe, runOn } from './recipes.ts';
 
@@ -117,6 +117,29 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
         expect(told).toContainEqual({ ...environmentOf(lists, all), type, operation });
       }
     }
+  });
+
+  it('a warm standby serves with the nginx that it had, after a move and after a power cut', async () => {
+    const session = cluster();
+    const { lab, watch, nodes } = session;
+    await putInForce(session, recipe('Warm standby').documents[0] ?? '');
+    await untilOnAll(session, 'server');
+    const first = await untilAddressed(session);
+    const second = otherThan(session, first);
+    const survivors = nodes.filter((node) => node !== second);
+    const serversOn = (on: readonly string[]) =>
+      Promise.all(on.map((node) => runOn(session, node, 'cat /run/nginx.pid')));
+    const before = await serversOn([second, ...survivors]);
+    const untilPageFrom = (node: string, sinceMs: number) =>
+      waitFor(`a page from ${node}`, DEADLINE_MS, () => watch.firstPage(node, sinceMs));
+
+    await lab.api(first).move('site', second, { timeoutMs: DEADLINE_MS });
+    await untilPageFrom(second, watch.sinceMs);
+    expect(await serversOn([second, ...survivors])).toEqual(before);
+
+    const { atMs } = await lab.kill(second);
+    await untilPageFrom(await untilAddressed(session, second), atMs);
+    expect(await serversOn(survivors)).toEqual(before.slice(1));
   });
 });
 
