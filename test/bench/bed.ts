@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { bringUp, writeNodeDisks } from '../lab/bring-up.ts';
 import { waitFor } from '../lab/deadline.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
 import type { Lab } from '../lab/lab-client.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { readTakeover } from '../lab/takeover.ts';
@@ -52,7 +53,13 @@ export class Bed {
   }
 
   static async begin(directory: LabDirectory, devices: PowerDevices): Promise<Bed> {
-    const options = { nodes: NODES, fencingTakesSeconds: 0, owned: true, service: SERVICE };
+    const options = {
+      nodes: NODES,
+      fencingTakesSeconds: 0,
+      owned: true,
+      service: SERVICE,
+      installed: await layOutInstalled(),
+    };
     return new Bed(await bringUp(directory, options), devices);
   }
 

@@ -29,15 +29,17 @@ export interface Figures {
 
 export async function measureInTurns(
   directory: LabDirectory,
-  options: Pick<BenchOptions, 'runs' | 'contenders' | 'devices' | 'events'>,
+  options: Pick<BenchOptions, 'runs' | 'minutes' | 'contenders' | 'devices' | 'events'>,
   say: (line: string) => void,
 ): Promise<Figures> {
   const figures: Figure[] = [];
   const broken: BrokenTurn[] = [];
+  const untilMs = performance.now() + options.minutes * 60_000;
   const bed = await Bed.begin(directory, options.devices);
   for (let run = 1; run <= options.runs; run += 1) {
     // There and back, so that a load that grows or falls is fair to all.
     for (const contender of run % 2 === 1 ? options.contenders : options.contenders.toReversed()) {
+      if (run > 1 && performance.now() > untilMs) return { figures, broken };
       const { name, system } = contender;
       const events = contender.events.filter((event) => options.events.includes(event));
       const tell = (event: EventName, measurement: Measurement) => {

@@ -11,7 +11,8 @@ import { PACEMAKER } from './pacemaker.ts';
 const ALL: readonly Contender[] = [...NYX, ...KEEPALIVED, ...PACEMAKER];
 const RUNS = 3;
 const RUNS_MAX = 1000;
-const DEVICES: PowerDevices = { usualMs: 20, slowMs: 2_000 };
+const MINUTES_MAX = 10_000;
+export const DEVICES: PowerDevices = { usualMs: 20, slowMs: 2_000 };
 
 const namesIn = (contenders: readonly Contender[]): string =>
   `                      ${contenders.map(({ name }) => name).join(', ')}`;
@@ -19,6 +20,7 @@ const namesIn = (contenders: readonly Contender[]): string =>
 export const HELP = `pnpm bench:failover: how long a service is away, with Nyx and with others on the same nodes
 
   --runs N            how many turns everybody has (${RUNS})
+  --minutes N         no turn begins after so many minutes, once everybody has had one
   --only NAME,...     nyx, keepalived, pacemaker, or single ones of
 ${[NYX, KEEPALIVED, PACEMAKER].map(namesIn).join(',\n')}
   --events NAME,...   not all of link-cut, nginx-killed, switchover, failover and failover-slow-device
@@ -40,6 +42,7 @@ Exit status: 0 every takeover of Nyx was as it must be, 1 not, 2 usage, 3 packag
 
 export interface BenchOptions {
   readonly runs: number;
+  readonly minutes: number;
   readonly contenders: readonly Contender[];
   readonly devices: PowerDevices;
   /** What happens to each contender, as far as it can be measured by that. */
@@ -80,6 +83,7 @@ function chosenEvents(named: string | undefined, hasOneDevice: boolean): readonl
 export function parseOptions(words: readonly string[]): BenchOptions | 'help' {
   const options = {
     runs: { type: 'string' },
+    minutes: { type: 'string' },
     only: { type: 'string' },
     events: { type: 'string' },
     'fencing-takes': { type: 'string' },
@@ -103,6 +107,7 @@ export function parseOptions(words: readonly string[]): BenchOptions | 'help' {
   const takesMs = 1000 * wholeNumber('fencing-takes', takes, 0, 0, 600);
   return {
     runs: wholeNumber('runs', values.runs, RUNS, 1, RUNS_MAX),
+    minutes: wholeNumber('minutes', values.minutes, MINUTES_MAX, 1, MINUTES_MAX),
     contenders: chosen(all, values.only),
     devices: takes === undefined ? DEVICES : { usualMs: takesMs, slowMs: takesMs },
     events: chosenEvents(values.events, takes !== undefined),

@@ -136,7 +136,7 @@ function cellOf({ httpOutageMs: { min, median, max }, pacemakerTakesTimes }: Res
  * The table, its first line the headings: a row for each contender, a column for each event that was measured, and the load of the
  * machine at the turns of each.
  */
-export function tableOf({ results }: Pick<Summary, 'results'>): readonly (readonly string[])[] {
+export function tableOf({ results }: Pick<Summary, 'results'>, writeCell = cellOf): readonly (readonly string[])[] {
   const events = EVENTS.filter((event) => results.some((result) => result.event === event));
   const contenders = [...new Set(results.map(({ contender }) => contender))];
   return [
@@ -145,7 +145,7 @@ export function tableOf({ results }: Pick<Summary, 'results'>): readonly (readon
       const own = results.filter((result) => result.contender === contender);
       const cells = events.map((event) => {
         const result = own.find((each) => each.event === event);
-        return result ? cellOf(result) : '-';
+        return result ? writeCell(result) : '-';
       });
       return [contender, ...cells, String(Math.round(spreadOf(own.map(({ load }) => load.median)).median))];
     }),

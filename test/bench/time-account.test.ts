@@ -59,6 +59,17 @@ describe('what the time of a failover was spent on', () => {
     expect(partsOf(told)).toContainEqual(['hold-back', 510]);
   });
 
+  it('counts a power query from when it was put, although the node was lost later', () => {
+    const told: Told[] = [
+      [195, 'node-lost'],
+      [200, 'fencing-succeeded', null, { action: 'status', agentMs: 50.2 }],
+    ];
+    expect(partsOf(told).slice(0, 2)).toEqual([
+      ['silence', 154],
+      ['power query', 50],
+    ]);
+  });
+
   it('waits for no agent where the power query was the isolation', () => {
     const told: Told[] = [
       [150, 'node-lost'],

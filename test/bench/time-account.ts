@@ -75,9 +75,12 @@ function isolationOf(entries: readonly JournalEntry[], { deadNode, lastPageMs }:
   const beginMs = timeOf(started && started.seq < done.seq ? started : done);
   // A delay that was cut short was ended by what the device said of the power.
   const wasHeldBack = delayed !== undefined && beginMs - timeOf(delayed) >= Number(delayed.data.delayMs);
+  // The device is asked before the node counts as lost, and the journal tells only how long it took.
+  const askedMs = done.data.action === 'status' ? beginMs - Math.round(Number(done.data.agentMs)) : beginMs;
+  const noticedMs = Math.min(timeOf(noticed), askedMs);
   return [
-    { name: 'silence', fromMs: lastPageMs, toMs: timeOf(noticed) },
-    { name: wasHeldBack ? 'hold-back' : 'power query', fromMs: timeOf(noticed), toMs: beginMs },
+    { name: 'silence', fromMs: lastPageMs, toMs: noticedMs },
+    { name: wasHeldBack ? 'hold-back' : 'power query', fromMs: noticedMs, toMs: beginMs },
     { name: 'fencing', fromMs: beginMs, toMs: timeOf(done) },
   ];
 }

@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto';
 import {
   chmodSync,
   copyFileSync,
+  cpSync,
   mkdirSync,
   openSync,
   readFileSync,
@@ -34,6 +35,8 @@ export interface BringUpOptions extends ClusterOptions {
   readonly configuration?: string;
   /** The shell command that each node's init keeps running; `nyxd` unless given. */
   readonly service?: string;
+  /** The directory of the `nyxd` and `nyxctl` that nodes run (`installed-form.ts`); they run the sources unless it is given. */
+  readonly installed?: string;
   /** Whether the lab ends when this process ends. */
   readonly owned: boolean;
 }
@@ -88,6 +91,7 @@ function writeFiles(directory: LabDirectory, options: BringUpOptions, specificat
   writeFileSync(directory.specificationFile, JSON.stringify(specification));
   writeFileSync(directory.hostsFile, hostsFile(options.nodes));
   writePrograms(directory, specification);
+  if (options.installed !== undefined) cpSync(options.installed, directory.programsOf('node'), { recursive: true });
   writeNodeDisks(directory, options);
 }
 

@@ -69,8 +69,8 @@ export type LabRequest =
     }
   | { readonly command: 'heal' | 'boot' | 'status' }
   | { readonly command: 'fencing'; readonly works: boolean }
-  /** How long power control takes for an answer at least, whatever it is asked. */
-  | { readonly command: 'power-answers'; readonly afterMs: number };
+  /** How long power control takes for an answer at least, whatever it is asked. `saysOn`: it says so also of a node that is off. */
+  | { readonly command: 'power-answers'; readonly afterMs: number; readonly saysOn?: boolean };
 
 /** The answer to every request but `status`. */
 export interface LabOutcome {

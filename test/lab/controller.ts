@@ -25,6 +25,7 @@ class Controller {
   #faults: readonly Fault[] = [];
   #fencingWorks = true;
   #powerAnswersAfterMs = 0;
+  #powerSaysOn = false;
 
   constructor(directory: LabDirectory, specification: LabSpecification) {
     this.#directory = directory;
@@ -135,6 +136,7 @@ class Controller {
         return outcome(request.works ? 'power control works again' : 'power control fails from now on');
       case 'power-answers':
         this.#powerAnswersAfterMs = request.afterMs;
+        this.#powerSaysOn = request.saysOn === true;
         return outcome(`power control takes ${request.afterMs} ms for an answer`);
     }
   }
@@ -154,7 +156,8 @@ class Controller {
     }
     const machine = this.#machines.find((each) => each.machine.name === name && each.machine.kind === 'node');
     if (!machine) return say(404, `there is no plug ${name}`);
-    if (request.method === 'GET') return say(200, machine.isSeenOff(await portsUp()) ? 'OFF' : 'ON');
+    if (request.method === 'GET')
+      return say(200, !this.#powerSaysOn && machine.isSeenOff(await portsUp()) ? 'OFF' : 'ON');
     if (action === 'on') {
       if (machine.power === 'off') await machine.switchOn();
       return say(200, `${name} is on`);

@@ -17,8 +17,8 @@ const REALTIME_CLASS = 'RR';
 /** What a process is, in the words of the project; null for what is no part of it. */
 function partOf(process: string): string | null {
   const [schedulingClass, priority] = process.trim().split(/\s+/);
-  if (process.includes('nyx-manager.ts')) return '  └ nyx-manager  its client';
-  if (!process.includes('/nyxd.ts')) return null;
+  if (process.includes('nyx-manager.js')) return '  └ nyx-manager  its client';
+  if (!process.includes('/nyxd.js')) return null;
   return schedulingClass === REALTIME_CLASS ? `nyxd  the ring, realtime ${priority}` : 'nyxd  the ring';
 }
 

@@ -6,23 +6,29 @@
  * a machine that does nothing else.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { JournalEntry } from '@nyx/crm/contract';
 import { drawFailover, type PageColours } from '../bench/failover-drawing.ts';
 import { measureInTurns } from '../bench/measure.ts';
-import { type BenchOptions, parseOptions } from '../bench/options.ts';
-import { type Summary, summaryOf, tableOf } from '../bench/report.ts';
+import { DEVICES, parseOptions } from '../bench/options.ts';
+import { reportLines, summaryOf } from '../bench/report.ts';
 import { accountOf, outageTimesOf } from '../bench/time-account.ts';
 import { wrap } from '../demo/wrap.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
+import { figuresSection } from './figures-section.ts';
 import { drawParts, type NodeParts } from './parts-drawing.ts';
 
 const README = fileURLToPath(new URL('../../README.md', import.meta.url));
 const graphOf = (page: PageColours): string => `docs/failover-${page}.svg`;
 const SETTLE_DEADLINE_MS = 30_000;
+/** A manager has compiled what a takeover needs by then. */
+const WARM_MS = 15_000;
 const LINE_WIDTH = 96;
 
 /** Replaces what stands between the two marks of `section`. Throws where the marks are missing. */
@@ -69,28 +75,12 @@ async function writeGraph(
     writeFileSync(new URL(`../../${graphOf(page)}`, import.meta.url), drawFailover(failover, page));
   }
   return [
+    '',
     '<picture>',
     `  <source media="(prefers-color-scheme: dark)" srcset="${graphOf('dark')}">`,
     `  <img alt="The same failover as a graph: what each part of the outage was spent on" src="${graphOf('light')}">`,
     '</picture>',
-  ];
-}
-
-/** The benchmark's table, with what has to be known to read it. */
-function figuresOf(summary: Summary, { runs }: BenchOptions): readonly string[] {
-  const [headings = [], ...rows] = tableOf(summary);
-  const rowOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  return [
-    '## Beside others',
     '',
-    'How long a client was without a page, in milliseconds: the median, and the least and the most. `12x` means that Pacemaker with its',
-    `defaults takes twelve times as long. ${runs} turns each on the same two nodes, in turns, with the load of the machine in the last column:`,
-    '',
-    rowOf(headings),
-    rowOf(headings.map(() => '---')),
-    ...rows.map(rowOf),
-    '',
-    '`pnpm bench:failover` measures that on your machine, and says what each part of a failover took.',
   ];
 }
 
@@ -100,12 +90,19 @@ async function measureFigures(words: readonly string[]): Promise<void> {
   await requirePackages({ ask: false, peers: true });
   const say = (line: string): void => void process.stderr.write(`${line}\n`);
   const figures = await withOwnLab('readme', (directory) => measureInTurns(directory, options, say));
-  const section = figuresOf(summaryOf(figures), options);
+  const summary = summaryOf(figures);
+  for (const line of reportLines(summary)) say(line);
+  if (!summary.ok) throw new Error('a takeover of Nyx was not as it must be: README.md stays as it is');
+  const section = figuresSection(summary, availableParallelism());
   writeFileSync(README, replaceSection(readFileSync(README, 'utf8'), 'figures', section));
 }
 
 async function observe(directory: LabDirectory): Promise<void> {
-  const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
+  const installed = await layOutInstalled();
+  const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true, installed });
+  await session.lab.request({ command: 'power-answers', afterMs: DEVICES.usualMs });
+  await session.untilServing();
+  await pause(WARM_MS);
   const status = await session.untilServing();
   const [first, second] = session.nodes;
   if (first === undefined || second === undefined) throw new Error('the lab has two nodes');
@@ -114,11 +111,10 @@ async function observe(directory: LabDirectory): Promise<void> {
   const drawing = drawParts([...parts], status, `served by ${page?.node ?? 'nobody'}`);
 
   const active = await session.activeNode();
-  const cutAtMs = Date.now();
   const { outage } = await session.measureTakeover(active);
   await session.untilStatus('everything settled', SETTLE_DEADLINE_MS, ({ settled }) => settled);
   const entries = await session.eventsAfter(status.lastEvent);
-  const journal = transcript(entries, cutAtMs);
+  const journal = transcript(entries, (await session.lab.machine(active)).offAtMs ?? 0);
   const result = `The client was ${outage.httpOutageMs} ms without a page and ${outage.pingOutageMs} ms without a ping.`;
 
   const command = `$ pnpm lab kill ${active}`;

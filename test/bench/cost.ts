@@ -1,0 +1,120 @@
+/**
+ * `pnpm bench:cost [--resources N,...] [--seconds S]`: what Nyx costs a node as it is installed. For each number of resources, all on one node: processor
+ * and memory while nothing happens, the processor time of `nyxctl status`, and how long the other node needs to start them all after a power cut.
+ *
+ * Prints one JSON object for each. Processor times hold on a busy machine too, roughly; the times of the takeover need a quiet one.
+ */
+import { loadavg } from 'node:os';
+import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { nodesConfiguration } from '../lab/cluster-files.ts';
+import { ClusterSession, isServing } from '../lab/cluster-session.ts';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
+import { withOwnLab } from '../lab/ownership.ts';
+import { requirePackages } from '../lab/packages.ts';
+
+const [ACTIVE, STANDBY] = ['nyx-primary', 'nyx-secondary'];
+const NODES = { nodes: 2, fencingTakesSeconds: 0 };
+/** By then the processes have warmed their code up and given back what their start needed. */
+const CALM_MS = 45_000;
+/** A status of many resources is work for the node that is being measured. */
+const LOOK_EVERY_MS = 3_000;
+const STATUS_CALLS = 10;
+/** The unit of the times in `/proc/PID/stat`. */
+const TICK_MS = 10;
+
+const { values } = parseArgs({
+  options: { resources: { type: 'string', default: '1,100' }, seconds: { type: 'string', default: '60' } },
+});
+
+function configurationOf(count: number): string {
+  const names = Array.from({ length: count }, (_, index) => `dummy-${index + 1}`);
+  return [
+    `${nodesConfiguration(NODES)}resources:`,
+    ...names.map((name) => `  ${name}: { agent: ocf:heartbeat:Dummy, operations: { monitor: { interval: 60s } } }`),
+    'constraints:',
+    ...names.map((name) => `  - { locate: ${name}, prefer: ${ACTIVE}, score: 1000 }`),
+    '',
+  ].join('\n');
+}
+
+async function outputOn({ lab }: ClusterSession, node: string, script: string): Promise<string> {
+  const { status, stdout, stderr } = await lab.exec(node, ['bash', '-ec', script]);
+  if (status !== 0) throw new Error(`${script} has failed on ${node}: ${stderr}`);
+  return stdout;
+}
+
+/** What a daemon has used so far: processor time of its own and of its ended children, and memory. */
+async function usageOf(session: ClusterSession, node: string, program: 'nyxd' | 'nyx-manager') {
+  const text = await outputOn(session, node, `cd /proc/$(pgrep -of '${program}[.]js'); cat stat smaps_rollup`);
+  const fields = text.slice(text.indexOf(') ') + 2).split(' ');
+  const msAt = (index: number): number => TICK_MS * (Number(fields[index]) + Number(fields[index + 1]));
+  const mibOf = (name: string): number =>
+    Math.round(Number(new RegExp(`^${name}: +(\\d+)`, 'm').exec(text)?.[1]) / 1024);
+  const ownMiB = mibOf('Anonymous');
+  return {
+    atMs: performance.now(),
+    ownMs: msAt(11),
+    childrenMs: msAt(13),
+    memory: { pssMiB: mibOf('Pss'), ownMiB, filesMiB: mibOf('Rss') - ownMiB },
+  };
+}
+
+async function idleOf(session: ClusterSession, program: 'nyxd' | 'nyx-manager') {
+  const before = await usageOf(session, ACTIVE, program);
+  await pause(1000 * Number(values.seconds));
+  const { atMs, ownMs, memory } = await usageOf(session, ACTIVE, program);
+  return { percentOfCore: Math.round((1000 * (ownMs - before.ownMs)) / (atMs - before.atMs)) / 10, ...memory };
+}
+
+async function processorMsOf(session: ClusterSession, command: string): Promise<number> {
+  const calls = `for _ in {1..${STATUS_CALLS}}; do ${command} >/dev/null; done`;
+  const times = await outputOn(session, ACTIVE, `TIMEFORMAT='%U %S'; { time ${calls}; } 2>&1`);
+  const [user = 0, system = 0] = times.split(' ').map(Number);
+  return Math.round((1000 * (user + system)) / STATUS_CALLS);
+}
+
+async function takeoverOf(session: ClusterSession, count: number) {
+  const api = session.lab.api(STANDBY);
+  const { lastEvent } = await api.status();
+  const before = await usageOf(session, STANDBY, 'nyx-manager');
+  const { atMs } = await session.lab.kill(ACTIVE);
+  const look = async () => {
+    const { events } = await api.events(lastEvent);
+    const starts = events.filter(({ kind, data }) => kind === 'operation-finished' && data.operation === 'start');
+    return starts.length === count && events.some(({ kind }) => kind === 'settled') && events;
+  };
+  const events = await waitFor('the start of all resources', DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
+  const after = await usageOf(session, STANDBY, 'nyx-manager');
+  const timesMs = events.filter(({ data }) => data.operation === 'start').map(({ at }) => Date.parse(at) - atMs);
+  return {
+    firstStartMs: Math.min(...timesMs),
+    allStartedMs: Math.max(...timesMs),
+    // Both with the first monitor of each resource.
+    managerProcessorMs: after.ownMs - before.ownMs,
+    agentsProcessorMs: after.childrenMs - before.childrenMs,
+  };
+}
+
+await requirePackages({ ask: false });
+const installed = await layOutInstalled();
+for (const resources of values.resources.split(',').map(Number)) {
+  await withOwnLab('cost', async (directory) => {
+    const configuration = configurationOf(resources);
+    const session = await ClusterSession.begin(directory, { ...NODES, owned: true, installed, configuration });
+    await session.watch.end();
+    const look = async () => (await session.statuses()).some(isServing);
+    await waitFor('a cluster that runs everything', DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
+    await pause(CALM_MS);
+    const [ring, manager] = await Promise.all([idleOf(session, 'nyxd'), idleOf(session, 'nyx-manager')]);
+    const statusProcessorMs = {
+      text: await processorMsOf(session, 'nyxctl status'),
+      json: await processorMsOf(session, 'nyxctl status --json'),
+    };
+    const takeover = await takeoverOf(session, resources);
+    const figures = { resources, idle: { ring, manager }, statusProcessorMs, takeover, load: loadavg()[0] };
+    process.stdout.write(`${JSON.stringify(figures)}\n`);
+  });
+}
+process.exit(0);

@@ -1,0 +1,106 @@
+/**
+ * `pnpm bench:faults [NAME...]`: what is harder to judge than a power cut, each on the node with the service. Prints how long the service was away and
+ * who was switched off. The exit status is 1 where the address was on two nodes, or something was started before the isolation.
+ */
+import { loadavg } from 'node:os';
+import { setTimeout as pause } from 'node:timers/promises';
+import { ClusterSession } from '../lab/cluster-session.ts';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
+import type { Lab } from '../lab/lab-client.ts';
+import { withOwnLab } from '../lab/ownership.ts';
+import { requirePackages } from '../lab/packages.ts';
+import { NETWORKS, type NetworkName } from '../lab/topology.ts';
+import { AddressWatch } from '../namespaces/address-watch.ts';
+
+const DEVICE_MS = 20;
+const SLOW_DEVICE_MS = 2_000;
+const DEAD_DEVICE_FOR_MS = 10_000;
+const STEADY_MS = 1_000;
+const LINKS: readonly NetworkName[] = ['link-0', 'link-1'];
+
+const mute = (lab: Lab, node: string, networks: readonly NetworkName[]) =>
+  lab.request({ command: 'fault', node, peer: null, networks, percent: 100, oneWay: true });
+
+type Strike = (lab: Lab, node: string, other: string) => Promise<unknown>;
+
+const freeze: Strike = (lab, node) => lab.request({ command: 'pause', node });
+
+const FAULTS: Readonly<Record<string, Strike>> = {
+  frozen: freeze,
+  // The first child of the node's init is the ring, and the ring's is the manager.
+  hanging: (lab, node) => lab.exec(node, ['sh', '-c', 'ring=$(pgrep -o -P 1); kill -STOP $ring $(pgrep -P $ring)']),
+  panicked: (lab, node, other) => Promise.all([freeze(lab, node, other), mute(lab, node, NETWORKS)]),
+  'mute-on-links': (lab, node) => mute(lab, node, LINKS),
+  'deaf-on-links': (lab, _node, other) => mute(lab, other, LINKS),
+  'mute-everywhere': (lab, node) => mute(lab, node, NETWORKS),
+  async 'device-says-on'(lab, node) {
+    await lab.request({ command: 'power-answers', afterMs: DEVICE_MS, saysOn: true });
+    await lab.kill(node);
+  },
+  async 'frozen-device-slow'(lab, node, other) {
+    await lab.request({ command: 'power-answers', afterMs: SLOW_DEVICE_MS });
+    await freeze(lab, node, other);
+  },
+  async 'frozen-device-dead'(lab, node, other) {
+    await lab.request({ command: 'fencing', works: false });
+    await freeze(lab, node, other);
+    await pause(DEAD_DEVICE_FOR_MS);
+    await lab.request({ command: 'fencing', works: true });
+  },
+};
+
+/** Strikes, waits until one node serves alone, and prints what came of it. Resolves with whether that was safe. */
+async function measure(session: ClusterSession, name: string, strike: Strike): Promise<boolean> {
+  const { lab, watch, nodes } = session;
+  await lab.request({ command: 'power-answers', afterMs: DEVICE_MS });
+  const { lastEvent } = await session.untilServing();
+  const active = await session.activeNode();
+  const otherThan = (node: string): string => nodes.find((each) => each !== node) ?? '';
+  const addresses = await AddressWatch.begin(session);
+  const atMs = Date.now();
+  await strike(lab, active, otherThan(active));
+  const look = async () => (await lab.status()).machines.find(({ power }) => power === 'off')?.name;
+  const off = await waitFor('a node that is off', DEADLINE_MS, look, () => name, STEADY_MS);
+  const isolation = await waitFor('its isolation in the journal', DEADLINE_MS, async () =>
+    (await session.eventsAfter(lastEvent)).find(({ kind, node }) => kind === 'fencing-succeeded' && node === off),
+  );
+  await waitFor('a page from the other node', DEADLINE_MS, () => watch.firstPage(otherThan(off), atMs));
+  await watch.untilSteady(STEADY_MS, DEADLINE_MS);
+  const { httpOutageMs } = watch.outage(atMs, Date.now());
+  const entries = await session.eventsAfter(lastEvent);
+  const wrongs = [
+    ...entries
+      .filter(({ seq, data }) => data.operation === 'start' && seq < isolation.seq)
+      .map(({ message }) => `before the isolation: ${message}`),
+    ...(await addresses.overlaps()).map(() => 'both nodes had the address'),
+  ];
+  const columns = [
+    name.padEnd(20),
+    `${String(httpOutageMs).padStart(6)} ms without a page`,
+    `the ${off === active ? 'active' : 'idle'} node is off`.padEnd(22),
+    `load ${loadavg()[0]?.toFixed(1)}`,
+    wrongs.join('; ') || 'safe',
+  ];
+  process.stdout.write(`${columns.join('  ')}\n`);
+  await lab.heal();
+  await lab.start(off);
+  return wrongs.length === 0;
+}
+
+const named = process.argv.slice(2);
+if (!named.every((name) => Object.hasOwn(FAULTS, name))) {
+  process.stderr.write(`pnpm bench:faults [NAME...], of: ${Object.keys(FAULTS).join(', ')}\n`);
+  process.exit(2);
+}
+await requirePackages({ ask: false });
+const verdicts = await withOwnLab('faults', async (directory) => {
+  const installed = await layOutInstalled();
+  const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true, installed });
+  const found: boolean[] = [];
+  for (const [name, strike] of Object.entries(FAULTS)) {
+    if (named.length === 0 || named.includes(name)) found.push(await measure(session, name, strike));
+  }
+  return found;
+});
+process.exit(verdicts.includes(false) ? 1 : 0);
