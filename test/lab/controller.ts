@@ -156,8 +156,10 @@ class Controller {
     }
     const machine = this.#machines.find((each) => each.machine.name === name && each.machine.kind === 'node');
     if (!machine) return say(404, `there is no plug ${name}`);
-    if (request.method === 'GET')
-      return say(200, !this.#powerSaysOn && machine.isSeenOff(await portsUp()) ? 'OFF' : 'ON');
+    if (request.method === 'GET') {
+      const isOff = (await machine.isCut()) || machine.isSeenOff(await portsUp());
+      return say(200, isOff && !this.#powerSaysOn ? 'OFF' : 'ON');
+    }
     if (action === 'on') {
       if (machine.power === 'off') await machine.switchOn();
       return say(200, `${name} is on`);

@@ -45,6 +45,8 @@ export class RunningMachine {
   #boots = 0;
   #paused = false;
   #offAtMs: number | null = null;
+  /** Set once a cut of the power has taken the ports down, until the next boot; resolves when no process is left. */
+  #cut: Promise<unknown> | null = null;
   /** One act of switching at a time. */
   #switching: Promise<unknown> = Promise.resolve();
 
@@ -83,6 +85,7 @@ export class RunningMachine {
     if (this.#boot) {
       const { pid, ended } = this.#boot;
       sendQuietly(pid, 'SIGKILL');
+      this.#cut = ended;
       await ended;
     } else if (this.#starting) {
       const { child, ended } = this.#starting;
@@ -117,6 +120,16 @@ export class RunningMachine {
     const boot = this.#requireOn();
     for (const { pid } of processesOfNamespace(boot.namespace)) sendQuietly(pid, 'SIGCONT');
     this.#paused = false;
+  }
+
+  /**
+   * Whether its power was cut and it has not begun to boot since. Waits for the end of its processes, which takes this machine's kernel a moment and a
+   * host none, and starts no program: who asks is being measured.
+   */
+  async isCut(): Promise<boolean> {
+    const cut = this.#cut;
+    await cut;
+    return cut !== null && cut === this.#cut;
   }
 
   /** Whether the machine is off as a fact that was looked at: no port of it up, no process of it left. */
@@ -156,6 +169,7 @@ export class RunningMachine {
   }
 
   async #bootAfresh(): Promise<void> {
+    this.#cut = null;
     await unplug(this.machine);
     const log = this.#directory.logOf(this.machine.name);
     appendFileSync(log, `--- boot ${this.#boots + 1} ---\n`);

@@ -239,10 +239,7 @@ class Manager implements RunningManager {
     for (const listener of this.#eventListeners) listener(entry);
   }
 
-  /**
-   * Plans once the ring has taken what waits to be sent, and the events that wait in the event loop have been taken: both may change the plan. The ring
-   * takes one message at a time, so a hundred results would otherwise cost a hundred plans; and a dispatch would wait behind them anyway.
-   */
+  /** Plans once the messages that wait to be sent and the events that wait in the loop have been taken: a burst of results costs one plan. */
   async #queuePlan(): Promise<void> {
     if (this.#planQueued) return;
     this.#planQueued = true;
