@@ -81,6 +81,7 @@ export function drawFailover(failover: DrawnFailover, page: PageColours): string
   const height = axisY + 30;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" font-family="system-ui, sans-serif" font-size="13">`,
+    `<title>What the ${outageMs} ms of a failover were spent on</title>`,
     `<path d="M${rounded(xOf(-marginMs))} ${axisY}H${rounded(xOf(outageMs + marginMs))}" stroke="${colours.line}"/>`,
     ...axis,
     textAt(LABELS_WIDTH - 12, PAGES_Y + 5, colours.text, 'pages that a client got', 'end'),
