@@ -28,3 +28,10 @@ it('what was done stays told until the work is over, also where it was undone si
   expect(afterDemotion).toEqual(before);
   expect(continued(before, lists({ promoted: places('b') }))).toEqual(before);
 });
+
+it('an instance keeps its number in all lists, although a later plan gives it another', () => {
+  const numbered = (...nodes: readonly string[]) => nodes.map((node, index) => ({ resource: `data:${index}`, node }));
+  const before = lists({ active: numbered('a', 'b'), promote: numbered('a') });
+  const now = lists({ active: numbered('b', 'a'), promote: numbered('b') });
+  expect(continued(before, now).promote).toEqual([{ resource: 'data:1', node: 'b' }]);
+});

@@ -87,5 +87,15 @@ export function continued(before: InstanceLists, now: InstanceLists): InstanceLi
     ...before[kind].filter((place) => isIn(now[kind], place) || wasDone[kind](place)),
     ...now[kind].filter((place) => !isIn(before[kind], place)),
   ];
-  return { ...before, start: both('start'), stop: both('stop'), promote: both('promote'), demote: both('demote') };
+  const start = both('start');
+  const asBefore = (kind: ToldOperation) =>
+    both(kind).map((place) => numberedAsIn([...before.active, ...start], place));
+  return { ...before, start, stop: asBefore('stop'), promote: asBefore('promote'), demote: asBefore('demote') };
+}
+
+/** Each plan numbers the instances of an anonymous clone anew, and one set of lists must have one number for each. */
+function numberedAsIn(known: InstanceLists['start'], place: InstanceLists['start'][number]) {
+  const [primitive] = place.resource.split(':');
+  const there = known.filter(({ resource, node }) => node === place.node && resource.startsWith(`${primitive}:`));
+  return there.find(({ resource }) => resource === place.resource) ?? there[0] ?? place;
 }
