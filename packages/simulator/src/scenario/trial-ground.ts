@@ -92,11 +92,21 @@ export class TrialGround implements Checker {
     return Math.max(...widened) + 2 * world.scenario.heartbeatIntervalMs;
   }
 
-  /** Lets time pass until `isReached`, and fails after `boundMs`. */
+  get #longestSuspicionMs(): number {
+    const { world } = this;
+    return Math.max(...world.hosts.map(({ id }) => world.suspicionTimeoutMs(id) ?? world.scenario.suspicionTimeoutMs));
+  }
+
+  /**
+   * Lets time pass until `isReached`, and fails after `boundMs`. Bounds rest on the suspicion timeout in force, and move with it: a link that was
+   * silent in the trial before widens it with its next proof.
+   */
   within(boundMs: number, words: string, isReached: () => boolean): void {
     const startMs = this.world.queue.nowMs;
+    const suspicionMs = this.#longestSuspicionMs;
     while (!isReached()) {
-      if (this.world.queue.nowMs - startMs > boundMs)
+      const lateMs = this.world.queue.nowMs - startMs - boundMs;
+      if (lateMs > 0 && lateMs > this.#longestSuspicionMs - suspicionMs)
         this.fail(`${words} within ${boundMs} ms: ${describeRings(this.world)}`);
       runFor(this.world, 1);
     }
