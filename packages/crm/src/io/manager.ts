@@ -227,7 +227,7 @@ class Manager implements RunningManager {
     if (effects.alerts !== null) this.#alerts.owe(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
     this.#ownPart.goBy(this.#core.configuration, () => this.#editions());
-    if (effects.planWanted) this.#queuePlan();
+    if (effects.planWanted) void this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
     if (effects.restart !== null) this.#finish({ kind: 'restart', reason: effects.restart });
@@ -239,10 +239,11 @@ class Manager implements RunningManager {
     for (const listener of this.#eventListeners) listener(entry);
   }
 
-  /** Plans once the events that wait in the event loop now have been taken: they may change the plan. */
-  #queuePlan(): void {
+  /** Plans once the messages that wait to be sent and the events that wait in the loop have been taken: a burst of results costs one plan. */
+  async #queuePlan(): Promise<void> {
     if (this.#planQueued) return;
     this.#planQueued = true;
+    await this.#session.sent();
     setImmediate(() => {
       this.#planQueued = false;
       this.#feed({ type: 'plan' });
