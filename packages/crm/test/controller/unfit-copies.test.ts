@@ -21,7 +21,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
   for (const [node, disk] of Object.entries(disks)) {
     const operation = node === 'alpha' ? 'promote' : 'start';
     const done = { intervalMs: 0, callId: 1, status: 'done', exitCode: 0, expectedExitCode: 0 } as const;
-    state.history.push({ resource: 'data', node, operations: [{ id: operation, operation, ...done }] });
+    state.history = [...state.history, { resource: 'data', node, operations: [{ id: operation, operation, ...done }] }];
     const copy = { name: 'r0', disk, connection: 'Connected', donePercent: null, differingKib: 0 };
     state.copies = { ...state.copies, [node]: [copy] };
   }
