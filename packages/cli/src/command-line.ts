@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util';
 import { nearestWord } from '@nyx/foundation';
 import type { GivenOptions, OptionDescriptions } from './command.ts';
 import { ENTRIES, type TableEntry } from './command-table.ts';
+import { translate } from './foreign-words.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Options that every command takes. */
@@ -117,6 +118,9 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   // `fence add` is no `fence` of a node of that name.
   const [entry] = named.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
   if (entry) return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
+  const known = translate(argv.slice(start));
+  if (known !== null)
+    throw new UsageError(`There is no command ${known.foreign}.`, `Did you mean nyxctl ${known.own}?`);
   const verbError = findVerb(noun, argv[start + 1]);
   if (verbError !== null) throw verbError;
   const near = nearestWord(noun, [...new Set(ENTRIES.map((entry) => wordsOf(entry)[0] ?? ''))]);

@@ -27,6 +27,9 @@ describe('a process', () => {
 describe('a command line that cannot be understood ends with 2 and offers the nearest', () => {
   it.each([
     [['sttus'], 'Did you mean nyxctl status?'],
+    [['stat'], 'Did you mean nyxctl status?'],
+    [['drain', 'alpha'], 'Did you mean nyxctl standby?'],
+    [['resource', 'disable', 'web'], 'Did you mean nyxctl stop?'],
     [['status', '--wach'], 'Did you mean --watch?'],
     [['token', 'lst'], 'Did you mean nyxctl token list?'],
     [['config'], 'There are: nyxctl config show, nyxctl config history, nyxctl config diff, '],
