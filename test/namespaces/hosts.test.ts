@@ -157,6 +157,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
 
   it('stay left after nyxctl leave, and the last one that can serve says so first', async () => {
     const [holder, other] = await bothThere(site());
+    // Counts the restarts from here on, whatever earlier tests have done to this host.
+    await holder.must('systemctl reset-failed nyxd');
     expect(await holder.must('nyxctl leave')).toContain('has left');
     await holder.until('systemctl show --value --property=SubState nyxd | grep -qx dead');
     expect(await property(holder, 'NRestarts')).toBe('0');
