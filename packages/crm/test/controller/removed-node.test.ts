@@ -18,7 +18,7 @@ it.each([
   assert(reading.ok, 'the document is without a mistake');
   const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
   const file = { path: 'nyx.yaml', digest: null, document: null };
-  const self = { ...TWO_NODES[0], roster, file, shared: {}, twoNode: true, waitForAll: false };
+  const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
   const asker = { by: 'ada', reason: '' };
