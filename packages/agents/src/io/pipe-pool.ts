@@ -8,6 +8,7 @@
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { HostProcesses, Pipe } from './start-process.ts';
@@ -70,6 +71,8 @@ export class PipePool {
   async close(): Promise<void> {
     await this.#making?.catch(() => {});
     for (const path of this.#ready.splice(0)) rmSync(path, { force: true });
+    // It stays where a successor has pipes in it.
+    await rmdir(this.#directory).catch(() => {});
   }
 
   /** No number that a successor would count too: the `mkfifo` of a manager that was killed may still be at work here. */
