@@ -6,13 +6,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { StatusView } from '@nyx/crm/contract';
 import type { CommandContext } from './command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
-import { onScreen, paint } from './screens/repaint.ts';
+import { onScreen, paint, rowsOf } from './screens/repaint.ts';
 import { statusScreen } from './screens/status-screen.ts';
 
 const RETRY_MS = 1000;
 function draw(context: CommandContext, asJson: boolean, status: StatusView): void {
   if (asJson) context.terminal.print(JSON.stringify(status));
-  else paint(context.terminal, statusScreen(status, context.terminal));
+  else paint(context.terminal, statusScreen(status, context.terminal, rowsOf(context.terminal)));
 }
 
 /** Shows every status until the user interrupts. Throws where neither process answers at the beginning. */

@@ -6,6 +6,7 @@ import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { statusScreen } from '../src/screens/status-screen.ts';
 import { type NyxctlBed, nyxctlBed, timeless } from './nyxctl-bed.ts';
 
 let bed: NyxctlBed;
@@ -64,6 +65,14 @@ describe('the status screen', () => {
     const { stdout } = await bed.ask('status');
     expect(stdout.match(/^Left alone.*$/gm)).toEqual([expect.stringMatching(/ data and web, since/)]);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain('nyxctl maintenance off data web');
+  });
+
+  it('has the resources and a remedy on top where a watched screen is too short, and leaves nothing out', () => {
+    const styles = { good: String, warn: String, bad: String, dim: String, bold: String };
+    const linesIn = (rows?: number) => statusScreen(statuses.lostUnfencedStatus(), { columns: 80, styles }, rows);
+    expect(linesIn().slice(0, 22).join(' ')).not.toContain('→');
+    expect(linesIn(23).slice(0, 22).join(' ')).toMatch(/Resources.*res_nginx.*→/);
+    expect(linesIn(23).toSorted()).toEqual(linesIn().toSorted());
   });
 
   it('as JSON is the document of the API', async () => {

@@ -7,6 +7,10 @@ const CLEAR_REST = '\x1b[K';
 const ENTER_SCREEN = '\x1b[?1049h\x1b[?25l';
 const LEAVE_SCREEN = '\x1b[?25h\x1b[?1049l';
 
+/** How many lines {@link paint} shows whole. The last row is the cursor's. */
+export const rowsOf = ({ isInteractive }: Terminal): number =>
+  isInteractive && process.stdout.rows ? process.stdout.rows - 1 : Number.POSITIVE_INFINITY;
+
 /** Shows `lines` in place of what was shown before. */
 export function paint(terminal: Terminal, lines: readonly string[]): void {
   if (!terminal.isInteractive) {
@@ -14,8 +18,8 @@ export function paint(terminal: Terminal, lines: readonly string[]): void {
     return;
   }
   // Overwritten line by line instead of cleared first, so that nothing flickers.
-  const rows = process.stdout.rows ?? lines.length;
-  const shown = lines.length < rows ? lines : [...lines.slice(0, rows - 2), '…'];
+  const rows = rowsOf(terminal);
+  const shown = lines.length <= rows ? lines : [...lines.slice(0, rows - 1), '…'];
   process.stdout.write(`${HOME}${shown.map((line) => `${line}${CLEAR_REST}\n`).join('')}${CLEAR_BELOW}`);
 }
 

@@ -60,16 +60,19 @@ const warningLines = (warnings: readonly Warning[], { columns, styles }: ScreenO
     return [`  ${styles.warn('▲')}${first.slice(3)}`, ...rest, ...hangingText('    → ', printable(remedy), columns)];
   });
 
-/** The lines of the screen, without line ends. */
-export function statusScreen(status: StatusView, options: ScreenOptions): string[] {
+/** The lines of the screen, without line ends. Where they do not fit into `rows`, the services and what is to be done come first. */
+export function statusScreen(status: StatusView, options: ScreenOptions, rows = Number.POSITIVE_INFINITY): string[] {
   const { columns, styles } = options;
-  return [
-    headLine(status, options),
+  const cluster = [
     '',
     ...factLines(status, columns, styles),
     ...section('Nodes', nodesLines(status, columns, styles), styles),
+  ];
+  const services = [
     ...section('Resources', resourcesLines(status, columns, styles), styles),
     ...section('Failures', failureLines(status.failures, status.at, options), styles),
     ...section('Warnings', warningLines(status.warnings, options), styles),
   ];
+  const fits = 1 + cluster.length + services.length <= rows;
+  return [headLine(status, options), ...(fits ? [...cluster, ...services] : [...services, ...cluster])];
 }
