@@ -72,7 +72,8 @@ async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<
   await session.lab.kill(active);
   const behindMs = (await shown) - (await told);
   follower.kill();
-  await once(follower, 'close');
+  // Not its streams: what was begun inside the node keeps them until the lab ends.
+  await once(follower, 'exit');
   return behindMs;
 }
 
