@@ -186,7 +186,7 @@ async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine)
   await keepsResources(holder, 'systemctl restart beside a peer', 'systemctl restart nyxd.service');
   await bothMembers(other);
   report('the peer did not take over', await runsNothing(other));
-  report('nobody was fenced', !(await other.must('nyxctl events --json')).includes('fencing-started'));
+  report('nobody was fenced', !(await other.must('nyxctl events --since 0 --json')).includes('fencing-started'));
 }
 
 /** Both rings are one, and both managers have the state: one that has not waits for the other before it does anything alone. */
@@ -205,7 +205,7 @@ async function hangIsFenced(holder: VirtualMachine, other: VirtualMachine): Prom
   await eventually('the other machine takes over from one that hangs', () => runsService(other));
   report('which was switched off first', !holder.isRunning);
   await eventually('and the journal says so', async () => {
-    const { stdout } = await other.run('nyxctl events --json');
+    const { stdout } = await other.run('nyxctl events --since 0 --json');
     return stdout.includes('fencing-succeeded');
   });
 }

@@ -227,12 +227,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
     await holder.powerOff();
     await goesOnAlone(other, holder, 'fenced');
     // By switching it off, or by saying that it has no power.
-    const lines = (await other.must('nyxctl events --json')).split('\n');
+    const lines = (await other.must('nyxctl events --since 0 --json')).split('\n');
     const events = lines.map((line): JournalEntry => JSON.parse(line));
     const isolation = events.findLast(({ kind, node }) => kind === 'fencing-succeeded' && node === holder.name);
     expect(isolation?.data).toMatchObject({ device: 'outlet' });
-    const devices = (await statusOn(other))?.fencing.devices;
-    expect(devices?.find(({ id }) => id === 'outlet')).toMatchObject({ state: 'working' });
+    await untilStatus(other, 'the outlet working', ({ fencing }) =>
+      fencing.devices.some(({ id, state }) => id === 'outlet' && state === 'working'),
+    );
   });
 
   it('have never both had the address of the service', async () => {
