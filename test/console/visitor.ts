@@ -4,11 +4,9 @@ import { type Browser, type BrowserContext, type BrowserContextOptions, chromium
 import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
 import { DEADLINE_MS } from '../lab/deadline.ts';
 import { findProgram } from '../lab/packages.ts';
-import { machinesOf } from '../lab/topology.ts';
 
 /** Without them the browser calls home. */
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];
-const API_PORT = 2224;
 /** So long the page may take to show what it is to show, on a busy machine. */
 const PATIENCE_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
@@ -20,7 +18,7 @@ export class Visitor {
   readonly #session: ClusterSession;
   readonly #browser: Browser;
   readonly #leave = new AbortController();
-  readonly #ports = new Map<string, number>();
+  readonly #urls = new Map<string, string>();
   #hasUser = false;
   /** What the pages have complained of: errors, and what their policy has refused. */
   readonly complaints: string[] = [];
@@ -38,11 +36,9 @@ export class Visitor {
 
   /** Where the console of the node is, for this browser. */
   async urlOf(node: string): Promise<string> {
-    const interfaces = machinesOf(this.#session.nodes.length).find(({ name }) => name === node)?.interfaces;
-    const address = interfaces?.find(({ network }) => network === 'service')?.address ?? node;
-    const port = this.#ports.get(node) ?? (await this.#session.lab.openDoor(address, API_PORT, this.#leave.signal));
-    this.#ports.set(node, port);
-    return `https://127.0.0.1:${port}/`;
+    const url = this.#urls.get(node) ?? (await this.#session.lab.consoleUrl(node, this.#leave.signal));
+    this.#urls.set(node, url);
+    return url;
   }
 
   /** A browser of its own: nobody is signed in. The certificate is not what these tests are about. */

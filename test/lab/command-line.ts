@@ -13,6 +13,7 @@ export const LAB_HELP = `pnpm lab: nodes made of namespaces on this machine, for
   status                  machines, networks and faults
   exec MACHINE -- CMD     run a command inside a node, or inside "client"
   logs MACHINE            what its service has printed since "up"
+  console NODE            an address on this machine that leads to the console of the node, until Ctrl-C
 
   kill NODE               cut the power: ports down and every process gone in one act
   stop NODE [--timeout S] ask nyxd to leave in order, then switch the node off
@@ -51,6 +52,7 @@ export type Invocation =
   | { readonly command: 'help' }
   | { readonly command: 'packages'; readonly install: boolean; readonly software: boolean }
   | { readonly command: 'exec'; readonly machine: string; readonly argv: readonly string[] }
+  | { readonly command: 'console'; readonly machine: string }
   | { readonly command: 'logs'; readonly machine: string }
   | { readonly command: 'kill' | 'start' | 'pause' | 'resume'; readonly machine: string }
   | { readonly command: 'stop'; readonly machine: string; readonly timeoutMs: number }
@@ -74,6 +76,7 @@ const COMMANDS = [
   'status',
   'exec',
   'logs',
+  'console',
   'kill',
   'stop',
   'start',
@@ -149,7 +152,7 @@ function parseOther(command: string, words: readonly string[]): ParsedCommandLin
   const number = (name: string, unless: number, min: number, max: number): number =>
     numberOf(command, name, text(name), unless, min, max);
   const json = values.json === true;
-  const takesMachine = ['logs', 'kill', 'stop', 'start', 'pause', 'resume', 'cut', 'lose'].includes(command);
+  const takesMachine = ['logs', 'console', 'kill', 'stop', 'start', 'pause', 'resume', 'cut', 'lose'].includes(command);
   if (positionals.length !== (takesMachine ? 1 : 0)) {
     throw usage(takesMachine ? `${command} needs the name of one node` : `${command} takes no further words`);
   }
@@ -183,6 +186,7 @@ function parseOther(command: string, words: readonly string[]): ParsedCommandLin
         json,
       };
     }
+    case 'console':
     case 'logs':
     case 'kill':
     case 'start':

@@ -18,6 +18,8 @@ import type { LabDirectory, LabRecord } from './lab-directory.ts';
 import { childrenOf, isRunning, signalProcess } from './processes.ts';
 import type { CommandResult } from './system-command.ts';
 
+const API_PORT = 2224;
+
 const DOWN_DEADLINE_MS = 15_000;
 
 export class Lab {
@@ -95,18 +97,17 @@ export class Lab {
     );
   }
 
-  /**
-   * Lets programs of this host reach what the client reaches: gives the port of 127.0.0.1 that leads to `host` and `port` there. The door is open until
-   * `signal` aborts.
-   */
-  async openDoor(host: string, port: number, signal: AbortSignal): Promise<number> {
+  /** An address of 127.0.0.1 that leads to the node's console as the client reaches it. The door is open until `signal` aborts. */
+  async consoleUrl(node: string, signal: AbortSignal): Promise<string> {
+    const { interfaces } = await this.machine(node);
+    const host = interfaces.find(({ network }) => network === 'service')?.address ?? node;
     const path = `/run/door-${randomUUID()}.sock`;
     const keeper = join(import.meta.dirname, 'door-keeper.ts');
     const client = await this.machine('client');
     const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
     if (!inside) throw this.#notUp();
     const options: SpawnOptions = { stdio: ['pipe', 'pipe', 'inherit'] };
-    const child = await this.spawnIn('client', [process.execPath, keeper, path, host, String(port)], options);
+    const child = await this.spawnIn('client', [process.execPath, keeper, path, host, String(API_PORT)], options);
     if (child.stdout) await once(child.stdout, 'data');
     const server = createServer((outer) => {
       const inner = connect({ path: `/proc/${inside.pid}/root/proc/${client.pid}/root${path}` });
@@ -121,7 +122,7 @@ export class Lab {
       server.close();
       child.stdin?.end();
     });
-    return (server.address() as AddressInfo).port;
+    return `https://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   }
 
   /** Runs a command inside a machine to its end. */

@@ -48,7 +48,9 @@ function describeStatus(status: LabStatus): string {
   return lines.join('\n');
 }
 
-async function carryOut(invocation: Exclude<Invocation, { command: 'exec' | 'help' | 'logs' }>): Promise<Answer> {
+async function carryOut(
+  invocation: Exclude<Invocation, { command: 'exec' | 'help' | 'logs' | 'console' }>,
+): Promise<Answer> {
   const directory = LabDirectory.default();
   const lab = new Lab(directory);
   switch (invocation.command) {
@@ -64,7 +66,10 @@ async function carryOut(invocation: Exclude<Invocation, { command: 'exec' | 'hel
       await buildConsole();
       await bringUp(directory, { nodes, fencingTakesSeconds, owned: false, ...configuration, ...service });
       const status = await lab.status();
-      return { value: status, words: `${describeStatus(status)}\nnext: pnpm lab exec nyx-primary -- nyxctl status` };
+      return {
+        value: status,
+        words: `${describeStatus(status)}\nin a few seconds: pnpm lab exec nyx-primary -- nyxctl status`,
+      };
     }
     case 'down': {
       const wasUp = lab.isUp();
@@ -118,6 +123,13 @@ async function runInside(machine: string, argv: readonly string[]): Promise<numb
   });
 }
 
+/** Does not end by itself: the door is open for as long as this process lives. */
+async function leadToConsole(node: string): Promise<number> {
+  const url = await new Lab(LabDirectory.default()).consoleUrl(node, new AbortController().signal);
+  process.stdout.write(`${url}\nSign in as hacluster, after: pnpm lab exec ${node} -- nyxctl passwd\n`);
+  return new Promise(() => {});
+}
+
 async function printLog(machine: string): Promise<number> {
   const lab = new Lab(LabDirectory.default());
   await lab.machine(machine);
@@ -143,6 +155,7 @@ async function main(words: readonly string[]): Promise<number> {
       });
     }
     if (invocation.command === 'logs') return await printLog(invocation.machine);
+    if (invocation.command === 'console') return await leadToConsole(invocation.machine);
     const answer = await carryOut(invocation);
     process.stdout.write(`${json ? JSON.stringify(answer.value) : answer.words}\n`);
     return EXIT.done;
