@@ -108,7 +108,8 @@ export const outagesCommand: Command = {
   examples: [],
   async run(context, _given, options) {
     const entries = await context.api().outages();
-    if (entries.length === 0) context.terminal.note('This node knows of no outage.');
+    if (entries.length === 0)
+      context.terminal.note('This node knows of no outage that is over. What is so now: nyxctl status');
     const asJson = options.has('json');
     for (const [index, entry] of entries.entries()) {
       const day = entry.at.slice(0, 10);

@@ -89,7 +89,7 @@ export const english = {
     cannot: 'Cannot run here now',
     power: (devices: readonly string[]) => `Can be isolated by ${list(devices)}`,
     powerBroken: (devices: readonly string[]) => `${list(devices)} ${devices.length === 1 ? 'does' : 'do'} not work`,
-    powerUnknown: (devices: readonly string[]) => `${list(devices)} not checked yet`,
+    powerUnknown: (devices: readonly string[]) => `${list(devices)} not checked at present`,
     noPower: 'Nothing could isolate it',
     link: (number: number) => `link ${number}`,
     linkDown: 'down',

@@ -15,7 +15,7 @@ function awaitedWhile(change: Partial<FencingOperation>): string | null {
 }
 
 it('is how far it has come, and not why it is delayed', () => {
-  expect(awaitedWhile({})).toBe('it is isolated by itself, after a delay of 9s at most');
+  expect(awaitedWhile({})).toBe('the cluster isolates it after a delay of 9s at most');
   expect(awaitedWhile({ phase: 'running', device: 'power-beta' })).toBe('it is being isolated through power-beta');
 });
 

@@ -23,9 +23,9 @@ const listed = (names: readonly string[]): string =>
 function isolationWords({ phase, delayMs, device }: FencingOperation): string {
   if (phase === 'delayed') {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
-    return `it is isolated by itself, after a delay of ${formatDuration(wholeSecondsMs)} at most`;
+    return `the cluster isolates it after a delay of ${formatDuration(wholeSecondsMs)} at most`;
   }
-  return device === null ? 'it is isolated by itself in a moment' : `it is being isolated through ${device}`;
+  return device === null ? 'the cluster isolates it in a moment' : `it is being isolated through ${device}`;
 }
 
 /** What is awaited from or for a node, or `null`. */

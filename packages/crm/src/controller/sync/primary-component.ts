@@ -234,7 +234,7 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
     );
   }
   if (source.rivals?.includes(name)) {
-    const reason = `${source.name} was the last one, but has been off since, and a person may have had ${name} go on; it goes on once ${name} is here, or its fence device says that it is off`;
+    const reason = `${name} may have been told to go on while ${source.name} was off. Its fence device is asked every ten seconds; ${source.name} goes on once ${name} is off, or here`;
     return { ...waiting(reason, source.name), rival: name };
   }
   // The ring has known it since both were there, so it cannot be somewhere on its way.
