@@ -127,6 +127,12 @@ describe('the configuration', () => {
     expect(cluster.ask('node-2', { ...other, base: 3 }).acceptance?.version).toBe(4);
   });
 
+  it('can be asked for again by whoever has missed the answer', () => {
+    const cluster = Scene.started();
+    cluster.ask('node-1', { ...configure, base: 1 });
+    expect(cluster.ask('node-1', { ...configure, base: 1 }).acceptance).toBeDefined();
+  });
+
   it('is kept when another takes its place, also by a node that was away', () => {
     const cluster = Scene.started();
     cluster.lose('node-2');
