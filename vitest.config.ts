@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 
 const packages = [
@@ -37,6 +38,7 @@ export default defineConfig({
           name,
           isolate,
           root: `packages/${name}`,
+          setupFiles: [fileURLToPath(new URL('./test/property-seed.ts', import.meta.url))],
           include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,

@@ -1,24 +1,35 @@
 /**
  * Prints `N passed, N failed[, N skipped]` as the very last line of a test run, whatever else prints at its end.
  *
- * A module that fails to load counts as one failed test, and so does an error outside of any test, so
+ * A module that fails to load, or a suite whose hook fails, counts as one failed test, and so does an error outside of any test, so
  * that a run which could not run its tests never looks like one that passed.
  */
 import type { Reporter, TestModule } from 'vitest/node';
 
+type Failure = { readonly message?: string };
+
+const MESSAGE_MAX = 400;
+
+/** Whoever sees only the end of a long log still learns of every failure. */
+const failureLine = (where: string, [first]: readonly Failure[]): string =>
+  `FAILED ${where}: ${first?.message?.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX)}\n`;
+
 export default class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
-    const count = { passed: 0, failed: unhandledErrors.length, skipped: 0 };
+    const count = { passed: 0, skipped: 0 };
+    const failures = unhandledErrors.map((error) => failureLine('outside of any test', [error as Failure]));
     for (const module of modules) {
-      if (module.errors().length > 0) count.failed += 1;
+      const file = module.relativeModuleId;
+      for (const suite of [module, ...module.children.allSuites()])
+        if (suite.errors().length > 0) failures.push(failureLine(file, suite.errors()));
       for (const test of module.children.allTests()) {
-        const { state } = test.result();
-        if (state === 'passed') count.passed += 1;
-        else if (state === 'skipped') count.skipped += 1;
-        else count.failed += 1;
+        const { state, errors = [] } = test.result();
+        if (state === 'passed' || state === 'skipped') count[state] += 1;
+        else failures.push(failureLine(`${file} > ${test.name}`, errors));
       }
     }
     const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : '';
-    process.once('exit', () => process.stdout.write(`${count.passed} passed, ${count.failed} failed${skipped}\n`));
+    const closing = `${count.passed} passed, ${failures.length} failed${skipped}\n`;
+    process.once('exit', () => process.stdout.write(`${failures.join('')}${closing}`));
   }
 }

@@ -67,7 +67,7 @@ const verbatim = fc
       '%a',
     ),
   )
-  .map((text) => text.replaceAll('\u0000', ''));
+  .map((text) => text.replace(/[^\P{Cc}\t\n]/gu, ''));
 
 const parameterValue: fc.Arbitrary<ParameterValue> = fc.oneof(
   verbatim,
