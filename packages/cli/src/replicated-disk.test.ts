@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRunByCluster } from './commands/replicate.ts';
+import { isRunByCluster, replicationAddresses } from './commands/replicate.ts';
 import { type DiskHost, prepareCopy } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
@@ -208,4 +208,21 @@ resources:
   expect(isRunByCluster(document, 'new')).toBe(false);
   expect(() => isRunByCluster(document, 'store')).toThrow('another resource store');
   expect(() => isRunByCluster(document, 'mail')).toThrow('another resource mail-files');
+});
+
+test('settings that a person has changed stay, and the command may be repeated', async () => {
+  const pair = new Pair();
+  await pair.prepare('alpha');
+  const host = pair.host('alpha');
+  const changed = (await host.resourceFiles()).data?.replace('resource-and-stonith', 'resource-only') ?? '';
+  await host.writeResourceFile('data', changed);
+  await pair.prepare('alpha');
+  expect((await host.resourceFiles()).data).toContain('resource-only');
+});
+
+test('data take the link that is named, and none that is not there', () => {
+  const document =
+    'cluster: c\nfencing: unfenced\nnodes: { a: { id: 1, links: [10.0.0.1, 10.0.1.1] }, b: { id: 2, links: [10.0.0.2, 10.0.1.2] } }';
+  expect(replicationAddresses(document, '1')).toEqual({ a: '10.0.1.1', b: '10.0.1.2' });
+  for (const link of ['2', '', 'eth0']) expect(() => replicationAddresses(document, link)).toThrow('has no link');
 });

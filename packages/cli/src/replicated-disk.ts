@@ -62,11 +62,8 @@ export function resourceText(
   device /dev/drbd${minor};
   disk ${device};
   meta-disk internal;
-  disk { on-io-error detach; fencing resource-only; }
-  handlers {
-    fence-peer "/run/nyx/programs/drbd-fence-peer ${name}";
-    after-resync-target "/run/nyx/programs/drbd-unfence-peer ${name}";
-  }
+  disk { on-io-error detach; fencing resource-and-stonith; }
+  handlers { fence-peer "/run/nyx/programs/drbd-fence-peer ${name}"; }
   net {
     protocol C;
     after-sb-0pri discard-zero-changes;
@@ -75,6 +72,9 @@ export function resourceText(
 ${hosts.join('')}}
 `;
 }
+
+/** Which disk a description means, and between which hosts. Its settings are for people to change. */
+const placesIn = (text: string): string => text.match(/\b(?:device|disk|address) [^{;\n]+;/g)?.join() ?? '';
 
 /** What is known to be on a disk, such as `ext4`. */
 const contentsOf = async (host: DiskHost, device: string): Promise<readonly string[]> =>
@@ -125,9 +125,9 @@ export async function prepareCopy(host: DiskHost, wanted: WantedCopy): Promise<P
   const known = files[name];
   const minor = known === undefined ? freeMinor(files) : minorIn(known);
   const text = resourceText(wanted, minor);
-  if (known !== undefined && known !== text) {
-    throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res describes another disk.`, {
-      remedy: 'Choose another name with --name, or remove that file if nothing uses it.',
+  if (known !== undefined && placesIn(known) !== placesIn(text)) {
+    throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res describes another disk, or another link.`, {
+      remedy: 'Name its link with --link, choose another name with --name, or remove that file if nothing uses it.',
     });
   }
   const device = `/dev/drbd${minor}`;
@@ -137,7 +137,7 @@ export async function prepareCopy(host: DiskHost, wanted: WantedCopy): Promise<P
       remedy: 'Choose another name with --name.',
     });
   }
-  if (!isUp) await ensureMetadata(host, wanted, text, known !== undefined);
+  if (!isUp) await ensureMetadata(host, wanted, known ?? text, known !== undefined);
   // Without it DRBD 8 gives replication up for good when its address is missing for a moment, as while a USB adapter is out.
   const family = Object.values(wanted.addresses).some((address) => address.includes(':')) ? 'ipv6' : 'ipv4';
   await host.setKernel(`net.${family}.ip_nonlocal_bind`, '1');

@@ -9,6 +9,7 @@
 
 import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/contract';
 import type { ServiceAddress } from './configuration/cluster-configuration.ts';
+import type { ReplicatedVolume } from './contract/replicated-volume.ts';
 
 /** Runs resource agents on this node: actions of one resource one at a time, different resources side by side. */
 export type OperationExecutorPort = Omit<AgentExecutor, 'close'>;
@@ -74,6 +75,8 @@ export interface ReplicatedCopy {
   readonly donePercent: number | null;
   /** How much the copies differ, as far as is known here. */
   readonly differingKib: number;
+  /** It has lost its peer, and neither reads nor writes until it has the claim to the latest data. */
+  readonly frozen?: boolean;
 }
 
 /** Tells of the copies that this node has of replicated disks. */
@@ -82,6 +85,10 @@ export interface ReplicationPort {
   watch(names: readonly string[]): void;
   /** Calls `listener` with all copies whenever one has changed. Returns the function that ends this. */
   onChange(listener: (copies: readonly ReplicatedCopy[]) => void): () => void;
+  /** The volumes of the watched disks as they are now; none where DRBD does not answer. */
+  volumes(): Promise<readonly ReplicatedVolume[]>;
+  /** Lets a frozen copy go on. Rejects where DRBD refuses. */
+  thaw(name: string): Promise<void>;
 }
 
 /** Asks services as their clients do. */

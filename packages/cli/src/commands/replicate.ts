@@ -49,8 +49,8 @@ const hostOf = ({ terminal }: CommandContext): DiskHost => ({
 /** They change nothing, and are asked often. */
 const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'role', '--noheadings'];
 
-/** The nodes of the configuration with their last links: replication leaves the first one to heartbeats. */
-function replicationAddresses(document: string): Readonly<Record<string, string>> {
+/** The nodes of the configuration with their addresses on the link of that number. */
+export function replicationAddresses(document: string, link: string): Readonly<Record<string, string>> {
   const read = readConfiguration(document, 'the configuration in force');
   const nodes = read.ok ? read.configuration.nodes : [];
   if (nodes.length !== 2) {
@@ -59,7 +59,9 @@ function replicationAddresses(document: string): Readonly<Record<string, string>
       `A disk is replicated between two nodes, and the cluster has ${nodes.length}.`,
     );
   }
-  return Object.fromEntries(nodes.map(({ name, links }) => [name, links.at(-1) ?? '']));
+  if (!/^\d$/.test(link) || nodes.some(({ links }) => links.length <= Number(link)))
+    throw new UsageError(`The cluster has no link ${link}.`, 'See their numbers with: nyxctl links');
+  return Object.fromEntries(nodes.map(({ name, links }) => [name, links[Number(link)] ?? '']));
 }
 
 /** Whether the cluster runs the disk that DRBD calls `name`, under any id. Throws where adding the disk would replace another resource. */
@@ -105,6 +107,7 @@ export const replicate: Command = {
       value: 'RESOURCE',
       help: 'What needs it: a resource or group that runs where it is mounted, and after that',
     },
+    link: { value: 'NUMBER', help: 'The link whose network carries the data (0)' },
     overwrite: { help: 'Destroy what is on DISK, unless that has been replicated' },
     ...DRAFT_OPTIONS,
   },
@@ -118,7 +121,7 @@ export const replicate: Command = {
     const name = options.value('name') ?? 'data';
     const { document, version } = await context.api().configuration();
     const { seenBy } = await context.api().status();
-    const addresses = replicationAddresses(document);
+    const addresses = replicationAddresses(document, options.value('link') ?? '0');
     const isInUse = isRunByCluster(document, name);
     const host = hostOf(context);
     await mkdir(directory, { recursive: true });

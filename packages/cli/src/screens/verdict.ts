@@ -30,6 +30,8 @@ function membershipTrouble(status: StatusView): Verdict | null {
   if (!status.quorum.quorate) return bad('not quorate: nothing is started here');
   const twice = status.resources.filter(isActiveTwice).map((resource) => resource.id);
   if (twice.length > 0) return bad(`${listed(twice)} ${isAre(twice)} active on more than one node`);
+  const frozen = status.copies.find((copy) => copy.frozen);
+  if (frozen) return bad(`${frozen.resource} is frozen: what uses it waits`);
   return null;
 }
 

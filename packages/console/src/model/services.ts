@@ -17,6 +17,7 @@ const isStopped = ({ holds }: StatusView, { id, group }: ResourceStatus): boolea
   holds.some(({ kind, resource }) => kind === 'stop' && (resource === id || resource === group));
 
 function stateOf(status: StatusView, members: readonly ResourceStatus[]): Service['state'] {
+  if (status.copies.some(({ frozen, resource }) => frozen && members.some(({ id }) => id === resource))) return 'down';
   if (members.every(({ state }) => state === 'started')) return 'running';
   const missing = members.filter(({ state }) => state !== 'started' && state !== 'maintenance');
   if (missing.every((member) => isStopped(status, member) && member.state === 'stopped'))

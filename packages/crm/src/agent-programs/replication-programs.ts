@@ -1,8 +1,9 @@
 /**
- * `drbd-fence-peer` and `drbd-unfence-peer`: Nyx's own, for the handlers of the same names in DRBD's configuration.
+ * `drbd-fence-peer` and `drbd-unfence-peer`: Nyx's own, for replicated disks.
  *
  * DRBD calls the first when a promoted copy goes on without its peer, and before a copy is promoted that cannot ask its peer. From its return
- * on no other node can be promoted, so that older data never replace later ones. The second ends that once the peer has caught up.
+ * on no other node can be promoted, so that older data never replace later ones. The manager ends that once the peer has caught up; the second
+ * ends it at once.
  */
 import type { ResourceModel } from '@nyx/scheduler';
 import { claimOf } from '../controller/planning/constraint-models.ts';

@@ -203,6 +203,9 @@ export const CopyStatus = Type.Object(
     connection: Type.String({ description: "DRBD's word: `Connected` where the copies are kept the same." }),
     donePercent: Nullable(Type.Number({ description: 'While copies are brought together: how far that is.' })),
     differingKib: Type.Number({ description: 'How much the copies differ, as far as that node knows.' }),
+    frozen: Type.Optional(
+      Type.Boolean({ description: 'It has lost its peer, and programs wait until the cluster lets it go on alone.' }),
+    ),
   },
   { $id: 'CopyStatus', additionalProperties: false },
 );

@@ -371,6 +371,7 @@ export const Observed = Type.Object({
         connection: Type.String(),
         donePercent: Nullable(Type.Number()),
         differingKib: Type.Number({ minimum: 0 }),
+        frozen: Type.Optional(Type.Boolean()),
       }),
     ),
   ),

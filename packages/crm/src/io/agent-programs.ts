@@ -15,6 +15,7 @@ import type { JournalEntry } from '../contract/journal.ts';
 import type { Effects, InputBody } from '../controller/effects.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import type { AttributeChange } from '../controller/messages.ts';
+import type { LatestData } from './latest-data.ts';
 
 type Written = Effects['attributesWritten'][number];
 
@@ -23,6 +24,7 @@ export interface AgentProgramsParts {
   readonly cluster: string;
   readonly core: Pick<ManagerCore, 'schedulerModel' | 'state'>;
   readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent'>;
+  readonly latestData: Pick<LatestData, 'forHandler'>;
   readonly feed: (input: InputBody) => void;
   readonly epochMs: () => number;
 }
@@ -58,7 +60,7 @@ export class AgentPrograms {
       known: () => this.#known(),
       write: (changes) => this.#write(changes),
       submit: (command) => service.submit(command),
-      submitPatiently: (command) => this.#submitPatiently(command),
+      submitPatiently: (command) => parts.latestData.forHandler(() => this.#submitPatiently(command)),
       isolate: (node, toleranceMs) => this.#isolate(node, toleranceMs),
       isolations: () => this.#isolations(),
       plan: () => service.simulate({ changes: [], failures: [], fencingFails: [], run: false }, 'agents'),

@@ -39,6 +39,7 @@ import { Alerts } from './alerts.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { rememberingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
+import { LatestData } from './latest-data.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
 import { OwnFile } from './own-file.ts';
 import { OwnPart } from './own-part.ts';
@@ -105,6 +106,7 @@ class Manager implements RunningManager {
   readonly #agents: AgentRunner;
   readonly #alerts: Alerts;
   readonly #programs: AgentPrograms;
+  readonly #latestData: LatestData;
   readonly #timers: Timers;
   readonly #ownFile: OwnFile;
   readonly #ownPart: OwnPart;
@@ -154,11 +156,14 @@ class Manager implements RunningManager {
     this.#disk = new DiskWriter(store, feed, options.log);
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
     this.#agents = new AgentRunner({ ...options, heardMsAgo }, identity, feed, options.log);
+    const submit = this.submit.bind(this);
+    this.#latestData = new LatestData({ ...options, self: identity.name, core: this.#core, submit });
     this.#programs = new AgentPrograms({
       self: identity,
       cluster: settings.cluster,
       core: this.#core,
       service: this,
+      latestData: this.#latestData,
       feed,
       epochMs: () => options.wallClock.epochMs(),
     });
@@ -277,6 +282,7 @@ class Manager implements RunningManager {
     this.#coolDown();
     this.#session.close();
     this.#alerts.close();
+    this.#latestData.close();
     this.#ownFile.close();
     this.#advisor.close();
     for (const waiting of this.#submitted.values()) {

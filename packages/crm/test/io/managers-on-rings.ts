@@ -215,7 +215,7 @@ export class ManagerBed {
         kernelAnswer: () => Promise.resolve('unknown'),
         answersOf: () => Promise.resolve(null),
       },
-      replication: { watch: () => {}, onChange: () => () => {} },
+      replication: { watch: () => {}, onChange: () => () => {}, volumes: async () => [], thaw: async () => {} },
       clients: { watch: () => {}, onSilence: () => () => {} },
       describeAgent: (agent) => Promise.resolve({ agent, operations: [] }),
       advisorProgram: new URL('../advice/advisor-program.ts', import.meta.url),

@@ -52,3 +52,16 @@ test('a client that is meant to have no disk has not lost one', () => {
   expect(parseDrbdState(text('no'))).toMatchObject([{ disk: 'Diskless' }]);
   expect(parseDrbdState(text('yes'))).toEqual([]);
 });
+
+test.each([
+  ['fencing', true],
+  ['user,fencing', undefined],
+  ['no', undefined],
+])('a copy is frozen where fencing alone holds it up: %s', (reasons, frozen) => {
+  const [copy] = parseDrbdState(
+    state(`exists resource name:r0 role:Primary suspended:${reasons}
+exists connection name:r0 connection:Connecting role:Unknown
+exists device name:r0 volume:0 minor:0 disk:UpToDate`),
+  );
+  expect(copy?.frozen).toBe(frozen);
+});

@@ -62,6 +62,8 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
         connection: worst(CONNECTIONS, states(of('connection', name), 'connection'), 'Connected'),
         donePercent: done.length === 0 ? null : Math.floor(Math.min(...done)),
         differingKib: Math.max(0, ...missing),
+        // Where there are further reasons, such as the wish of a person, it is not for the cluster to end.
+        ...(states(of('resource', name), 'suspended').includes('fencing') ? { frozen: true } : {}),
       };
     });
 }

@@ -1,8 +1,9 @@
 /** Watches the disks that DRBD replicates: its own program tells of each change, and is asked how far the copies are. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { promisify } from 'node:util';
 import type { ReplicatedCopy, ReplicationPort } from '@nyx/crm';
 import type { ReplicatedVolume } from '@nyx/crm/contract';
-import { parseDrbdState } from './drbd-state.ts';
+import { drbdObjects, parseDrbdState } from './drbd-state.ts';
 import { parseDrbdVolumes } from './drbd-volumes.ts';
 
 const DRBDSETUP = 'drbdsetup';
@@ -81,7 +82,14 @@ export class DrbdWatch implements ReplicationPort {
     if (!copies.every(isWhole) && this.#timer === null) this.#lookIn(PROGRESS_EVERY_MS);
   }
 
-  /** The volumes of the watched disks as they are now, with their counters; none where DRBD does not answer. */
+  async thaw(name: string): Promise<void> {
+    const devices = drbdObjects((await this.#ask()) ?? '').filter(
+      ({ kind, words }) => kind === 'device' && words.get('name') === name,
+    );
+    for (const { words } of devices)
+      await promisify(execFile)(this.#program, ['resume-io', words.get('minor') ?? ''], { timeout: ANSWER_LIMIT_MS });
+  }
+
   async volumes(): Promise<readonly ReplicatedVolume[]> {
     const answer = this.#names.length === 0 ? null : await this.#ask();
     return answer === null ? [] : parseDrbdVolumes(answer, this.#names);

@@ -213,6 +213,11 @@ export const CLUSTER_ERRORS = {
     meaning: 'An alert could not be delivered. It is kept, and tried again for a day.',
     remedy: 'See whether its receiver is addressed rightly and can be reached from that node.',
   },
+  NYX_CLUSTER_DATA_FROZEN: {
+    meaning:
+      'The promoted copy of a replicated disk has lost its peer. Programs that use it wait until it is certain that the other copy is not promoted.',
+    remedy: 'If the other host is off and cannot be isolated: nyxctl recover',
+  },
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'The copies of a replicated disk are not kept the same any more: both were written while they were apart, or somebody has disconnected them.',

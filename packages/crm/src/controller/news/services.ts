@@ -14,6 +14,7 @@ import {
 import type { JournalEntry } from '../../contract/journal.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
+import { frozenCopy } from '../planning/unfit-copies.ts';
 import { makesRun, mayRunAt, recordsOf } from '../replica/records.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
@@ -85,6 +86,18 @@ function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: Primiti
   const instance = activity?.instances.find((each) => isWell(each) && each.activeOn.some(isHeard));
   const holds = effectiveHolds(state, configuration);
   const [place = null] = activity?.activeOn ?? [];
+  const frozen = frozenCopy(state, configuration, serviceOf(placed));
+  // Each loss of a peer freezes for a moment, on purpose: only one that lasts is news.
+  if (frozen)
+    return {
+      is: 'away',
+      node: frozen.node,
+      causeSeq: null,
+      isSudden: false,
+      isUncertain: false,
+      wellAgoMs: 0,
+      why: `${frozen.why}. ${frozen.remedy}.`,
+    };
   if (maintenanceOf(holds, placed, place)) return { is: 'unknown' };
   if (instance) return { is: 'there', node: instance.activeOn.find(isHeard) ?? null };
   return seeAbsence(view, placed, activity, mustBePromoted);

@@ -1,5 +1,5 @@
 /**
- * Which copies of replicated disks must not be promoted, because they lack data.
+ * Which copies of replicated disks must not be promoted, because they lack data, and which are frozen.
  *
  * The agent's score does not say so: it gives such a copy a low one, since DRBD could read from the peer. That ends with the peer, so just when the
  * copy is needed. A copy that is promoted already is left to the agent's score: its service works, and may have no other place.
@@ -38,3 +38,28 @@ export const unfitCopies = (state: ClusterState, configuration: ClusterConfigura
         }));
     }),
   );
+
+/** Why programs wait for the replicated disk `resource`, and on which node; `null` where they do not. */
+export function frozenCopy(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  resource: string,
+): { readonly node: string; readonly why: string; readonly remedy: string } | null {
+  for (const { name: node } of state.nodes.filter(counts)) {
+    const copy = state.copies[node]?.find(
+      ({ name, frozen }) =>
+        frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
+    );
+    if (!copy) continue;
+    const lost = state.nodes.find(({ condition }) => condition === 'lost')?.name;
+    const awaited = lost ? `${lost} is isolated` : 'the cluster has recorded that the latest data are there';
+    return {
+      node,
+      why: `${resource} is frozen on ${node} until ${awaited}`,
+      remedy: lost
+        ? `If ${lost} is off: nyxctl recover`
+        : `To go on at the risk of losing writes, on ${node}: drbdadm resume-io ${copy.name}`,
+    };
+  }
+  return null;
+}

@@ -1,6 +1,7 @@
 /** What the status says of disks that are replicated: how good each copy is, and what a person has to settle. */
 import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
 import type { CopyStatus, Warning } from '../../contract/status-view.ts';
+import { frozenCopy } from '../planning/unfit-copies.ts';
 import { hasLostDisk } from '../replica/observations.ts';
 import { counts } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
@@ -24,8 +25,17 @@ export const copyStatuses = (input: StatusInput): CopyStatus[] =>
 export const copyWarnings = (input: StatusInput): Warning[] =>
   disksOf(input).flatMap((disk) => {
     const copies = copiesOf(input, disk);
-    return [...partedWarnings(disk, copies), ...copies.flatMap((copy) => lostDiskWarnings(disk, copy))];
+    return [
+      ...frozenWarnings(input, disk),
+      ...partedWarnings(disk, copies),
+      ...copies.flatMap((copy) => lostDiskWarnings(disk, copy)),
+    ];
   });
+
+function frozenWarnings({ state, configuration }: StatusInput, { resource }: ReplicatedDisk): Warning[] {
+  const frozen = configuration && frozenCopy(state, configuration, resource);
+  return frozen ? [warning('NYX_CLUSTER_DATA_FROZEN', frozen.why, frozen.remedy)] : [];
+}
 
 /** The copies do not find together by themselves, because that would throw away what one of them has. */
 function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly CopyStatus[]): Warning[] {

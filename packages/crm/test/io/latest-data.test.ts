@@ -1,0 +1,96 @@
+/** A copy writes alone only under a claim, and the claim lasts exactly as long as the peer may lack data. */
+import { assert, silentLog } from '@nyx/foundation';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { readConfiguration } from '../../src/configuration/index.ts';
+import type { ClusterCommand } from '../../src/contract/commands.ts';
+import { LatestData } from '../../src/io/latest-data.ts';
+import type { ReplicatedCopy } from '../../src/ports.ts';
+import { document, settledState } from '../controller/two-nodes.ts';
+
+const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
+const WHOLE = { name: 'r0', disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 };
+const FROZEN = { ...WHOLE, connection: 'Connecting', frozen: true };
+
+/** The node alpha, whose DRBD has told of `copy` and says `peerDisk` when it is asked. */
+function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null) {
+  const reading = readConfiguration(document(DISK), 'test');
+  assert(reading.ok, 'the document is one');
+  const state = settledState();
+  const claim = (node: string | null): void => {
+    state.holds = node === null ? [] : [{ kind: 'promotion', resource: 'data', node, by: node, reason: '', at: '' }];
+  };
+  claim(claimant);
+  const node = { done: [] as string[], mayDecide: true, answer: Promise.resolve() };
+  const submit = async (command: ClusterCommand): Promise<void> => {
+    if (!node.mayDecide) throw new Error('beta is not isolated');
+    claim(command.type === 'claim-promotion' ? command.node : null);
+    node.done.push(command.type);
+  };
+  let tell = (_: readonly ReplicatedCopy[]): void => {};
+  const latest = new LatestData({
+    ...{ self: 'alpha', core: { state, configuration: reading.configuration }, submit, log: silentLog },
+    replication: {
+      onChange: (listener) => {
+        tell = listener;
+        return () => {};
+      },
+      volumes: async () => {
+        await node.answer;
+        const own = { resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: null, counters: {} };
+        return peerDisk === null ? [] : [{ ...own, copies: [{ nodeId: '', role: '', disk: peerDisk, counters: {} }] }];
+      },
+      thaw: async () => {
+        node.done.push('thaw');
+        tell([{ ...copy, frozen: false }]);
+      },
+    },
+  });
+  tell([copy]);
+  const handler = () => latest.forHandler(() => submit({ type: 'claim-promotion', resource: 'data', node: 'alpha' }));
+  return Object.assign(node, { handler });
+}
+
+const minutePasses = () => vi.advanceTimersByTimeAsync(60_000);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+test('a copy whose handler has failed stays frozen until its claim is in force, and no longer', async () => {
+  const node = nodeWith(FROZEN, 'DUnknown');
+  node.mayDecide = false;
+  await minutePasses();
+  expect(node.done).toEqual([]);
+  node.mayDecide = true;
+  await minutePasses();
+  expect(node.done).toEqual(['claim-promotion', 'thaw']);
+});
+
+test('a claim ends once the peer has all data', async () => {
+  const node = nodeWith(WHOLE, 'UpToDate', 'alpha');
+  await minutePasses();
+  expect(node.done).toEqual(['release-promotion']);
+});
+
+test.each([
+  ['the peer was lost since DRBD last told', WHOLE, 'DUnknown', 'alpha'],
+  ['the peer has no disk', WHOLE, 'Diskless', 'alpha'],
+  ['DRBD does not answer', WHOLE, null, 'alpha'],
+  ['the claim is of another node', WHOLE, 'UpToDate', 'beta'],
+  ['the peer of a frozen copy is back', FROZEN, 'UpToDate', null],
+])('nothing is done where %s', async (_, copy, peerDisk, claimant) => {
+  const node = nodeWith(copy, peerDisk, claimant);
+  await minutePasses();
+  expect(node.done).toEqual([]);
+});
+
+test('a link that breaks again while its claim is being released leaves a claim', async () => {
+  const node = nodeWith(WHOLE, 'UpToDate', 'alpha');
+  const answer = Promise.withResolvers<void>();
+  node.answer = answer.promise;
+  await minutePasses();
+  const handled = node.handler();
+  await minutePasses();
+  answer.resolve();
+  await handled;
+  expect(node.done).toEqual(['release-promotion', 'claim-promotion']);
+});
