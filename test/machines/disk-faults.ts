@@ -2,110 +2,47 @@
  * What may happen to two machines with a replicated disk, and what must hold then: one promoted copy, the service beside it, and every line that
  * was acknowledged. Each fault begins and ends with two machines that are well.
  */
-import type { JournalEntry, StatusView } from '@nyx/crm/contract';
-import type { RingStatus } from '@nyx/membership/client';
-import { DEADLINE_MS, eventually, report } from './findings.ts';
-import type { Pair } from './two-machines.ts';
-import { until, type VirtualMachine } from './virtual-machine.ts';
+import type { JournalEntry } from '@nyx/crm/contract';
+import {
+  agrees,
+  ask,
+  BOARD_PASSWORD,
+  BOARD_USER,
+  DISK,
+  eventsSince,
+  holderFirst,
+  isComplete,
+  isDisk,
+  isGuarded,
+  statusOf,
+  takesOver,
+  tracesOn,
+  write,
+} from './disk-checks.ts';
+import { firstHourLines } from './documented-setup.ts';
+import { eventually, report } from './findings.ts';
+import { chat } from './onlookers.ts';
+import type { VirtualMachine } from './virtual-machine.ts';
 
-/** The address of the service, as the documented configuration has it. */
-const SERVICE_ADDRESS = '192.168.2.235';
-
-/** The disk that is replicated: the machine's own, through a layer that can fail. */
-export const DISK = '/dev/mapper/data-disk';
-
-/** The management boards, at the documented addresses. */
-export const BOARD_USER = 'nyx';
-export const BOARD_PASSWORD = 'of-the-boards';
-
-/** Whether the kernel says `words` of the disk, such as `ro:Secondary/Primary`: this machine first. */
-const isDisk = async (machine: VirtualMachine, words: string): Promise<boolean> =>
-  (await machine.run(`grep -q '${words}' /proc/drbd`)).status === 0;
-
-/** Whether the machine has the primary copy mounted and serves the page at the service's address. */
-async function runsService(machine: VirtualMachine): Promise<boolean> {
-  if (!(await isDisk(machine, 'ro:Primary/'))) return false;
-  const probe = `grep -q '^/dev/drbd0 /srv/nyx ext4 ' /proc/mounts && pidof nginx && curl -s -m 60 http://${SERVICE_ADDRESS}/`;
-  return (await machine.run(probe)).status === 0;
-}
-
-/** Whether the machine has the other copy, complete, and nothing of the service. */
-export async function isComplete(machine: VirtualMachine): Promise<boolean> {
-  if (!(await isDisk(machine, 'ro:Secondary/Primary ds:UpToDate/UpToDate'))) return false;
-  return (await tracesOn(machine)) === '';
-}
-
-/** What the machine has of the service. */
-async function tracesOn(machine: VirtualMachine): Promise<string> {
-  const traces = `ip -o -4 address show | grep ' ${SERVICE_ADDRESS}/'; pidof nginx; grep ' /srv/nyx ' /proc/mounts; :`;
-  return (await machine.run(traces)).stdout;
-}
-
-/** The machines, the one that runs the service first. */
-export async function holderFirst(machines: Pair): Promise<Pair> {
-  const holder = await until('the service runs', DEADLINE_MS, async () => {
-    for (const machine of machines) if (await runsService(machine)) return machine;
-    return null;
-  });
-  return holder === machines[0] ? machines : [machines[1], machines[0]];
-}
-
-/** What clients have had written, in order; each line is on both disks before the next step. */
-const written: string[] = [];
-
-export async function write(machine: VirtualMachine, line: string): Promise<void> {
-  await machine.must(`echo '${line}' >>/srv/nyx/notes && sync /srv/nyx/notes`);
-  written.push(line);
-}
-
-/** The service runs on the machine, and everything that was ever written is served there. */
-async function takesOver(machine: VirtualMachine, sentence: string): Promise<void> {
-  await eventually(sentence, () => runsService(machine));
-  const { stdout } = await machine.run(`curl -sf -m 60 http://${SERVICE_ADDRESS}/notes`);
-  report('with everything that was written', stdout === written.map((line) => `${line}\n`).join(''), stdout.trim());
-}
-
-export async function statusOf(machine: VirtualMachine): Promise<StatusView | null> {
-  const { status, stdout } = await machine.run('nyxctl status --json');
-  return status === 0 ? (JSON.parse(stdout) as StatusView) : null;
-}
-
-/** Whether the ring feeds the machine's watchdog, which resets it otherwise. */
-async function isGuarded(machine: VirtualMachine): Promise<boolean> {
-  const { status, stdout } = await machine.run('nyxctl ring --json');
-  return status === 0 && (JSON.parse(stdout) as RingStatus).watchdog.state === 'fed';
-}
-
-/** The cluster and the disk say the same of who is promoted, and nothing has failed. */
-export async function agrees(promoted: VirtualMachine, unpromoted: VirtualMachine): Promise<void> {
-  await eventually(`the cluster knows that ${promoted.name} is promoted and ${unpromoted.name} is not`, async () => {
-    const data = (await statusOf(promoted))?.resources.find(({ id }) => id === 'data');
-    const roles = data?.instances?.map(({ node, role }) => `${node} ${role}`).toSorted();
-    return roles?.join() === [`${promoted.name} Promoted`, `${unpromoted.name} Unpromoted`].toSorted().join();
-  });
-  await eventually('the status has both copies as up to date', async () => {
-    const copies = (await statusOf(unpromoted))?.copies.map(({ disk, connection }) => `${disk} ${connection}`);
-    return copies?.join() === 'UpToDate Connected,UpToDate Connected';
-  });
-  await eventually(
-    'the watchdogs of both are armed',
-    async () => (await isGuarded(promoted)) && (await isGuarded(unpromoted)),
+/** Drops what arrives at the machine and matches one of the `rules` of nftables, until it is mended or boots. */
+const cut = (machine: VirtualMachine, ...rules: readonly string[]): Promise<string> =>
+  machine.must(
+    'nft -f -',
+    `table ip cut {\n chain in {\n type filter hook input priority 200\n${rules.map((rule) => `${rule} drop\n`).join('')}}\n}\n`,
   );
-  const failures = (await statusOf(promoted))?.failures ?? [];
-  report('and nothing has failed', failures.length === 0, JSON.stringify(failures));
-}
+const mend = (machine: VirtualMachine): Promise<string> => machine.must('nft delete table ip cut');
 
-async function eventsSince(machine: VirtualMachine, seq: number): Promise<readonly JournalEntry[]> {
-  const lines = (await machine.must(`nyxctl events --since ${seq} --json`)).split('\n');
-  return lines.filter(Boolean).map((line) => JSON.parse(line) as JournalEntry);
-}
+/** With the replication. */
+const LINK_0 = 'iifname link0';
+const REPLICATION = ['tcp dport 7788', 'tcp sport 7788'];
 
-/** On machines this slow an answer may come too late; what is asked for may be asked for again. */
-export async function ask(machine: VirtualMachine, change: string, answer = ''): Promise<void> {
-  await until(`accepted: ${change}`, DEADLINE_MS, async () =>
-    (await machine.run(`nyxctl ${change} --no-wait ${answer}`)).status === 0 ? true : null,
-  );
-}
+const cutBoards = (machine: VirtualMachine): Promise<string> =>
+  machine.must(`nft add table ip cut
+    nft 'add chain ip cut out { type filter hook output priority -200; }'
+    nft 'add rule ip cut out ip daddr { 10.0.9.1, 10.0.9.2 } drop'`);
+
+const isFrozen = async (machine: VirtualMachine): Promise<boolean> =>
+  (await machine.run('drbdsetup events2 --now all')).stdout.includes('suspended:fencing');
 
 async function standbyMoves(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(holder, `standby ${holder.name}`);
@@ -179,16 +116,12 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
 async function idleCutIsForgotten(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const isClaimed = async (): Promise<boolean | undefined> =>
     (await statusOf(other))?.holds.some(({ kind }) => kind === 'promotion');
-  await holder.must('nft add table ip cut');
-  await holder.must("nft 'add chain ip cut in { type filter hook input priority 0; }'");
-  await holder.must(
-    "nft 'add rule ip cut in ip saddr 10.77.1.0/24 tcp dport 7788 drop; add rule ip cut in ip saddr 10.77.1.0/24 tcp sport 7788 drop'",
-  );
+  await cut(holder, ...REPLICATION);
   await eventually(
     'the cluster knows that the latest data are on one node alone',
     async () => (await isClaimed()) === true,
   );
-  await holder.must('nft delete table ip cut');
+  await mend(holder);
   await eventually('after a cut without a write the two copies are equal again', () => isComplete(other));
   await eventually('and the other node may be promoted again', async () => (await isClaimed()) === false);
 }
@@ -199,7 +132,7 @@ async function hasLinks(machine: VirtualMachine, peer: VirtualMachine, states: s
   return node?.state === 'online' && node.links.map(({ state }) => state).join() === states;
 }
 
-/** The USB adapter is pulled out, which has the second link and the replication, and plugged in again. */
+/** The USB adapter is pulled out, which has the second link, and plugged in again. */
 async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const before = (await statusOf(holder))?.lastEvent ?? 0;
   await holder.unplugUsb();
@@ -209,14 +142,12 @@ async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine)
   );
   await write(holder, 'while the USB adapter was out');
   await takesOver(holder, 'the service stays where it is');
-  const warnings = (await statusOf(holder))?.warnings.map(({ code }) => code) ?? [];
-  report('no copy is said to have parted', !warnings.includes('NYX_CLUSTER_DATA_PARTED'), warnings.join());
+  report('and replication goes on', await isComplete(other));
   await holder.plugUsbIn();
   await eventually(
     'plugged in again, the link is known by its name',
     async () => (await hasLinks(holder, other, 'up,up')) && (await hasLinks(other, holder, 'up,up')),
   );
-  await eventually('and the other disk catches up', () => isComplete(other));
   await agrees(holder, other);
   const kinds = (await eventsSince(holder, before)).map(({ kind }) => kind);
   const unwanted = kinds.filter((kind) => ['node-lost', 'fencing-started', 'failover', 'failure'].includes(kind));
@@ -248,9 +179,7 @@ async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachin
 async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const bootOf = async (): Promise<string> => (await holder.run('cat /proc/sys/kernel/random/boot_id')).stdout;
   const boot = await bootOf();
-  await other.must(`nft add table ip cut
-    nft 'add chain ip cut out { type filter hook output priority -200; }'
-    nft 'add rule ip cut out ip daddr { 10.0.9.1, 10.0.9.2 } drop'`);
+  await cutBoards(other);
   // Until the next boot.
   await holder.write('/run/systemd/system/nyxd.service.d/once.conf', '[Service]\nRestart=no\n');
   await holder.must('systemctl daemon-reload; systemctl kill --kill-who=main --signal=KILL nyxd.service');
@@ -269,7 +198,7 @@ async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): P
   report('and until then nobody took anything over', taken === '', taken);
   const [next, last] = await holderFirst([other, holder]);
   await takesOver(next, 'the service runs again, though no management board was reached');
-  await other.must('nft delete table ip cut');
+  await mend(other);
   await eventually('the other disk catches up', () => isComplete(last));
   await agrees(next, last);
 }
@@ -309,14 +238,12 @@ async function crashIsSurvived(holder: VirtualMachine, other: VirtualMachine): P
 /** Both links are cut. */
 async function cutIsDecided(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the cut');
-  await holder.must(`nft add table ip cut
-    nft 'add chain ip cut in { type filter hook input priority 0; }'
-    nft 'add rule ip cut in ip saddr { 12.0.1.0/24, 10.77.1.0/24 } drop'`);
+  await cut(holder, LINK_0, 'iifname link1');
   await eventually(
     'of two that are cut off from each other, the one without the service is switched off',
     async () => !other.isRunning,
   );
-  await holder.must('nft delete table ip cut');
+  await mend(holder);
   await takesOver(holder, 'and the service stays where it was');
   await comesBack(other, holder);
 }
@@ -360,17 +287,97 @@ async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Pro
   await eventually('and the older copy catches up', () => isComplete(other));
 }
 
-/** By the names with which a run may choose some of them. `holder` runs the service when the fault begins. */
-export const FAULTS: Readonly<Record<string, (holder: VirtualMachine, other: VirtualMachine) => Promise<void>>> = {
-  'half-copy': halfCopyIsNoRedundancy,
-  'power-cut': powerCutIsSurvived,
-  'idle-cut': idleCutIsForgotten,
-  usb: usbAdapterIsMissed,
-  standby: standbyMoves,
-  disk: failedDiskIsLeft,
-  'killed-ring': killedRingIsFollowed,
-  'dead-ring': deadRingIsReset,
-  crash: crashIsSurvived,
-  cut: cutIsDecided,
-  'older-data': olderDataWait,
+/** Link 0 is cut, and with it the replication; then the active machine dies. */
+async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  await cut(holder, LINK_0);
+  await write(holder, 'while link 0 was cut');
+  await holder.powerOff();
+  await eventually('the machine with the latest data is isolated, and nothing is left to do', async () => {
+    const status = await statusOf(other);
+    return status?.settled === true && status.nodes.some(({ state }) => state === 'fenced');
+  });
+  report('the stale side is not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
+  const why = (await other.must('nyxctl why site')).replace(/\s+/g, ' ');
+  report('and says why', why.includes('latest data') && why.includes(holder.name), why);
+  await switchOn(holder, other);
+  await catchesUp(other, holder);
+}
+
+/** Both links are cut, and it is the machine with the service that cannot reach the boards: it is switched off while its writer goes on. */
+async function cutOffWriterLoses(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  await cutBoards(holder);
+  await cut(holder, LINK_0, 'iifname link1');
+  await takesOver(other, 'the machine that can isolate its peer takes over');
+  await comesBack(holder, other);
+}
+
+/** The machine without the service loses its power, and its management board with it. */
+async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const told = chat.length;
+  await cutBoards(holder);
+  await other.powerOff();
+  await eventually('the first line of the status says that the disk is frozen', async () =>
+    /^.*data is frozen/.test((await holder.run('nyxctl status')).stdout.trim()),
+  );
+  await eventually('and so does the chat', async () => chat.slice(told).some((body) => body.includes('is frozen')));
+  await eventually(
+    'a person says that the machine is off',
+    async () => (await holder.run(`nyxctl recover --confirm=${other.name}`)).status === 0,
+  );
+  await write(holder, 'after the word of a person');
+  await mend(holder);
+  await comesBack(other, holder);
+}
+
+/** Replication is cut, and the handler that DRBD calls once fails. */
+async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const handler = '/run/nyx/programs/drbd-fence-peer';
+  await holder.must(`mv ${handler} /run/handler`);
+  await cut(holder, ...REPLICATION);
+  await write(holder, 'though the handler had failed');
+  const claim = (await statusOf(other))?.holds.find(({ kind }) => kind === 'promotion');
+  report('the disk goes on, under a claim', claim?.node === holder.name && !(await isFrozen(holder)));
+  await holder.must(`mv /run/handler ${handler}`);
+  await mend(holder);
+  await eventually('the other disk catches up', () => isComplete(other));
+}
+
+/** The end of `docs/first-hour.md`. */
+async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
+  for (const line of firstHourLines('on either host, at the end')) {
+    const { status, stdout } = await other.run(line);
+    report(`${line} finds nothing wrong`, status === 0, `\n${stdout}`);
+  }
+  const { status, stdout, stderr } = await other.run(
+    `${firstHourLines('on the host that does not run the service')} --yes`,
+  );
+  report('the rehearsal succeeds', status === 0, `\n${stdout}${stderr}`);
+  await takesOver(other, 'the service has moved');
+}
+
+export interface Fault {
+  /** `holder` runs the service when the fault begins. */
+  strike(holder: VirtualMachine, other: VirtualMachine): Promise<void>;
+  /** Whether people are told of an outage; `null` where that depends on how long a move or a freeze takes. */
+  readonly outage: boolean | null;
+}
+
+/** By the names with which a run may choose some of them. */
+export const FAULTS: Readonly<Record<string, Fault>> = {
+  rehearsal: { strike: rehearsalHolds, outage: true },
+  'failed-handler': { strike: failedHandlerIsMadeUpFor, outage: false },
+  'idle-cut': { strike: idleCutIsForgotten, outage: false },
+  'cut-off-writer': { strike: cutOffWriterLoses, outage: true },
+  'dead-standby': { strike: deadStandbyFreezes, outage: true },
+  'stale-side': { strike: staleSideWaits, outage: true },
+  usb: { strike: usbAdapterIsMissed, outage: false },
+  'killed-ring': { strike: killedRingIsFollowed, outage: false },
+  'dead-ring': { strike: deadRingIsReset, outage: true },
+  crash: { strike: crashIsSurvived, outage: true },
+  'power-cut': { strike: powerCutIsSurvived, outage: true },
+  disk: { strike: failedDiskIsLeft, outage: null },
+  cut: { strike: cutIsDecided, outage: null },
+  'half-copy': { strike: halfCopyIsNoRedundancy, outage: false },
+  standby: { strike: standbyMoves, outage: null },
+  'older-data': { strike: olderDataWait, outage: true },
 };

@@ -16,12 +16,23 @@ export function documentedBlock(page: string, title: string): string {
   return block;
 }
 
-/** The example of a whole cluster, with which the documentation of the configuration begins. */
-export function documentedConfiguration(): string {
-  const text = readFileSync(join(REPOSITORY, 'docs/configuration.md'), 'utf8');
-  const [, example] = /^```yaml\n(.*?)^```$/ms.exec(text) ?? [];
-  if (example === undefined) throw new Error('docs/configuration.md has no example');
-  return example;
+/** The lines of a block of `docs/first-hour.md`, each as a person types it. */
+export const firstHourLines = (title: string): readonly string[] =>
+  documentedBlock('first-hour.md', title).trim().split('\n');
+
+/** Types a block of that page, and answers what its commands ask: with the secret of that name, or with yes. Returns what they print. */
+export async function typeFirstHour(
+  host: { must(commands: string): Promise<string> },
+  title: string,
+  secrets: Readonly<Record<string, string>>,
+  asHere: (line: string) => string,
+): Promise<string> {
+  let output = '';
+  for (const line of firstHourLines(title)) {
+    const [, secret] = /secrets\/(\w+)$/.exec(line) ?? [];
+    output += `${await host.must(`echo '${secret === undefined ? 'y' : secrets[secret]}' | ${asHere(line)}`)}\n`;
+  }
+  return output;
 }
 
 const PATIENCE = '10min';

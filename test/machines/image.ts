@@ -18,32 +18,25 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { currentPackage } from '../namespaces/nyx-package.ts';
 
 export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 export const CACHE = join(REPOSITORY, '.cache', 'machines');
 
 const SUITE = 'bookworm';
+/** What the package depends on. */
+const DEPENDENCIES =
+  /^Depends:(.*?)^\S/ms
+    .exec(readFileSync(join(REPOSITORY, 'deploy/debian/control'), 'utf8'))?.[1]
+    ?.match(/(?<=^ +)[a-z][^\s,]+/gm) ?? [];
+/** No more than a bare Debian has once `docs/first-hour.md` is followed, so that a missing dependency shows. The machines themselves would unpack for long. */
 const PACKAGES = [
-  'systemd-sysv',
-  'udev',
-  'dbus',
-  'iproute2',
-  'nftables',
-  'nginx-light',
-  'resource-agents',
-  'openssh-server',
-  'iputils-arping',
-  'procps',
-  'psmisc',
-  'kmod',
-  'curl',
-  'dmsetup',
-  'drbd-utils',
-  'e2fsprogs',
-  'fence-agents',
+  ...['systemd-sysv', 'udev', 'dbus', 'nftables', 'procps', 'kmod', 'dmsetup', 'e2fsprogs'],
+  // By which the tests look.
+  ...['openssh-server', 'curl'],
+  ...['nginx', 'drbd-utils', ...DEPENDENCIES],
   // What fence-agents needs by a name that no package has, which debootstrap does not look up.
   'python3-cffi-backend',
-  'ipmitool',
 ];
 const ATTEMPTS_MAX = 4;
 const DISK_SIZE = '3G';
@@ -245,13 +238,14 @@ export function buildImage(): Image {
   return { disk, kernel: vmlinuz, initialRamDisk, sshKey };
 }
 
-/** A disk image with Nyx laid out as it is installed, from this source tree as it is now. */
+/** A disk image with the Debian package of this source tree as it is now. */
 export function buildProductDisk(): string {
   const product = join(CACHE, 'product');
   rmSync(product, { recursive: true, force: true });
-  run(join(REPOSITORY, 'deploy', 'install'), [product], REPOSITORY);
+  const built = currentPackage();
+  cpSync(built, join(product, basename(built)));
   const disk = join(CACHE, 'product.ext4');
   rmSync(disk, { force: true });
-  run('mke2fs', ['-q', '-t', 'ext4', '-d', product, disk, '600M']);
+  run('mke2fs', ['-q', '-t', 'ext4', '-d', product, disk, '200M']);
   return disk;
 }

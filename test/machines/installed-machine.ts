@@ -11,22 +11,18 @@ TimeoutStartSec=20min
 Environment=NYX_RESTART_WITHIN=10min
 `;
 
-// In fstab, so that a machine that boots again has it too.
-const INSTALL = `set -e
-mkdir -p /usr/lib/nyx
-echo '/dev/vdb /mnt ext4 ro 0 0' >>/etc/fstab
-echo '/mnt/usr/lib/nyx /usr/lib/nyx none bind 0 0' >>/etc/fstab
-mount -a
-cp /mnt/usr/sbin/nyxd /mnt/usr/sbin/nyxctl /usr/sbin/
-cp /mnt/lib/systemd/system/nyxd.service /etc/systemd/system/`;
+/** Lays the package where root finds it after logging in. */
+export async function bringPackage(machine: VirtualMachine): Promise<void> {
+  await machine.must('mount -o ro /dev/vdb /mnt && cp /mnt/nyx_*.deb . && umount /mnt');
+  await machine.write('/etc/systemd/system/nyxd.service.d/slow.conf', SLOW_MACHINE);
+}
 
 /** The service is not started. */
 export async function installNyx(machine: VirtualMachine, configuration: string, key: Buffer): Promise<void> {
-  await machine.must(INSTALL);
+  await bringPackage(machine);
+  await machine.must('apt-get install --yes ./nyx_*.deb');
   await machine.write('/etc/nyx/nyx.yaml', configuration);
   await machine.must('base64 -d | install -m 600 /dev/stdin /etc/nyx/cluster.key', key.toString('base64'));
-  await machine.write('/etc/systemd/system/nyxd.service.d/slow.conf', SLOW_MACHINE);
-  await machine.must('systemctl daemon-reload');
 }
 
 /** A key made as people make one, by this source tree's own nyxctl. */

@@ -1,5 +1,5 @@
 /** A program that writes numbered lines through the mount while a fault strikes, and tells of each once it is on the disk. */
-import { holderFirst } from './disk-faults.ts';
+import { holderFirst } from './disk-checks.ts';
 import { DEADLINE_MS, report } from './findings.ts';
 import type { Pair } from './two-machines.ts';
 import { until } from './virtual-machine.ts';

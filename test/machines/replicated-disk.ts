@@ -1,5 +1,5 @@
 /**
- * Tries the page `docs/replicated-disk.md`: two virtual machines with a disk each that DRBD mirrors, the documented configuration,
+ * Tries `docs/first-hour.md` and `docs/replicated-disk.md`: two virtual machines with a disk each that DRBD mirrors, the documented commands,
  * and management boards that speak IPMI. Prints a line for each thing that must hold, and exits with 1 where one does not.
  *
  *   node test/machines/replicated-disk.ts [--keep] [FAULT...]
@@ -8,34 +8,23 @@
  */
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseDocument } from 'yaml';
-import {
-  agrees,
-  ask,
-  BOARD_PASSWORD,
-  BOARD_USER,
-  DISK,
-  FAULTS,
-  holderFirst,
-  isComplete,
-  statusOf,
-  write,
-} from './disk-faults.ts';
-import { documentedBlock, documentedConfiguration, withPatience } from './documented-setup.ts';
+import { isToldOnce, newsIn } from '../lab/chat-news.ts';
+import { agrees, BOARD_PASSWORD, BOARD_USER, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
+import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';
+import { walkFirstHour } from './first-hour.ts';
 import { CACHE, macAddress } from './image.ts';
-import { installNyx } from './installed-machine.ts';
 import { ManagementBoard } from './management-board.ts';
 import { whileWriting } from './numbered-lines.ts';
+import { areBothActive, chat, listenToChat } from './onlookers.ts';
 import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
-import type { VirtualMachine } from './virtual-machine.ts';
+import { until, type VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_520;
 const BOARD_PORTS = [PORT_BASE + 30, PORT_BASE + 31] as const;
-
-const PAGE = 'replicated-disk.md';
-/** As long as the patient timing needs it. */
-const WATCHDOG_TIMEOUT = '240s';
+const CHAT_PORT = PORT_BASE + 32;
+/** The end of a trouble is told once it has lasted for some seconds. */
+const NEWS_DEADLINE_MS = 120_000;
 const DISK_BYTES = 96 * 1024 * 1024;
 
 /** The addresses as the documented configuration has them, and the name of the service's interface. */
@@ -98,37 +87,38 @@ async function configureNetworks(machine: VirtualMachine, index: 0 | 1): Promise
   await machine.must('systemctl enable --now nftables.service');
 }
 
-async function setUp(machine: VirtualMachine, index: 0 | 1, key: Buffer): Promise<void> {
-  await installNyx(machine, withPatience(beforeReplication(documentedConfiguration())), key);
+async function equip(machine: VirtualMachine, index: 0 | 1): Promise<void> {
+  await machine.booted();
   await configureNetworks(machine, index);
-  await machine.write('/etc/nyx/secrets/bmc', `${BOARD_PASSWORD}\n`, '600');
-  await machine.write('/etc/nyx/secrets/mattermost', 'http://127.0.0.1:9/hooks/none\n', '600');
-  await machine.write('/etc/nginx/sites-enabled/default', documentedBlock(PAGE, '/etc/nginx/sites-enabled/default'));
   await machine.write('/etc/systemd/system/data-disk.service', DISK_UNIT);
-  await machine.must('systemctl disable --now nginx.service; systemctl enable --now data-disk.service');
+  await machine.must('systemctl enable --now data-disk.service');
 }
 
-/**
- * The example with a watchdog, and as it is before there is a replicated disk: what the documented command adds is taken out.
- */
-function beforeReplication(configuration: string): string {
-  const document = parseDocument(configuration);
-  document.set('watchdog', { timeout: WATCHDOG_TIMEOUT });
-  document.deleteIn(['resources', 'nyx-data']);
-  document.deleteIn(['resources', 'nyx-service', 'group', 'res_filesystem']);
-  document.deleteIn(['constraints']);
-  return document.toString();
+/** Waits until either machine could take over, and says what the chat was told after its first `told` messages. */
+async function isOver([machine]: Pair, told: number, outage: Fault['outage']): Promise<void> {
+  await eventually('the other machine could take over', async () => {
+    const status = await statusOf(machine);
+    return status?.settled === true && status.takeoverGaps?.length === 0 && status.holds.length === 0;
+  });
+  const isTold = await until(
+    'the news',
+    NEWS_DEADLINE_MS,
+    async () => isToldOnce(chat.slice(told), outage) || null,
+  ).catch(() => false);
+  report(
+    'the chat was told each thing once',
+    isTold,
+    isTold ? newsIn(chat.slice(told)).join(', ') : chat.slice(told).join('\n'),
+  );
 }
 
-/** As the page says: the same command on both hosts, one after the other. */
-async function replicate(machines: Pair): Promise<void> {
-  const command = documentedBlock(PAGE, 'on both nodes').trim().replace('/dev/sdb', DISK);
-  // DRBD's programs give these slow machines up after seconds, and the command goes on where it was left.
-  for (const machine of machines) await ask(machine, command.replace('nyxctl ', ''), '--yes');
-  const [first] = machines;
-  // What the command has added has the times of a quick host.
-  await first.write('/root/patient.yaml', withPatience(await first.must('nyxctl config show')));
-  await ask(first, 'config apply /root/patient.yaml');
+async function undergo(machines: Pair, name: string, { strike, outage }: Fault): Promise<void> {
+  process.stdout.write(`--    ${name}\n`);
+  const told = chat.length;
+  const pair = await holderFirst(machines);
+  const fault = name === 'idle-cut' ? strike(...pair) : whileWriting(pair, name, () => strike(...pair));
+  report('both were never seen active', !(await areBothActive(machines, fault)));
+  await isOver(machines, told, outage);
 }
 
 async function scenario(bed: TwoMachines): Promise<void> {
@@ -142,25 +132,16 @@ async function scenario(bed: TwoMachines): Promise<void> {
       ...{ user: BOARD_USER, password: BOARD_PASSWORD },
     });
   });
-  await Promise.all(machines.map((machine) => machine.booted()));
-  await Promise.all(([0, 1] as const).map((index) => setUp(machines[index], index, bed.key)));
-  await Promise.all(machines.map((machine) => machine.must('systemctl enable --now nyxd.service')));
-  await eventually(
-    'the cluster is founded',
-    async () => ((await statusOf(machines[0]))?.configuration.version ?? 0) > 0,
-  );
-  await replicate(machines);
+  listenToChat(CHAT_PORT);
+  await Promise.all(([0, 1] as const).map((index) => equip(machines[index], index)));
+  await walkFirstHour(machines, `http://10.0.9.254:${CHAT_PORT}/hooks/nyx`);
   const [holder, other] = await holderFirst(machines);
   report('one machine is promoted and runs the service', true, holder.name);
   await write(holder, 'at first');
   await eventually('the other has a complete copy', () => isComplete(other));
   await agrees(holder, other);
-  for (const name of chosen) {
-    process.stdout.write(`--    ${name}\n`);
-    const pair = await holderFirst(machines);
-    const fault = async (): Promise<void> => FAULTS[name]?.(...pair);
-    await (name === 'idle-cut' ? fault() : whileWriting(pair, name, fault));
-  }
+  await isOver(machines, 0, null);
+  for (const [name, fault] of Object.entries(FAULTS)) if (chosen.includes(name)) await undergo(machines, name, fault);
   for (const board of boards) board.close();
 }
 

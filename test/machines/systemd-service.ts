@@ -99,7 +99,7 @@ async function setUp(machine: VirtualMachine, index: number, key: Buffer): Promi
 }
 
 async function starts(machines: readonly VirtualMachine[]): Promise<void> {
-  const verified = await machines[0]?.run('systemd-analyze verify /etc/systemd/system/nyxd.service 2>&1');
+  const verified = await machines[0]?.run('systemd-analyze verify nyxd.service 2>&1');
   report('systemd finds nothing wrong with the unit', verified?.stdout === '', verified?.stdout.trim());
   const started = await Promise.all(machines.map((machine) => machine.run('systemctl start nyxd.service')));
   report(

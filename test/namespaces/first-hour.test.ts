@@ -3,7 +3,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { WEBHOOK_URL } from '../lab/topology.ts';
-import { documentedBlock } from '../machines/documented-setup.ts';
+import { firstHourLines, typeFirstHour } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
 import { BOARD_USER } from './host-site.ts';
 import { untilServed, untilStatus } from './installed-hosts.ts';
@@ -16,23 +16,11 @@ if (reason !== null) process.stderr.write(`the test of the first hour is skipped
 
 const SECRETS: Readonly<Record<string, string>> = { bmc: BOARD_USER.password, mattermost: WEBHOOK_URL };
 
-/** The lines of a block of the page, each as a person types it there. */
-const linesOf = (title: string): readonly string[] => documentedBlock('first-hour.md', title).trim().split('\n');
-
 /** What the bed has otherwise than the hosts of the page: its package lies elsewhere, and its boards do not tell their ciphers. */
 const asHere = (line: string): string =>
   line.replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx').replace('lanplus=1', 'lanplus=1 cipher=3');
 
-async function type(host: SystemdHost, title: string): Promise<string> {
-  let output = '';
-  for (const line of linesOf(title)) {
-    const [, secret = ''] = /secrets\/(\w+)$/.exec(line) ?? [];
-    // What a person types when the command asks.
-    const typed = secret === '' ? 'y' : SECRETS[secret];
-    output += `${await host.must(`echo '${typed}' | ${asHere(line)}`)}\n`;
-  }
-  return output;
-}
+const type = (host: SystemdHost, title: string): Promise<string> => typeFirstHour(host, title, SECRETS, asHere);
 
 describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
   const site = useHosts();
@@ -52,7 +40,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
         await host.must('echo "served by $(hostname)" >/var/www/html/index.html');
       }
       const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
-      const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
+      const joined = await second.must(`echo '${invitation}' | ${firstHourLines('on nyx-secondary')[0]}`);
       expect(joined).toMatch(/nyx-primary and nyx-secondary see each other on \d links/);
       for (const host of hosts) await type(host, 'on both hosts, secrets');
       await type(first, 'on either host, fence devices');
@@ -63,7 +51,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
       );
       const other = hosts.find((host) => host !== holder) as SystemdHost;
       await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
-      const rehearsal = await other.must(`${linesOf('on the host that does not run the service')[0]} --yes`);
+      const rehearsal = await other.must(`${firstHourLines('on the host that does not run the service')[0]} --yes`);
       expect(rehearsal).toContain(holder.name);
       expect(await untilServed(site())).toBe(other);
     },

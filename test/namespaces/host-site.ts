@@ -6,9 +6,9 @@ import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { removeControlGroup, writableControlGroups } from '../lab/control-groups.ts';
+import { removeControlGroup } from '../lab/control-groups.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { childrenOf } from '../lab/processes.ts';
 import { requireCommand, runCommand } from '../lab/system-command.ts';
@@ -169,6 +169,11 @@ export class HostSite {
     return this.#network([], [`link set boards ${isPlugged ? 'up' : 'down'}`]);
   }
 
+  /** Connects a host to the switch of the clients, or takes that cable out. */
+  plugService(host: SystemdHost, isPlugged: boolean): Promise<void> {
+    return this.#network([], [`link set service-${this.hosts.indexOf(host) + 1} ${isPlugged ? 'up' : 'down'}`]);
+  }
+
   /** Starts a command where the client is, or among the network interfaces of a host, also while that is off. */
   spawnIn(name: string, command: readonly string[], options: SpawnOptions): ChildProcess {
     const there = name === CLIENT_NAME ? [] : ['nsenter', `--net=/run/netns/${name}`];
@@ -197,9 +202,8 @@ export class HostSite {
     this.#keeper.stdin?.end();
     await ended;
     this.power.close();
-    for (const { name } of this.hosts) {
-      const group = join(writableControlGroups() ?? '', `${basename(this.shared)}-${name}`);
-      await waitFor('the end of the control groups', DEADLINE_MS, () => removeControlGroup(group));
+    for (const { controlGroup } of this.hosts) {
+      await waitFor('the end of the control groups', DEADLINE_MS, () => removeControlGroup(controlGroup));
     }
     rmSync(this.shared, { recursive: true, force: true });
   }

@@ -3,9 +3,12 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { findProgram } from '../lab/packages.ts';
 import { WEBHOOK_URL } from '../lab/topology.ts';
+import { AddressWatch } from './address-watch.ts';
 import { BOARD_USER, type HostSite } from './host-site.ts';
-import { LOOK_EVERY_MS, type SystemdHost } from './systemd-host.ts';
+import { reasonAgainstPackage } from './nyx-package.ts';
+import { LOOK_EVERY_MS, reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
 
 /** Debian's web server serves the page of its host, which the example mounts, and names the host. */
 const PREPARE = `mkdir -p /srv/page /srv/nyx
@@ -24,20 +27,20 @@ const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/ny
 /** Switches the outlets of the site, at /mnt/shared/power. */
 const OUTLET_AGENT = join(import.meta.dirname, '..', 'lab', 'agents', 'fence_nyx_lab');
 
-/** Boots both hosts and installs the package on them. Settles once the client gets its page. */
-export async function installOnHosts(site: HostSite, built: string): Promise<void> {
+/** Boots both hosts and installs the package on them; `disk` is what the cluster mounts. Settles once the client gets its page. */
+export async function installOnHosts(site: HostSite, built: string, disk = '/srv/page'): Promise<void> {
   copyFileSync(built, join(site.shared, 'nyx.deb'));
   copyFileSync(OUTLET_AGENT, join(site.shared, 'fence_nyx_lab'));
   writeFileSync(join(site.shared, 'bmc'), BOARD_USER.password, { mode: 0o600 });
   writeFileSync(join(site.shared, 'mattermost'), WEBHOOK_URL, { mode: 0o600 });
-  await Promise.all(site.hosts.map((host) => install(host)));
+  await Promise.all(site.hosts.map((host) => install(host, disk)));
   await site.first.must('nyxctl keygen && cp -p /etc/nyx/cluster.key /mnt/shared');
   await site.second.must('cp -p /mnt/shared/cluster.key /etc/nyx');
   await Promise.all(site.hosts.map((host) => host.must('systemctl start nyxd')));
   await untilServed(site);
 }
 
-async function install(host: SystemdHost): Promise<void> {
+async function install(host: SystemdHost, disk: string): Promise<void> {
   host.powerOn();
   await host.until('systemctl is-system-running');
   await host.must(`dpkg --install /mnt/shared/nyx.deb
@@ -46,7 +49,7 @@ async function install(host: SystemdHost): Promise<void> {
     cp /mnt/shared/fence_nyx_lab /usr/sbin
     install -d -m 700 /etc/nyx/secrets
     cp -p /mnt/shared/bmc /mnt/shared/mattermost /etc/nyx/secrets
-    ${ADAPT} >/etc/nyx/nyx.yaml`);
+    ${ADAPT} | sed 's|device: /srv/page|device: ${disk}|' >/etc/nyx/nyx.yaml`);
 }
 
 /** The status as the host shows it; `null` where it shows none. */
@@ -104,3 +107,38 @@ export async function untilServed(site: HostSite, from?: SystemdHost): Promise<S
     async () => (await (from ?? site.first).run('nyxctl status; journalctl -b -u nyxd -n 40 --no-pager')).stdout,
   );
 }
+
+/** Waits until `holder` serves, and says so and that its peer is in that state. */
+export const goesOnAlone = async (
+  site: HostSite,
+  holder: SystemdHost,
+  peer: SystemdHost,
+  state: string,
+): Promise<void> => {
+  await untilServed(site, holder);
+  await untilStatus(
+    holder,
+    `${peer.name} ${state}, and everything here`,
+    ({ nodes, resources, settled }) =>
+      settled &&
+      nodes.some((node) => node.name === peer.name && node.state === state) &&
+      resources.every((resource) => resource.state === 'started' && resource.node === holder.name),
+  );
+};
+
+/** Its process, which stays the same while nothing disturbs the service. */
+export const webServer = (host: SystemdHost): Promise<string> => host.must('cat /run/nginx.pid');
+
+export const watchAddresses = (site: HostSite): Promise<AddressWatch> =>
+  AddressWatch.on({
+    nodes: site.hosts.map(({ name }) => name),
+    spawnIn: (node, command, options) => site.spawnIn(node, command, options),
+    // The site takes the addresses of a host away once nothing of it runs any more.
+    offAtMs: async () => null,
+  });
+
+/** Why no such hosts can be made here, or `null`. */
+export const reasonAgainstHosts = (): string | null =>
+  reasonAgainstSystemd() ??
+  reasonAgainstPackage() ??
+  (findProgram('ipmi_sim') === null ? 'openipmi is not installed (pnpm lab packages --install --software)' : null);

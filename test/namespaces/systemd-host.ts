@@ -1,7 +1,8 @@
 /** A host with systemd as its first process, for what only a real one can show: it is switched on and off, and its disk stays. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync } from 'node:fs';
-import { join } from 'node:path';
+import { writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { writableControlGroups } from '../lab/control-groups.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../lab/processes.ts';
@@ -72,7 +73,23 @@ export class SystemdHost {
     await this.#place.network('down');
     const [first] = this.#processes();
     if (first) signalProcess(first, 'SIGKILL');
+    // What waits for the first process is in the group too.
+    if (existsSync(this.controlGroup)) await this.thaw();
     await this.#off;
+  }
+
+  /** The directory of the group that has all its processes. */
+  get controlGroup(): string {
+    return join(writableControlGroups() ?? '', `${basename(this.#place.shared)}-${this.name}`);
+  }
+
+  /** Lets all its programs stand still. Its kernel goes on answering. */
+  freeze(): Promise<void> {
+    return writeFile(join(this.controlGroup, 'cgroup.freeze'), '1');
+  }
+
+  thaw(): Promise<void> {
+    return writeFile(join(this.controlGroup, 'cgroup.freeze'), '0');
   }
 
   /** From one power-on to the next end of power, over all reboots. */
