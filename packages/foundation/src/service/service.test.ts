@@ -1,14 +1,8 @@
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
+import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { serviceAddress, watchService } from './index.ts';
-
-async function serve(port: number): Promise<Server> {
-  const server = createServer((_, answer) => answer.end('here')).listen(port, '127.0.0.1');
-  await once(server, 'listening');
-  return server;
-}
 
 test('what can be asked is a page or a port', () => {
   expect(serviceAddress('http://192.168.2.235/')?.href).toBe('http://192.168.2.235/');
@@ -18,20 +12,22 @@ test('what can be asked is a page or a port', () => {
 });
 
 test('the time without an answer is told with the next answer, and none before the first', async () => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => clock.mockRestore());
+  const server = createServer((_, answer) => {
+    const isStarting = nowMs < 300;
+    if (isStarting) nowMs += 100;
+    answer.writeHead(isStarting ? 503 : 200).end();
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
   const silences: number[] = [];
-  const first = await serve(0);
-  const { port } = first.address() as AddressInfo;
   const watch = watchService(new URL(`http://127.0.0.1:${port}/`), 10, (ms) => silences.push(ms));
   await watch.nextAnswer();
-  expect(silences).toEqual([]);
-  first.close();
-  await once(first, 'close');
-  const closedMs = performance.now();
-  // Long enough that some questions have met nobody.
-  while (performance.now() - closedMs < 100) await new Promise(setImmediate);
-  const second = await serve(port);
+  expect([nowMs, silences]).toEqual([300, []]);
+  nowMs += 1000;
   await watch.nextAnswer();
-  second.close();
-  expect(watch.end()).toBeGreaterThanOrEqual(100);
-  expect(Math.max(...silences)).toBeGreaterThanOrEqual(100);
+  server.close();
+  expect([watch.end(), silences]).toEqual([1000, [1000]]);
 });
