@@ -18,6 +18,9 @@ x-node: &node
     secrets: { condition: service_completed_successfully }
     power: { condition: service_started }
 
+# The image of the nodes, and never a stranger's of that name.
+x-built: &built { image: nyx, pull_policy: never }
+
 services:
   primary:
     <<: *node
@@ -40,7 +43,7 @@ services:
       power: { ipv4_address: 172.28.3.12 }
 
   client:
-    image: nyx
+    <<: *built
     container_name: client
     init: true
     command: [ping, 172.28.0.100]
@@ -50,7 +53,7 @@ services:
 
   # Switches nodes off for the others. Nobody else may talk to Docker.
   power:
-    image: nyx
+    <<: *built
     init: true
     command: [/usr/lib/nyx/bin/node, /usr/lib/nyx/containers/power.ts, primary, secondary]
     volumes: ["cluster:/etc/nyx/cluster:ro", "/var/run/docker.sock:/var/run/docker.sock"]
@@ -61,7 +64,7 @@ services:
 
   # Makes what nodes and power switch share, once.
   secrets:
-    image: nyx
+    <<: *built
     command: [/usr/lib/nyx/containers/secrets]
     volumes: ["cluster:/etc/nyx/cluster"]
     network_mode: none

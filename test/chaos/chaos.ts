@@ -14,15 +14,13 @@ import { parseArgs } from 'node:util';
 import { currentPackage } from '../namespaces/nyx-package.ts';
 import { SeededNumbers } from '../seeded-numbers.ts';
 import { ContainerCluster } from './container-cluster.ts';
-import { baseImage, startEngine } from './engine.ts';
+import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 import { drawFault } from './faults.ts';
 import { OutsideWatch } from './watch.ts';
 
 /** What is not well by then is not well. Machines are busy, and a fenced node boots first. */
 const WELL_WITHIN_MS = 180_000;
 const POLL_MS = 1000;
-/** Docker keeps its images here between runs, where the machine has none of its own. */
-const DIRECTORY = '/var/tmp/nyx-chaos';
 
 const { values } = parseArgs({
   options: {

@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
+/** Docker keeps its images here between runs, where the machine has none of its own. */
+export const DIRECTORY = '/var/tmp/nyx-chaos';
 const START_DEADLINE_MS = 120_000;
 const POLL_MS = 250;
 const SOCKET = '/var/run/docker.sock';

@@ -1,0 +1,101 @@
+/**
+ * Types the exercise of `docs/containers.md` from the page. Prints a line for each thing that must hold, and exits with 1 where one does not.
+ *
+ *   pnpm test:containers
+ *
+ * Needs what `pnpm test:chaos` needs, and Docker's plugin `compose`.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { StatusView } from '@nyx/crm/contract';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { runCommand } from '../lab/system-command.ts';
+import { failureCount, report } from '../machines/findings.ts';
+import { currentPackage } from '../namespaces/nyx-package.ts';
+import { baseImage, DIRECTORY, startEngine } from './engine.ts';
+
+const LOOK_EVERY_MS = 1000;
+
+process.chdir(join(import.meta.dirname, '..', '..'));
+const COMMANDS = readFileSync('docs/containers.md', 'utf8').match(/(?<=^|`)(docker|curl) [^#`\n]+/gm) ?? [];
+
+const run = (line: string) => runCommand('sh', ['-c', line]);
+
+/** The command of the page that has these words. */
+function documented(words: string): string {
+  const line = COMMANDS.find((command) => command.includes(words));
+  if (line === undefined) throw new Error(`docs/containers.md has no command with "${words}"`);
+  return line.trim();
+}
+
+async function type(words: string): Promise<string> {
+  const { status, stdout, stderr } = await run(documented(words));
+  if (status !== 0) throw new Error(`status ${status} of: ${documented(words)}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+async function comes(sentence: string, look: () => Promise<boolean>): Promise<void> {
+  const seen = async (): Promise<string> =>
+    (await run('for node in primary secondary; do docker exec $node nyxctl status; done')).stdout;
+  await waitFor(sentence, DEADLINE_MS, look, seen, LOOK_EVERY_MS);
+  report(sentence, true);
+}
+
+const answeredPings = async (): Promise<number> => (await run('docker logs client')).stdout.split('bytes from').length;
+
+async function serves(node: string): Promise<void> {
+  await comes(`${node} serves the page`, async () =>
+    (await run(`${documented('curl')} -m 2`)).stdout.includes(`served by ${node}`),
+  );
+  const before = await answeredPings();
+  await comes('and the ping goes on', async () => (await answeredPings()) > before);
+}
+
+const bothThere = (links = 'up,up'): Promise<void> =>
+  comes(`both are there, with links ${links}`, async () => {
+    const { status, stdout } = await run('docker exec primary nyxctl status --json');
+    if (status !== 0) return false;
+    const { nodes, settled } = JSON.parse(stdout) as StatusView;
+    const states = nodes.flatMap((node) => node.links.map(({ state }) => state));
+    return settled && nodes.every(({ state }) => state === 'online') && states.join() === links;
+  });
+
+async function exercise(): Promise<void> {
+  await type('up --build');
+  await bothThere();
+  await serves('primary');
+  await type('kill primary');
+  await serves('secondary');
+  const events = await type('nyxctl events');
+  report('the events say why', /primary.*(isolated|fenced|off)/.test(events));
+  await type('start primary');
+  await bothThere();
+  await type('network disconnect');
+  await bothThere('down,up');
+  await type('network connect');
+  await bothThere();
+  await serves('secondary');
+  await type('docker pause');
+  await serves('primary');
+  await type('start secondary');
+  await bothThere();
+  await type('nyxctl standby');
+  await type('stop secondary');
+  await serves('primary');
+}
+
+if ((await run('docker compose version')).status !== 0) {
+  process.stderr.write("install Docker's plugin compose first\n");
+  process.exit(3);
+}
+currentPackage();
+const endEngine = await startEngine(DIRECTORY);
+try {
+  process.env.BASE = baseImage();
+  await exercise();
+} catch (error) {
+  report('the exercise came to its end', false, String(error));
+} finally {
+  await type('down --volumes').finally(endEngine);
+}
+process.exit(failureCount() > 0 ? 1 : 0);
