@@ -42,6 +42,7 @@ export default defineConfig({
           include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
+          expect: { poll: { timeout: 30_000 } },
         },
       })),
       { test: { name: 'tidy', isolate, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: 60_000 } },
@@ -61,6 +62,7 @@ export default defineConfig({
           include: ['namespaces/**/*.test.ts'],
           testTimeout: 180_000,
           hookTimeout: 120_000,
+          expect: { poll: { timeout: 120_000 } },
           fileParallelism: false,
           // Real nodes need the processors for themselves: they run after everything else.
           sequence: { groupOrder: 1 },

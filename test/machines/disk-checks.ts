@@ -60,14 +60,17 @@ export async function takesOver(machine: VirtualMachine, sentence: string): Prom
   report('with everything that was written', stdout === written.map((line) => `${line}\n`).join(''), stdout.trim());
 }
 
+/** For what is asked again and again: each start of `nyxctl` costs these machines seconds. */
+const GET = 'curl -sf --unix-socket /run/nyx/api.sock http://nyx/api/v1';
+
 export async function statusOf(machine: VirtualMachine): Promise<StatusView | null> {
-  const { status, stdout } = await machine.run('nyxctl status --json');
+  const { status, stdout } = await machine.run(`${GET}/status`);
   return status === 0 ? (JSON.parse(stdout) as StatusView) : null;
 }
 
 /** Whether the ring feeds the machine's watchdog, which resets it otherwise. */
 export async function isGuarded(machine: VirtualMachine): Promise<boolean> {
-  const { status, stdout } = await machine.run('nyxctl ring --json');
+  const { status, stdout } = await machine.run(`${GET}/ring`);
   return status === 0 && (JSON.parse(stdout) as RingStatus).watchdog.state === 'fed';
 }
 

@@ -1,6 +1,6 @@
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { AgentWork, InputBody } from '../../src/controller/effects.ts';
 import { AgentRunner } from '../../src/io/agent-work.ts';
 import type { KernelAnswer, OperationExecutorPort } from '../../src/ports.ts';
@@ -66,13 +66,13 @@ test('a check of a fence device that meets the one before is left out, and the n
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(check('10.0.0.1'));
   runner.carryOut(check('10.0.0.1'));
-  await vi.waitFor(() => expect(asked).toHaveLength(1));
+  await expect.poll(() => asked).toHaveLength(1);
   asked[0]?.end('');
-  await vi.waitFor(() => expect(fed).toMatchObject([{ type: 'device-checked', working: true, reason: '' }]));
+  await expect.poll(() => fed).toMatchObject([{ type: 'device-checked', working: true, reason: '' }]);
   runner.carryOut(check('10.0.0.1'));
-  await vi.waitFor(() => expect(asked).toHaveLength(2));
+  await expect.poll(() => asked).toHaveLength(2);
   asked[1]?.end('no answer');
-  await vi.waitFor(() => expect(fed).toHaveLength(2));
+  await expect.poll(() => fed).toHaveLength(2);
   expect(fed[1]).toMatchObject({ working: false, reason: 'no answer (on alpha)' });
 });
 
@@ -80,10 +80,10 @@ test('a device whose parameters have changed is asked anew, and only that answer
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(check('10.0.0.1'));
   runner.carryOut(check('10.0.0.2'));
-  await vi.waitFor(() => expect(asked).toHaveLength(2));
+  await expect.poll(() => asked).toHaveLength(2);
   expect(new Set(asked.map(({ request }) => request.operationId)).size).toBe(2);
   for (const { request, end } of asked) end(request.parameters.ip === '10.0.0.1' ? 'no such host' : '');
-  await vi.waitFor(() => expect(fed).toHaveLength(1));
+  await expect.poll(() => fed).toHaveLength(1);
   expect(fed).toMatchObject([{ working: true }]);
 });
 
@@ -117,27 +117,27 @@ test.each([
   async (left, right, offBy) => {
     const { runner, asked, fed } = slowDevices();
     runner.carryOut(askPower(level('left', 'right')));
-    await vi.waitFor(() => expect(asked.map(({ request }) => request.action)).toEqual(['status', 'status']));
+    await expect.poll(() => asked.map(({ request }) => request.action)).toEqual(['status', 'status']);
     asked[0]?.end('', left);
     asked[1]?.end(right === 'unknown' ? 'no answer' : '', right);
-    await vi.waitFor(() => expect(fed).toEqual([{ ...known, offBy, aliveMsAgo: 1000 }]));
+    await expect.poll(() => fed).toEqual([{ ...known, offBy, aliveMsAgo: 1000 }]);
   },
 );
 
 test('the management board that died with its host is not waited for where the outlet says that it is off', async () => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(askPower(level('board'), level('outlet')));
-  await vi.waitFor(() => expect(asked).toHaveLength(2));
+  await expect.poll(() => asked).toHaveLength(2);
   asked[1]?.end('', 'off');
-  await vi.waitFor(() => expect(fed).toEqual([{ ...known, offBy: 'outlet', aliveMsAgo: 1000 }]));
+  await expect.poll(() => fed).toEqual([{ ...known, offBy: 'outlet', aliveMsAgo: 1000 }]);
 });
 
 test('a node whose kernel answers lives now, whatever its device says', async () => {
   const { runner, asked, fed } = slowDevices('answers');
   runner.carryOut(askPower(level('board')));
-  await vi.waitFor(() => expect(asked).toHaveLength(1));
+  await expect.poll(() => asked).toHaveLength(1);
   asked[0]?.end('', 'off');
-  await vi.waitFor(() => expect(fed).toEqual([{ ...known, offBy: 'board', aliveMsAgo: 0 }]));
+  await expect.poll(() => fed).toEqual([{ ...known, offBy: 'board', aliveMsAgo: 0 }]);
 });
 
 test('a node with two power supplies is isolated once both are off, and only then switched on again', async () => {
@@ -145,7 +145,7 @@ test('a node with two power supplies is isolated once both are off, and only the
   runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'reboot', devices: [use('left'), use('right')] });
   const reached = (): readonly string[] => asked.map(({ request }) => `${request.device} ${request.action}`);
   for (const step of ['left off', 'right off', 'left on', 'right on']) {
-    await vi.waitFor(() => expect(reached().at(-1)).toBe(step));
+    await expect.poll(() => reached().at(-1)).toBe(step);
     expect(fed.some(({ type }) => type === 'fence-ended')).toBe(step.endsWith('on'));
     asked.at(-1)?.end('');
   }
@@ -156,23 +156,23 @@ test('a node with two power supplies is not isolated by one of them', async () =
   const { runner, asked, fed } = slowDevices();
   const devices = ['left', 'right'].map(use);
   runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices });
-  await vi.waitFor(() => expect(asked).toHaveLength(1));
+  await expect.poll(() => asked).toHaveLength(1);
   asked[0]?.end('');
-  await vi.waitFor(() => expect(asked).toHaveLength(2));
+  await expect.poll(() => asked).toHaveLength(2);
   asked[1]?.end('no such outlet');
-  await vi.waitFor(() =>
-    expect(fed[0]).toMatchObject({ succeeded: false, reason: expect.stringContaining('no such outlet') }),
-  );
+  await expect
+    .poll(() => fed[0])
+    .toMatchObject({ succeeded: false, reason: expect.stringContaining('no such outlet') });
 });
 
 test('a run whose target is isolated otherwise is ended, and nothing once it is over', async () => {
   const { runner, asked, fed, cancelled } = slowDevices();
   runner.carryOut({ type: 'fence', run: 7, target: 'beta', action: 'off', devices: [use('left')] });
-  await vi.waitFor(() => expect(asked).toHaveLength(1));
+  await expect.poll(() => asked).toHaveLength(1);
   runner.carryOut({ type: 'cancel-fence', run: 7 });
   expect(cancelled).toEqual([asked[0]?.request.operationId]);
   asked[0]?.end('it was cancelled');
-  await vi.waitFor(() => expect(fed).toMatchObject([{ type: 'fence-ended', run: 7, succeeded: false }]));
+  await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', run: 7, succeeded: false }]);
   runner.carryOut({ type: 'cancel-fence', run: 7 });
   expect(cancelled).toHaveLength(1);
 });
@@ -193,10 +193,10 @@ test.each([
       devices: [use('left')],
       ownAccess: [use('disk')],
     });
-    await vi.waitFor(() => expect(asked).toMatchObject([{ request: { action: 'status', target: 'alpha' } }]));
+    await expect.poll(() => asked).toMatchObject([{ request: { action: 'status', target: 'alpha' } }]);
     asked[0]?.end(trouble, 'unknown', said);
-    await vi.waitFor(() => expect(asked.length + fed.length).toBe(2));
+    await expect.poll(() => asked.length + fed.length).toBe(2);
     asked[1]?.end('');
-    await vi.waitFor(() => expect(fed).toMatchObject([{ type: 'fence-ended', succeeded }]));
+    await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded }]);
   },
 );
