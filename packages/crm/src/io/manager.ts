@@ -284,6 +284,7 @@ class Manager implements RunningManager {
     this.#alerts.close();
     this.#latestData.close();
     this.#ownFile.close();
+    this.#ownPart.close();
     this.#advisor.close();
     for (const waiting of this.#submitted.values()) {
       waiting.reject(

@@ -23,6 +23,8 @@ export interface OwnPartOptions {
   readonly log: Log;
 }
 
+const RETRY_MS = 60_000;
+
 export class OwnPart {
   readonly #options: OwnPartOptions;
   #configuration: ClusterConfiguration | null = null;
@@ -40,9 +42,24 @@ export class OwnPart {
     this.#watchNetworks(configuration);
     this.#options.clients.watch(configuration.clients);
     this.#options.replication.watch(replicatedDisks(configuration).map(({ name }) => name));
-    const known = editions();
-    this.#followed = this.#followed.catch(() => {}).then(() => this.#follow(before, configuration, known));
+    this.#insist(before, configuration, editions());
+  }
+
+  close(): void {
+    this.#configuration = null;
+  }
+
+  /** A disk that was full, or a host that was too busy, must not leave the file behind until the next change. */
+  #insist(
+    before: ClusterConfiguration | null,
+    configuration: ClusterConfiguration,
+    editions: readonly KeptDocument[],
+  ): void {
+    this.#followed = this.#followed.catch(() => {}).then(() => this.#follow(before, configuration, editions));
     this.#followed.catch((error: unknown) => {
+      setTimeout(() => {
+        if (this.#configuration === configuration) this.#insist(before, configuration, editions);
+      }, RETRY_MS).unref();
       this.#options.log.log('warn', 'this node does not go by the configuration in force', {
         reason: isNyxError(error) ? `${error.message} (${error.code})` : String(error),
       });

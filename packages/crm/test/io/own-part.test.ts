@@ -1,0 +1,29 @@
+import { assert, silentLog } from '@nyx/foundation';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { readConfiguration } from '../../src/configuration/index.ts';
+import { OwnPart } from '../../src/io/own-part.ts';
+import { document } from '../controller/two-nodes.ts';
+
+test('a file that could not follow the configuration is tried again, until that is settled', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const reading = readConfiguration(document(), 'test');
+  assert(reading.ok, 'the document is one');
+  const full = new Error('no space left');
+  const follow = vi.fn().mockRejectedValueOnce(full).mockRejectedValueOnce(full).mockResolvedValue('stays');
+  const port = { watch: () => {} };
+  const ring = { status: vi.fn(), reloadFiles: vi.fn() };
+  const part = new OwnPart({
+    self: 'alpha',
+    file: { follow },
+    ring,
+    network: port,
+    replication: port,
+    clients: port,
+    log: silentLog,
+  });
+  part.goBy(reading.configuration, () => []);
+  await vi.runAllTimersAsync();
+  expect(follow).toHaveBeenCalledTimes(3);
+  await part.followed();
+});
