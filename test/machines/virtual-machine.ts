@@ -203,7 +203,8 @@ const usbAdapter = (index: 0 | 1): Readonly<Record<string, string>> => ({
 
 function qemuArguments(options: MachineOptions, overlay: string, sshPort: number, consoleLog: string): string[] {
   const { name, index, image, secondDisk, portBase } = options;
-  const kernelLine = `console=ttyS0 net.ifnames=0 mitigations=off quiet systemd.hostname=${name}`;
+  // With random addresses QEMU translates each program anew at each start, which makes it three times as slow.
+  const kernelLine = `norandmaps console=ttyS0 net.ifnames=0 mitigations=off quiet systemd.hostname=${name}`;
   const networks = NETWORKS.flatMap((network, position) => {
     // Datagrams need no connection: either side may come, go and be replaced.
     const port = (side: number): string => `127.0.0.1:${portBase + 10 + 2 * position + side}`;

@@ -51,6 +51,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
       );
       const other = hosts.find((host) => host !== holder) as SystemdHost;
       await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
+      for (const line of firstHourLines('on either host, at the end')) await other.until(line);
       const rehearsal = await other.must(`${firstHourLines('on the host that does not run the service')[0]} --yes`);
       expect(rehearsal).toContain(holder.name);
       expect(await untilServed(site())).toBe(other);
