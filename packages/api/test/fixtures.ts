@@ -55,7 +55,8 @@ const emptyTokens = (): TokenStore => ({
 const emptyInvitations = (): InvitationStore => ({
   stored: () => [],
   create: async () => ({ secret: Buffer.alloc(16).toString('base64url'), expires: new Date(0).toISOString() }),
-  use: async () => 'nobody',
+  use: async () => ({ by: 'nobody' }),
+  noteGiven: async () => {},
   onChange: () => {},
 });
 

@@ -5,6 +5,7 @@ import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
+import { NyxError } from '@nyx/foundation';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
@@ -307,6 +308,29 @@ describe('an invitation', () => {
     });
   });
 
+  /** Another document comes into force, as when a node is removed. */
+  function changeConfiguration(): void {
+    const later = bed.service.configurationHistory().map((edition) => ({ ...edition, version: edition.version + 1 }));
+    bed.service.configurationHistory = () => later;
+  }
+
+  it('does not bring a host back that may have been removed since', async () => {
+    const { invited } = await invitingBed();
+    await invited.join(newcomer);
+    changeConfiguration();
+    await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
+    expect(bed.service.newcomers).toHaveLength(1);
+  });
+
+  it('stays good for a host that was refused until its predecessor was removed', async () => {
+    const { invited } = await invitingBed();
+    bed.service.refusal = new NyxError('NYX_CLUSTER_NODE_EXISTS', 'gamma is a node of this cluster already');
+    await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_CLUSTER_NODE_EXISTS' });
+    bed.service.refusal = null;
+    changeConfiguration();
+    expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
+  });
+
   it('lets its bearer do nothing else, and a token does not let anybody join', async () => {
     const { invited, bearer, invitation } = await invitingBed();
     const { token } = await local().createToken('alice', 'admin');
@@ -331,7 +355,7 @@ describe('an invitation', () => {
     expect(statSync(path).mode & 0o777).toBe(0o600);
     const store = await openInvitationStore(path, { ...systemPorts, wallClock });
     const [{ name } = { name: '' }] = store.stored();
-    expect(await store.use(name, 'gamma')).not.toBe('');
+    expect(await store.use(name, 'gamma')).toMatchObject({ by: expect.any(String) });
     epochMs += 3_600_000;
     await expect(store.use(name, 'gamma')).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
   });

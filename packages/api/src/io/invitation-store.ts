@@ -1,11 +1,11 @@
 /**
  * The invitations of one node: which hosts may join the cluster through it, for a while.
  *
- * An invitation is shown once and kept by its digest. It is good for one host: the first that uses it may use it again until the
- * cluster has met it, so that a try that broke off can go on.
+ * An invitation is shown once and kept by its digest. It is good for one host: the first that uses it may use it again, so that a try
+ * that broke off can go on. For how long, `joining-routes.ts` decides.
  */
 import { NyxError, type Random, type WallClock } from '@nyx/foundation';
-import { Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { INVITATION_SECRET_BYTES } from '../invitation.ts';
 import type { KnownCaller } from '../proxy/messages.ts';
 import { digestOfSecret, openListFile } from './list-file.ts';
@@ -22,6 +22,8 @@ const StoredInvitation = Type.Object({
   expires: Type.String(),
   /** The host that has used it, or `null`. */
   node: Type.Union([Type.String(), Type.Null()]),
+  /** The version of the document that the host was given with the files of a node, once it was. */
+  given: Type.Optional(Type.Integer()),
   sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
 });
 
@@ -30,10 +32,12 @@ export interface InvitationStore {
   /** Resolves once the invitation is on disk and lets its bearer in. `by`: who invites. */
   create(by: string): Promise<{ readonly secret: string; readonly expires: string }>;
   /**
-   * Notes that `node` uses the invitation `name`. Resolves with who has invited it. Rejects with `NYX_API_INVITATION_OVER` where it has
+   * Notes that `node` uses the invitation `name`. Rejects with `NYX_API_INVITATION_OVER` where it has
    * expired, or another host has used it.
    */
-  use(name: string, node: string): Promise<string>;
+  use(name: string, node: string): Promise<Pick<Static<typeof StoredInvitation>, 'by' | 'given'>>;
+  /** Resolves once it is on disk that the bearer is given the document of that version. The first version stays. */
+  noteGiven(name: string, version: number): Promise<void>;
   onChange(listener: () => Promise<void>): void;
 }
 
@@ -68,8 +72,9 @@ export async function openInvitationStore(
         if (used?.node !== null && used?.node !== node) throw over(`was used by ${used?.node}`);
         return now.map((each) => (each.name === name ? { ...each, node } : each));
       });
-      return invitation.by;
+      return entries().find((each) => each.name === name) ?? invitation;
     },
+    noteGiven: (name, given) => change((now) => now.map((each) => (each.name === name ? { given, ...each } : each))),
     onChange,
   };
 }

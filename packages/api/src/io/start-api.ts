@@ -67,7 +67,15 @@ function unusable(reason: NyxError): TokenStore & InvitationStore {
   const refuse = async (): Promise<never> => {
     throw reason;
   };
-  return { list: () => [], stored: () => [], create: refuse, revoke: refuse, use: refuse, onChange: () => {} };
+  return {
+    list: () => [],
+    stored: () => [],
+    create: refuse,
+    revoke: refuse,
+    use: refuse,
+    noteGiven: refuse,
+    onChange: () => {},
+  };
 }
 
 /** All who are let in, whichever file they are kept in. */

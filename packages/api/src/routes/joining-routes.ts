@@ -1,10 +1,34 @@
 /** `invitations` and `join`: how another host becomes a node. */
-import { Newcomer } from '@nyx/crm/contract';
+import { Newcomer, type NodeFiles } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
 import { isHandedOn } from '../server/access.ts';
-import type { RoutePlugin } from '../server/route-options.ts';
+import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
+
+/** No document has this version. */
+const NO_VERSION = -1;
+
+/**
+ * Takes the bearer of an invitation in. Whoever was given the files is given them again only while their document is in force: any later
+ * one may have taken the host out, and it must not bring itself back.
+ */
+async function admitInvited(
+  { service, invitations }: Pick<RouteOptions, 'service' | 'invitations'>,
+  invitation: string,
+  newcomer: Newcomer,
+): Promise<NodeFiles> {
+  const inForce = (): number => service.configurationHistory()[0]?.version ?? 0;
+  const { by, given } = await invitations.use(invitation, newcomer.name);
+  if (given !== undefined && given !== inForce()) {
+    const detail = `The invitation was used by ${newcomer.name}, and the configuration has changed since.`;
+    throw new NyxError('NYX_API_INVITATION_OVER', detail);
+  }
+  const files = await service.admit(newcomer, { by, reason: `invited ${newcomer.name}` });
+  const isOvertaken = files.document !== service.configurationDocument().document;
+  await invitations.noteGiven(invitation, isOvertaken ? NO_VERSION : inForce());
+  return files;
+}
 
 export const joiningRoutes: RoutePlugin = async (app, { service, invitations, certificate }) => {
   app.post(
@@ -42,7 +66,7 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
         summary: 'Take a host in, and give it the files of a node',
         description:
           'The secret of an invitation takes the place of a token. The configuration with the new node is in force when the answer ' +
-          'comes. The same host may ask again until the cluster has met it.',
+          'comes. The same host may ask again until the cluster has met it, or has another configuration.',
         tags: ['joining'],
         body: Newcomer,
         response: { 200: Type.Ref('NodeFiles') },
@@ -50,9 +74,9 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
     },
     async (request, reply) => {
       const { body, caller } = request;
-      const by = isHandedOn(request) ? await invitations.use(caller, body.name) : caller;
       reply.header('cache-control', 'no-store');
-      return service.admit(body, { by, reason: `invited ${body.name}` });
+      if (isHandedOn(request)) return admitInvited({ service, invitations }, caller, body);
+      return service.admit(body, { by: caller, reason: `invited ${body.name}` });
     },
   );
 };

@@ -76,7 +76,7 @@ export const API_ERRORS = {
     remedy: 'Copy the whole line that nyxctl invite has shown, from nyxi_ to its end.',
   },
   NYX_API_INVITATION_OVER: {
-    meaning: 'The invitation has expired, or another host has used it.',
+    meaning: 'The invitation has expired, or has been used.',
     remedy: 'Make another one on a node of the cluster: nyxctl invite',
   },
   NYX_API_TOO_MANY_FAILURES: {
