@@ -70,7 +70,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
     outages: () => [...service.eventsAfter(0)],
     tokens: emptyTokens(),
     invitations: emptyInvitations(),
-    sessions: new Sessions({ service, ...systemPorts }),
+    sessions: new Sessions({ service, log: silentLog, ...systemPorts }),
     log: silentLog,
     certificate: async () => ({
       fingerprint: FINGERPRINT,

@@ -1,8 +1,11 @@
-/** A caller who may only read asks what never ends, over real sockets: everybody is answered meanwhile. */
+/** A caller who may only read asks what never ends, too much, or what is not its business, over real sockets. */
 import { Advisor } from '@nyx/crm/advice';
+import type { Sight } from '@nyx/crm/contract';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { adviceWith } from '../../crm/src/advice/advice.ts';
 import { createApiClient } from '../src/client/index.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
+import { scriptedEquipment } from './scripted-equipment.ts';
 
 /** On its host, looking at the file `/endless` never ends. */
 const PROGRAM = new URL('../../crm/test/advice/advisor-program.ts', import.meta.url);
@@ -26,11 +29,16 @@ afterEach(async () => {
   await bed.remove();
 });
 
-it('a reader with endless questions does not hold up the manager', async () => {
-  const { fingerprint, address } = (await bed.start()).certificate();
+async function callers(change: Parameters<ApiBed['start']>[0] = {}) {
+  const { fingerprint, address } = (await bed.start(change)).certificate();
   const local = createApiClient({ socketPath: bed.socketPath });
   const { token } = await local.createToken('reader', 'read');
   const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
+  return { local, reader };
+}
+
+it('a reader with endless questions does not hold up the manager', async () => {
+  const { local, reader } = await callers();
   let underWay = 3;
   const hostile = Array.from({ length: underWay }, () =>
     reader.checkConfiguration(ENDLESS, 'x').catch((error: { readonly code: string }) => {
@@ -43,4 +51,40 @@ it('a reader with endless questions does not hold up the manager', async () => {
   expect(underWay).toBe(3);
   advisor.close();
   expect(new Set(await Promise.all(hostile))).toEqual(new Set(['NYX_CLUSTER_NOT_READY']));
+});
+
+it('a reader learns nothing of the files of the host, by a check or by a plan', async () => {
+  const { check } = adviceWith({ files: { inspect: () => null } });
+  bed.service.checkConfiguration = async (text, origin, _caller, sight?: Sight) => check(text, origin, null, sight);
+  bed.service.planConfiguration = async ({ document, origin }, _caller?: string, sight?: Sight) => ({
+    version: 1,
+    check: check(document, origin, null, sight),
+    refusal: null,
+    consequences: null,
+  });
+  const { local, reader } = await callers();
+  const document = ENDLESS.replace('/endless', '/root/diary');
+  for (const client of [local, reader]) {
+    const answers = [
+      await client.checkConfiguration(document, 'x'),
+      await client.planConfiguration({ document, origin: 'x' }),
+    ];
+    for (const answer of answers) expect(JSON.stringify(answer).includes('KEY_FILE_MISSING')).toBe(client === local);
+  }
+});
+
+it('a reader has eight questions about agents open at most, and others may ask meanwhile', async () => {
+  const slow = Promise.withResolvers<void>();
+  const agents = () => {
+    asked += 1;
+    return slow.promise.then(scriptedEquipment.agents);
+  };
+  const { local, reader } = await callers({ equipment: { ...scriptedEquipment, agents } });
+  const open = Array.from({ length: 8 }, () => reader.agents());
+  await expect.poll(() => asked, { timeout: 20_000 }).toBe(8);
+  await expect(reader.manualOf('lsb:web')).rejects.toMatchObject({ code: 'NYX_CLUSTER_ADVISOR_BUSY' });
+  expect(await local.manualOf('lsb:web')).toMatchObject({ agent: 'lsb:web' });
+  slow.resolve();
+  await Promise.all(open);
+  expect(await reader.manualOf('lsb:web')).toMatchObject({ agent: 'lsb:web' });
 });

@@ -4,6 +4,7 @@ import { connect as connectHttp2 } from 'node:http2';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
+import { silentLog } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
 import { document } from '../../crm/test/controller/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
@@ -219,6 +220,20 @@ describe('a password', () => {
     await local.putUser('carol', 'pa\u00dfw\u00f6rter\u0007', 'read');
     expect(await (await signIn('carol', 'pa\u00dfwo\u0308rter\u0007')).session()).toMatchObject({ name: 'carol' });
     await expect(signIn('carol', 'pa\u00dfw\u00f6rter')).rejects.toMatchObject(FAILED);
+  });
+});
+
+describe('the log', () => {
+  it('says who has signed in, and nothing of what strangers try and readers ask', async () => {
+    const lines: string[] = [];
+    const { stranger, signIn } = await signInBed({
+      log: { ...silentLog, log: (_, message) => void lines.push(message) },
+    });
+    lines.length = 0;
+    for (const body of [{} as never, { code: '' }, { name: '', password: '' }])
+      await expect(stranger.signIn(body)).rejects.toThrow();
+    await (await signIn('bob')).checkConfiguration('a: 1', 'x');
+    expect(lines).toEqual(['A user signs in']);
   });
 });
 

@@ -4,7 +4,7 @@
  * Nothing is kept of a session. Its token says all, and whoever lets callers in knows the users' secrets: see `session-token.ts`.
  */
 import type { ClusterService, UserCredentials } from '@nyx/crm/contract';
-import { NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { KnownCaller } from '../proxy/messages.ts';
 import type { CreatedSession, SignInCode, TokenScope } from '../schemas.ts';
 import { formatSessionToken } from '../session-token.ts';
@@ -20,6 +20,7 @@ const CODES_MAX = 64;
 
 export interface SessionOptions {
   readonly service: Pick<ClusterService, 'users'>;
+  readonly log: Log;
   readonly random: Random;
   readonly wallClock: WallClock;
 }
@@ -77,7 +78,7 @@ export class Sessions {
   /** Rejects with `NYX_API_SIGN_IN_FAILED`, which does not say whether there is such a user, and `NYX_API_SIGN_IN_BUSY`. */
   async signIn(name: string, password: string): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
-    if ((await this.isPasswordOf(user, password)) && user) return this.begin(user);
+    if ((await this.isPasswordOf(user, password)) && user) return this.#welcome(user, 'password');
     throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The name or the password is wrong.');
   }
 
@@ -92,8 +93,13 @@ export class Sessions {
     const known = this.#codes.get(key);
     this.#codes.delete(key);
     const user = this.#users.find(({ name }) => name === known?.name);
-    if (known && user && known.endMs > this.#nowMs) return this.begin(user);
+    if (known && user && known.endMs > this.#nowMs) return this.#welcome(user, 'code');
     throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The code was used, has expired, or is of another node.');
+  }
+
+  #welcome(user: UserCredentials, shown: 'password' | 'code'): CreatedSession {
+    this.#options.log.log('info', 'A user signs in', { name: user.name, shown });
+    return this.begin(user);
   }
 
   /** A session of the user, who has shown that it is them. */

@@ -1,7 +1,9 @@
 /** `configuration`: the document in force, a dry run of another, and putting another in force. */
-import type { ClusterService, ConfigurationChange } from '@nyx/crm/contract';
+import type { ClusterService, ConfigurationChange, Sight } from '@nyx/crm/contract';
+import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../proxy/messages.ts';
+import { sessionOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -80,6 +82,10 @@ function applyRoute(app: App, service: ClusterService): void {
   );
 }
 
+/** Which files the host has, how large and how well protected, is not the business of those who may only read. */
+const sightOf = (request: FastifyRequest): Sight =>
+  sessionOf(request).scope === 'admin' ? 'with-files' : 'without-files';
+
 function checkRoute(app: App, service: ClusterService): void {
   app.post(
     '/configuration/check',
@@ -96,8 +102,13 @@ function checkRoute(app: App, service: ClusterService): void {
         response: { 200: Type.Ref('ConfigurationCheck') },
       },
     },
-    async ({ body, query, caller }) =>
-      service.checkConfiguration(body.document, body.origin ?? query.origin ?? ORIGIN_DEFAULT, caller),
+    async ({ body, query, caller }, { request }) =>
+      service.checkConfiguration(
+        body.document,
+        body.origin ?? query.origin ?? ORIGIN_DEFAULT,
+        caller,
+        sightOf(request),
+      ),
   );
 }
 
@@ -116,7 +127,8 @@ function planRoute(app: App, service: ClusterService): void {
         response: { 200: Type.Ref('ConfigurationPlan') },
       },
     },
-    async ({ body, query, caller }) => service.planConfiguration(changeOf(body, query), caller),
+    async ({ body, query, caller }, { request }) =>
+      service.planConfiguration(changeOf(body, query), caller, sightOf(request)),
   );
 }
 

@@ -1,10 +1,25 @@
 /** `agents`, `fence-devices`, `alerts`: what the cluster works with, and trying it before it is needed. */
+import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const params = Type.Object({ id: Type.String() });
 
+/** Questions about agents are answered one after the other. So many of one caller may be open, whether or not it still listens. */
+const OPEN_MAX = 8;
+
 export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
+  const open = new Set<{ readonly caller: string }>();
+  const withinShare = <Answer>(caller: string, ask: () => Promise<Answer>): Promise<Answer> => {
+    if ([...open].filter((each) => each.caller === caller).length >= OPEN_MAX) {
+      const detail = 'Several questions of this caller about agents wait for their answers already.';
+      throw new NyxError('NYX_CLUSTER_ADVISOR_BUSY', detail, { data: { retryAfterS: 5 } });
+    }
+    const question = { caller };
+    open.add(question);
+    return ask().finally(() => open.delete(question));
+  };
+
   app.get(
     '/agents',
     {
@@ -15,7 +30,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
         response: { 200: Type.Ref('InstalledAgents') },
       },
     },
-    async () => equipment.agents(),
+    async ({ caller }) => withinShare(caller, () => equipment.agents()),
   );
 
   app.get(
@@ -29,7 +44,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
         response: { 200: Type.Ref('AgentManual') },
       },
     },
-    async (request) => equipment.manualOf(request.params.id),
+    async (request) => withinShare(request.caller, () => equipment.manualOf(request.params.id)),
   );
 };
 

@@ -59,7 +59,12 @@ function checkScope(request: FastifyRequest): void {
   });
 }
 
-/** Checks each request before its body is read, and logs who changes something: without the query, where careless clients put their token. */
+const isOfStranger = ({ headers }: FastifyRequest): boolean => headers[SCOPE_HEADER] === 'open';
+
+/**
+ * Checks each request before its body is read, and logs who changes something: without the query, where careless clients put their token.
+ * What strangers and readers may ask for is not logged here, or they could fill the log.
+ */
 export function guardAccess(app: FastifyInstance, log: Log): void {
   app.decorateRequest('caller', LOCAL_CALLER);
   app.addHook('onRequest', async (request) => {
@@ -67,7 +72,9 @@ export function guardAccess(app: FastifyInstance, log: Log): void {
     if (name !== undefined) request.caller = printable(String(name)).slice(0, CALLER_MAX);
     if (isHandedOn(request)) checkScope(request);
   });
-  app.addHook('preValidation', async ({ caller, method, url }) => {
-    if (method !== 'GET') log.log('info', 'A change is asked for', { by: caller, method, path: pathOf(url) });
+  app.addHook('preValidation', async (request) => {
+    const { caller, method, url } = request;
+    if (method === 'GET' || isOfStranger(request) || scopeNeeded(request) === 'read') return;
+    log.log('info', 'A change is asked for', { by: caller, method, path: pathOf(url) });
   });
 }

@@ -14,6 +14,7 @@ import {
   type Surroundings,
   secretsNamed,
 } from '../configuration/index.ts';
+import type { Sight } from '../contract/cluster-service.ts';
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
@@ -36,8 +37,11 @@ function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: Confi
 
 /** Every question by its name, with `surroundings` as what is known of this host beside its agents. */
 export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
-  const check = (document: string, origin: string, agents: KnownAgents | null): ConfigurationCheck =>
-    checkDocument(document, origin, agents === null ? surroundings : { ...surroundings, agents });
+  const { files: _, ...withoutFiles } = surroundings;
+  const check = (document: string, origin: string, agents: KnownAgents | null, sight?: Sight): ConfigurationCheck => {
+    const seen = sight === 'without-files' ? withoutFiles : surroundings;
+    return checkDocument(document, origin, agents === null ? seen : { ...seen, agents });
+  };
   return {
     agentsNamed,
     check,
@@ -53,8 +57,8 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
     },
-    plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null) =>
-      planOf(basis, change, check(change.document, change.origin, agents)),
+    plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null, sight?: Sight) =>
+      planOf(basis, change, check(change.document, change.origin, agents, sight)),
     simulate: (model: ClusterModel, { at, ...request }: SimulationRequest) =>
       simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request),
     why,

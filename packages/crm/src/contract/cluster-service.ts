@@ -16,6 +16,9 @@ import type { Simulation, SimulationRequest } from './simulation.ts';
 import type { StatusView } from './status-view.ts';
 import type { UserDirectory } from './users.ts';
 
+/** Whether a check looks at the files that a document names, as it does by default. A document can name any file of the host. */
+export type Sight = 'with-files' | 'without-files';
+
 export interface ClusterQueries {
   status(): StatusView;
   monitoring(): MonitoringView;
@@ -40,12 +43,12 @@ export interface ClusterQueries {
    * Callers take turns, and `caller` tells them apart. Each may reject with `NYX_CLUSTER_ADVISOR_BUSY` and
    * `NYX_CLUSTER_ADVICE_TOO_COSTLY`.
    */
-  checkConfiguration(document: string, origin: string, caller: string): Promise<ConfigurationCheck>;
+  checkConfiguration(document: string, origin: string, caller: string, sight?: Sight): Promise<ConfigurationCheck>;
   /**
    * What would follow if the document were put in force now. Changes nothing. Rejects for no mistake of the document, and with
    * `NYX_CLUSTER_NOT_READY` where this node does not know the cluster yet.
    */
-  planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan>;
+  planConfiguration(change: ConfigurationChange, caller: string, sight?: Sight): Promise<ConfigurationPlan>;
   /**
    * What would happen to the cluster as this node knows it. Changes nothing.
    * Rejects with `NYX_SCHEDULER_UNKNOWN_NAME` where the request names what the cluster has not, `NYX_CLUSTER_NOT_READY`

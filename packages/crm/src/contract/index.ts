@@ -1,4 +1,4 @@
-export type { ClusterCommands, ClusterQueries, ClusterService } from './cluster-service.ts';
+export type { ClusterCommands, ClusterQueries, ClusterService, Sight } from './cluster-service.ts';
 export {
   Asker,
   ClusterCommand,

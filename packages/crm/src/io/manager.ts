@@ -11,7 +11,7 @@ import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { Advisor, refuseMistakes } from '../advice/index.ts';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { KnownAgents } from '../configuration/index.ts';
-import type { ClusterService } from '../contract/cluster-service.ts';
+import type { ClusterService, Sight } from '../contract/cluster-service.ts';
 import type {
   Asker,
   ClusterCommand,
@@ -356,14 +356,19 @@ class Manager implements RunningManager {
     );
   }
 
-  async checkConfiguration(document: string, origin: string, caller: string): Promise<ConfigurationCheck> {
+  async checkConfiguration(
+    document: string,
+    origin: string,
+    caller: string,
+    sight?: Sight,
+  ): Promise<ConfigurationCheck> {
     const agents = await this.#agentsNamed(document, caller);
-    return this.#advisor.ask(caller, 'check', () => [document, origin, agents]);
+    return this.#advisor.ask(caller, 'check', () => [document, origin, agents, sight]);
   }
 
-  async planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan> {
+  async planConfiguration(change: ConfigurationChange, caller: string, sight?: Sight): Promise<ConfigurationPlan> {
     const agents = await this.#agentsNamed(change.document, caller);
-    return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents]);
+    return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight]);
   }
 
   async #agentsNamed(document: string, caller: string): Promise<KnownAgents | null> {
