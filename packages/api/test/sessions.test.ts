@@ -139,6 +139,8 @@ describe('a password', () => {
     await expect(stranger.signIn({ name: 'alice', password: PASSWORD })).rejects.toMatchObject(HELD_OFF);
     await expect(alice.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject(HELD_OFF);
     expect(await alice.status()).toMatchObject({ cluster: 'nyx' });
+    const { code } = await local.createSignInCode('alice');
+    expect(await stranger.signIn({ code })).toMatchObject({ name: 'alice' });
     expect(await local.signIn({ name: 'alice', password: PASSWORD })).toMatchObject({ name: 'alice' });
   });
 

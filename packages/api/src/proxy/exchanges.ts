@@ -143,7 +143,7 @@ export class Exchanges {
       const value = request.headers[name];
       return value === undefined ? [] : [[name, value] as const];
     });
-    const noteStatus = this.#guard.awaitVerdict(request);
+    const noteStatus = this.#guard.awaitVerdict(request, body);
     return new Promise((resolve, reject) => {
       const onward = sendRequest({
         socketPath: this.#socketPath,

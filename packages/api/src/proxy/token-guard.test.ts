@@ -1,7 +1,8 @@
 /** The hold-off for wrong tokens: when it begins, that it ends, and that it forgets. */
+import type { IncomingMessage } from 'node:http';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FailureLimit } from './token-guard.ts';
+import { FailureLimit, TokenGuard } from './token-guard.ts';
 
 const limitAt = () => {
   const clock = { ms: 0, nowMs: () => clock.ms };
@@ -43,5 +44,49 @@ describe('the limit of failures', () => {
     fail(limit, 'first', 10);
     for (let index = 0; index < 2000; index++) limit.countFailure(`10.0.${index >> 8}.${index & 255}`);
     expect(limit.waitMs('first')).toBe(0);
+  });
+});
+
+describe('passwords', () => {
+  const PASSWORD = '{"name":"alice","password":"a guess"}';
+
+  function guarded() {
+    const { clock } = limitAt();
+    const guard = new TokenGuard([], clock, { epochMs: () => 0 });
+    /** A sign-in from the network of that number, which the manager would answer with `status`. */
+    const signIn = (network: number, status: number, body = PASSWORD): void => {
+      const request = { method: 'POST', url: '/api/v1/session', socket: { remoteAddress: `2001:db8:${network}::1` } };
+      guard.awaitVerdict(request as IncomingMessage, Buffer.from(body))(status);
+    };
+    return { clock, signIn };
+  }
+
+  it('are guessed thirty times a minute from however many networks, which keeps no link and no familiar address out', () => {
+    const { clock, signIn } = guarded();
+    signIn(100, 201);
+    for (let network = 1; network <= 30; network++) signIn(network, 401);
+    signIn(31, 401, '{"code":"made-up"}');
+    for (const body of [PASSWORD, PASSWORD.replace('{', '{"code":"x",')])
+      expect(() => signIn(31, 201, body)).toThrow('Too many');
+    signIn(100, 201);
+    signIn(32, 201, '{"code":"of-a-link"}');
+    clock.ms = 60_000;
+    signIn(31, 201);
+  });
+
+  it('are guessed no more often by a user who makes each network familiar first', () => {
+    const { signIn } = guarded();
+    for (let network = 1; network <= 31; network++) signIn(network, 201);
+    for (let network = 1; network <= 30; network++) signIn(network, 401);
+    expect(() => signIn(31, 401)).toThrow('Too many');
+  });
+
+  it('are counted for a minute from the first wrong one, not from a right one', () => {
+    const { clock, signIn } = guarded();
+    signIn(1, 201);
+    clock.ms = 59_000;
+    for (let count = 0; count < 10; count++) signIn(1, 401);
+    clock.ms = 61_000;
+    expect(() => signIn(1, 401)).toThrow('Too many');
   });
 });

@@ -3,7 +3,8 @@
  * here.
  *
  * Addresses that keep sending wrong tokens are held off for a while; a right one is let in from there all the same, and
- * a request without any guesses nothing. Passwords can be guessed, so an address that keeps sending wrong ones is held off with right ones too.
+ * a request without any guesses nothing. Passwords can be guessed, so an address that keeps sending wrong ones is held off with right ones too,
+ * and so are many addresses together. The code of a link cannot be guessed and is never held off: nobody can lock the operator out.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -14,23 +15,27 @@ import type { KnownCaller, TokenBearer } from './messages.ts';
 import { neighbourhoodOf } from './seats.ts';
 
 const FAILURES_MAX = 10;
+/** Of all familiar addresses together, and of all others together. */
+const CROWD_FAILURES_MAX = 30;
 const HOLD_OFF_MS = 60_000;
 /** Bounds the memory that strangers can make this hold; the oldest address is forgotten first. */
 const ADDRESSES_MAX = 1024;
 
-/** Counts wrong tokens, or passwords, by address. After ten within a minute the address waits for the rest of that minute. */
+/** Counts wrong tokens, or passwords, by address. After `failuresMax` within a minute the address waits for the rest of that minute. */
 export class FailureLimit {
   readonly #clock: MonotonicClock;
+  readonly #failuresMax: number;
   readonly #failures = new Map<string, { count: number; untilMs: number }>();
 
-  constructor(clock: MonotonicClock) {
+  constructor(clock: MonotonicClock, failuresMax = FAILURES_MAX) {
+    this.#failuresMax = failuresMax;
     this.#clock = clock;
   }
 
   /** Milliseconds that `address` still has to wait; 0 where it may go on. */
   waitMs(address: string): number {
     const entry = this.#failures.get(address);
-    if (entry === undefined || entry.count < FAILURES_MAX) return 0;
+    if (entry === undefined || entry.count < this.#failuresMax) return 0;
     return Math.max(0, entry.untilMs - this.#clock.nowMs());
   }
 
@@ -47,10 +52,11 @@ export class FailureLimit {
     if (this.#failures.size > ADDRESSES_MAX && oldest !== undefined) this.#failures.delete(oldest);
   }
 
-  /** What was counted last was none. */
+  /** What was counted last was none, and has begun no minute. */
   takeBack(address: string): void {
     const entry = this.#failures.get(address);
-    if (entry !== undefined && entry.count > 0) entry.count -= 1;
+    if (entry !== undefined && entry.count > 1) entry.count -= 1;
+    else this.#failures.delete(address);
   }
 }
 
@@ -59,6 +65,8 @@ export const OPEN_PATHS: readonly string[] = ['/healthz', '/openapi.json'];
 const SIGN_IN = 'POST /api/v1/session';
 /** Whoever asks for these shows a password. */
 const WITH_PASSWORD: readonly string[] = [SIGN_IN, 'PUT /api/v1/session/password'];
+/** A body that no reader of JSON could find a password in. */
+const CODE_ALONE = /^\s*\{\s*"code"\s*:\s*"[\w-]*"\s*\}\s*$/;
 const routeOf = ({ method, url = '' }: IncomingMessage): string => `${method} ${pathOf(url)}`;
 
 /** Who asks, as the manager is told. */
@@ -86,18 +94,21 @@ export class TokenGuard {
   readonly #wallClock: WallClock;
   readonly #wrongTokens: FailureLimit;
   readonly #wrongPasswords: FailureLimit;
+  readonly #wrongOfCrowds: FailureLimit;
+  /** The addresses from which somebody has signed in, the latest last. Strangers cannot use up their tries. */
+  readonly #familiar = new Set<string>();
 
   constructor(tokens: readonly KnownCaller[], clock: MonotonicClock, wallClock: WallClock) {
     this.tokens = tokens;
     this.#wallClock = wallClock;
     this.#wrongTokens = new FailureLimit(clock);
     this.#wrongPasswords = new FailureLimit(clock);
+    this.#wrongOfCrowds = new FailureLimit(clock, CROWD_FAILURES_MAX);
   }
 
   /** Who is let in with the request; `null` where it needs no token. Throws for any other. */
   admit(request: IncomingMessage): AdmittedCaller | null {
     const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
-    if (WITH_PASSWORD.includes(routeOf(request))) refuseGuesser(this.#wrongPasswords, address, 'passwords');
     if (isOpen(request)) return null;
     const presented = presentedBy(request);
     if (presented === undefined)
@@ -133,15 +144,31 @@ export class TokenGuard {
 
   /**
    * Notes that a request is handed on. Its password counts as wrong until the status of the answer, which the returned function takes, says
-   * otherwise: so many at once are no more guesses than one after the other.
+   * otherwise: so many at once are no more guesses than one after the other. Throws `NYX_API_TOO_MANY_FAILURES` where it may not be tried.
    */
-  awaitVerdict(request: IncomingMessage): (status: number) => void {
+  awaitVerdict(request: IncomingMessage, body: Buffer): (status: number) => void {
     if (!WITH_PASSWORD.includes(routeOf(request))) return () => {};
     const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
+    if (CODE_ALONE.test(body.toString('latin1'))) return (status) => this.#noteFamiliar(address, status);
+    const crowd = this.#familiar.has(address) ? 'addresses where users have signed in' : 'unknown addresses';
+    refuseGuesser(this.#wrongPasswords, address, 'passwords');
+    refuseGuesser(this.#wrongOfCrowds, crowd, 'passwords');
     this.#wrongPasswords.countFailure(address);
+    this.#wrongOfCrowds.countFailure(crowd);
     return (status) => {
-      if (status !== 401 && status !== 403) this.#wrongPasswords.takeBack(address);
+      if (status === 401 || status === 403) return;
+      this.#wrongPasswords.takeBack(address);
+      this.#wrongOfCrowds.takeBack(crowd);
+      this.#noteFamiliar(address, status);
     };
+  }
+
+  #noteFamiliar(address: string, status: number): void {
+    if (status !== 201) return;
+    this.#familiar.delete(address);
+    this.#familiar.add(address);
+    const [oldest] = this.#familiar;
+    if (this.#familiar.size > ADDRESSES_MAX && oldest !== undefined) this.#familiar.delete(oldest);
   }
 }
 
@@ -152,6 +179,6 @@ function refuseGuesser(limit: FailureLimit, address: string, what: 'tokens' | 'p
   const waitMs = limit.waitMs(address);
   if (waitMs === 0) return;
   const retryAfterS = Math.ceil(waitMs / 1000);
-  const detail = `Too many wrong ${what} came from ${address}; it may try another one in ${retryAfterS} s.`;
+  const detail = `Too many wrong ${what} came from ${address}; another one may be tried in ${retryAfterS} s.`;
   throw new NyxError('NYX_API_TOO_MANY_FAILURES', detail, { data: { retryAfterS } });
 }

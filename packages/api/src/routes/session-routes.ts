@@ -54,7 +54,7 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
         summary: 'Sign in as a user of the cluster',
         description:
           'With name and password, or with a code of this node. The token is valid on every node for 12 hours, or until the sessions of ' +
-          'the user are ended. After ten failures within a minute an address has to wait for the rest of it.',
+          'the user are ended. After ten wrong passwords of an address within a minute, or thirty of many, passwords wait for the rest of it.',
         tags: ['users'],
         body: Type.Object(
           {

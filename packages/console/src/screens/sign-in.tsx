@@ -32,6 +32,8 @@ export function SignInScreen() {
     if (code !== null) setState('working');
     void arriveBy(code).then((isOver) => setState(isOver ? 'over' : 'asked'));
   }, []);
+  const isHeldOff = state instanceof ApiRefusal && state.status === 429;
+  const hint = isHeldOff ? t.signIn.byLink : t.signIn.hint;
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     setState('working');
@@ -78,8 +80,8 @@ export function SignInScreen() {
           {state === 'working' ? t.signIn.working : t.signIn.act}
         </button>
         <p class="muted">
-          {state === 'over' ? t.signIn.over : t.signIn.hint}
-          <code>{state === 'over' ? 'nyxctl console' : 'nyxctl passwd'}</code>
+          {state === 'over' ? t.signIn.over : hint}
+          <code>{state === 'over' || isHeldOff ? 'nyxctl console' : 'nyxctl passwd'}</code>
         </p>
       </form>
     </main>

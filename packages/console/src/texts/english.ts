@@ -34,6 +34,7 @@ export const english = {
     working: 'Signing in',
     hint: 'No user yet? On any node, as root:',
     wrong: 'The name or the password is wrong.',
+    byLink: 'A link signs in at once. On this node:',
     tooMany: 'Too many attempts. Try again in a minute.',
     over: 'The link has been used or is too old. Ask for another one:',
   },

@@ -80,8 +80,8 @@ export const API_ERRORS = {
     remedy: 'Make another one on a node of the cluster: nyxctl invite',
   },
   NYX_API_TOO_MANY_FAILURES: {
-    meaning: 'Too many requests with a wrong token or password came from this address.',
-    remedy: 'Wait as long as the answer says, then use the right one.',
+    meaning: 'Too many requests with a wrong token or password came from this address, or from many together.',
+    remedy: 'Wait as long as the answer says, then use the right one. A link signs in at once: nyxctl console',
   },
   NYX_API_BODY_TOO_LARGE: {
     meaning: 'The body of the request is larger than the API takes.',
