@@ -83,6 +83,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
       run: true,
     },
   },
+  { method: 'POST', url: '/api/v1/plan', payload: { type: 'restart', resource: 'res_ip' } },
   { method: 'POST', url: '/api/v1/invitations' },
   { method: 'POST', url: '/api/v1/join', payload: { name: 'gamma', addresses: ['10.77.1.3/24'] } },
   { method: 'GET', url: '/api/v1/resources/res_ip/why' },

@@ -180,6 +180,10 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return { version, check, refusal: { code, message, remedy }, consequences: null };
   }
 
+  async planCommand() {
+    return this.consequences ?? { changes: [], blocked: [] };
+  }
+
   /** Answers for a small cluster of its own: the simulation is real, the cluster is not. */
   async simulate(request: SimulationRequest): Promise<Simulation> {
     return simulate(smallModel(), request);

@@ -1,5 +1,5 @@
-/** `simulate`: what would happen if. Whoever may ask may ask this: nothing is changed. */
-import { type Simulation, SimulationRequest } from '@nyx/crm/contract';
+/** `simulate`, `plan`: what would happen if. Whoever may ask may ask this: nothing is changed. */
+import { CommandPlan, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -24,5 +24,23 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
       },
     },
     async ({ body, caller }) => service.simulate(body, caller),
+  );
+
+  app.post(
+    '/plan',
+    {
+      config: { scope: 'read' },
+      schema: {
+        operationId: 'planCommand',
+        summary: 'What a start, stop, restart, maintenance or recovery would lead to',
+        description:
+          'The command is carried out on a copy of the state, and refused where the members would refuse it. Of a restart, what ' +
+          'stops is told. At the end of a maintenance everything is taken to be as it was left.',
+        tags: ['simulation'],
+        body: PlannedCommand,
+        response: { 200: Type.Unsafe<CommandPlan>(CommandPlan) },
+      },
+    },
+    async ({ body, caller }) => service.planCommand(body, caller),
   );
 };

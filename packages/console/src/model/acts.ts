@@ -1,4 +1,5 @@
 /** What people can have done from here: what it is as a request, as an assumption, and on a command line. */
+import type { PlannedCommand } from '@nyx/crm/contract';
 
 /** `light`: undone as easily. `moving`: clients notice it. `grave`: ends something for good, so its name has to be typed. */
 export type Weight = 'light' | 'moving' | 'grave';
@@ -21,8 +22,8 @@ export interface Act {
   readonly target: string;
   /** Where to, of a move. */
   readonly to: string | null;
-  /** In the words of `what-if`, or `null` where nothing would follow. */
-  readonly assume: string | null;
+  /** By which the cluster is asked what would follow: words of `what-if`, or the command itself. */
+  readonly assume: string | PlannedCommand;
   readonly path: string;
   readonly body: unknown;
   /** The line that does the same. */
@@ -66,7 +67,7 @@ export const ACTS = {
     }),
   restart: (resource: string): Act =>
     act('restart', 'moving', resource, {
-      assume: null,
+      assume: { type: 'restart', resource },
       path: at('resources', resource, 'restart'),
       body: undefined,
       command: `nyxctl restart ${resource}`,
@@ -80,7 +81,7 @@ export const ACTS = {
     }),
   start: (resource: string): Act =>
     act('start', 'light', resource, {
-      assume: null,
+      assume: { type: 'start', resource },
       path: at('resources', resource, 'start'),
       body: undefined,
       command: `nyxctl start ${resource}`,
@@ -95,7 +96,12 @@ export const ACTS = {
   /** Of a resource, a node, or with neither the whole cluster. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
     act(on ? 'leave-alone' : 'look-after', on ? 'moving' : 'light', target, {
-      assume: null,
+      assume: {
+        type: 'maintenance',
+        begins: on,
+        nodes: kind === 'nodes' ? [target] : [],
+        resources: kind === 'resources' ? [target] : [],
+      },
       path: 'maintenance',
       body: { on, ...(kind === null ? {} : { [kind]: [target] }) },
       command: `nyxctl maintenance ${on ? 'on' : 'off'}${target === '' ? '' : ` ${target}`}`,
@@ -109,7 +115,7 @@ export const ACTS = {
     }),
   confirmOff: (node: string): Act =>
     act('confirm-off', 'grave', node, {
-      assume: null,
+      assume: { type: 'recover', confirm: [node] },
       path: 'recovery',
       body: { confirm: [node] },
       command: `nyxctl recover --confirm=${node}`,

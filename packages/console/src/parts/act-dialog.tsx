@@ -2,7 +2,7 @@
  * Every act says first what would follow from it. What cannot be taken back wants the name typed, and the button that does nothing has the
  * keyboard first.
  */
-import type { CommandAcceptance, WhatIfAnswer } from '@nyx/crm/contract';
+import type { CommandAcceptance, CommandPlan, WhatIfAnswer } from '@nyx/crm/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Act } from '../model/acts.ts';
@@ -28,18 +28,24 @@ export const ActButton = ({ act, words }: { readonly act: Act; readonly words?: 
 const refusalOf = (error: unknown): ApiRefusal =>
   error instanceof ApiRefusal ? error : new ApiRefusal(0, texts().page.failed);
 
+type Foreseen = Pick<WhatIfAnswer, 'changes'> & Pick<CommandPlan, 'blocked'>;
+
+async function foresee({ assume }: Act, signal: AbortSignal): Promise<Foreseen> {
+  if (typeof assume === 'string') return post<WhatIfAnswer>('what-if', { assume: [assume] }, signal);
+  const { changes, blocked } = await post<CommandPlan>('plan', assume, signal);
+  return { changes: changes.map(({ sentence }) => sentence), blocked };
+}
+
 function Consequences({ act }: { readonly act: Act }) {
   const t = texts();
-  const [answer, setAnswer] = useState<WhatIfAnswer | ApiRefusal | null>(null);
+  const [answer, setAnswer] = useState<Foreseen | ApiRefusal | null>(null);
   useEffect(() => {
-    if (act.assume === null) return;
     const own = new AbortController();
-    post<WhatIfAnswer>('what-if', { assume: [act.assume] }, own.signal).then(setAnswer, (error) => {
+    foresee(act, own.signal).then(setAnswer, (error) => {
       if (!own.signal.aborted) setAnswer(refusalOf(error));
     });
     return () => own.abort();
   }, [act]);
-  if (act.assume === null) return null;
   if (answer === null) return <p class="muted">{t.page.loading}</p>;
   if (answer instanceof ApiRefusal) return <p class="muted">{answer.message}</p>;
   const { changes, blocked } = answer;

@@ -164,7 +164,8 @@ export const english = {
         start: 'It is started where the cluster finds it best, and then whatever waits for it.',
         cleanup: 'Its state is looked at anew.',
         'leave-alone': 'Nothing of it is started, stopped, watched or repaired meanwhile. What fails stays down.',
-        'look-after': 'Its state is looked at anew, and what is amiss is put right.',
+        'look-after':
+          'Its state is looked at anew, and what is amiss is put right. The plan takes it to be as it was left.',
         fence: `${target} loses its power or its access at once, whatever runs there.`,
         'confirm-off': `If ${target} still runs, the service runs twice, and its data may be lost. Look at the host itself, not at this page.`,
       })[name],

@@ -15,9 +15,9 @@ import {
   secretsNamed,
 } from '../configuration/index.ts';
 import type { Sight } from '../contract/cluster-service.ts';
-import type { ConfigurationChange } from '../contract/commands.ts';
+import type { ConfigurationChange, PlannedCommand } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
-import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
+import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
 import { type RehearsalBasis, rehearse } from '../controller/rehearsal.ts';
 import { readDocument, rememberingEnvironment } from '../io/environment.ts';
@@ -33,6 +33,12 @@ function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: Confi
   if (refusal === null) return { ...answer, consequences };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };
+}
+
+function planCommand(basis: RehearsalBasis, command: PlannedCommand, by: string): CommandPlan {
+  const { refusal, consequences } = rehearse(basis, rememberingEnvironment(), command, { by, reason: '' });
+  if (refusal !== null) throw new NyxError(refusal.code, refusal.message, refusal);
+  return consequences;
 }
 
 /** Every question by its name, with `surroundings` as what is known of this host beside its agents. */
@@ -59,6 +65,7 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
     },
     plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null, sight?: Sight) =>
       planOf(basis, change, check(change.document, change.origin, agents, sight)),
+    planCommand,
     simulate: (model: ClusterModel, { at, ...request }: SimulationRequest) =>
       simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request),
     why,

@@ -2,10 +2,17 @@
  * The manager as its clients see it: commands and queries. The REST API is written against this and
  * nothing else of the resource manager.
  */
-import type { Asker, ClusterCommand, CommandAcceptance, CommandOutcome, ConfigurationChange } from './commands.ts';
+import type {
+  Asker,
+  ClusterCommand,
+  CommandAcceptance,
+  CommandOutcome,
+  ConfigurationChange,
+  PlannedCommand,
+} from './commands.ts';
 import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
-import type { ConfigurationPlan } from './configuration-plan.ts';
+import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
 import type { Newcomer, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
@@ -49,6 +56,11 @@ export interface ClusterQueries {
    * `NYX_CLUSTER_NOT_READY` where this node does not know the cluster yet.
    */
   planConfiguration(change: ConfigurationChange, caller: string, sight?: Sight): Promise<ConfigurationPlan>;
+  /**
+   * What would follow from the command now. Changes nothing, and looks for nobody on the network. Rejects with what the members would
+   * refuse it for, and with `NYX_CLUSTER_NOT_READY` where this node cannot know.
+   */
+  planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan>;
   /**
    * What would happen to the cluster as this node knows it. Changes nothing.
    * Rejects with `NYX_SCHEDULER_UNKNOWN_NAME` where the request names what the cluster has not, `NYX_CLUSTER_NOT_READY`

@@ -157,6 +157,18 @@ export const ClusterCommand = Type.Union(
 );
 export type ClusterCommand = Static<typeof ClusterCommand>;
 
+const PLANNED = ['start', 'stop', 'restart', 'maintenance', 'recover'] as const;
+
+/** The commands of which it can be asked beforehand what they would lead to. */
+export type PlannedCommand = Extract<ClusterCommand, { type: (typeof PLANNED)[number] }>;
+export const PlannedCommand = Type.Unsafe<PlannedCommand>(
+  Type.Union(
+    ClusterCommand.anyOf
+      .filter(({ properties }) => PLANNED.some((type) => type === properties.type.const))
+      .map(({ properties }) => Type.Object(properties, { additionalProperties: false })),
+  ),
+);
+
 /** Another document for the cluster: see the command `configure`. */
 export type ConfigurationChange = Omit<Extract<ClusterCommand, { type: 'configure' }>, 'type'>;
 

@@ -1,4 +1,4 @@
-/** What putting a document in force would lead to. */
+/** What putting a document in force, or another command, would lead to. */
 import type { Consequences } from '@nyx/scheduler';
 import { type Static, Type } from 'typebox';
 import type { ConfigurationCheck } from './configuration-check.ts';
@@ -7,7 +7,7 @@ const CLOSED = { additionalProperties: false } as const;
 
 const Refused = Type.Object({ code: Type.String(), message: Type.String(), remedy: Type.String() }, CLOSED);
 
-const Followed = Type.Object(
+export const CommandPlan = Type.Object(
   {
     changes: Type.Array(
       Type.Object(
@@ -25,6 +25,7 @@ const Followed = Type.Object(
   },
   CLOSED,
 );
+export type CommandPlan = Consequences;
 
 export const ConfigurationPlan = Type.Object(
   {
@@ -35,7 +36,7 @@ export const ConfigurationPlan = Type.Object(
     refusal: Type.Union([Refused, Type.Null()], {
       description: 'Why the document would not come into force, although nothing is wrong with it.',
     }),
-    consequences: Type.Union([Followed, Type.Null()], { description: 'Null where it would not come into force.' }),
+    consequences: Type.Union([CommandPlan, Type.Null()], { description: 'Null where it would not come into force.' }),
   },
   { $id: 'ConfigurationPlan', ...CLOSED },
 );

@@ -5,13 +5,14 @@ export {
   CommandAcceptance,
   CommandOutcome,
   type ConfigurationChange,
+  PlannedCommand,
   RESTART_WITHIN_MAX_MS,
   RESTART_WITHIN_MIN_MS,
   TicketState,
 } from './commands.ts';
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
-export { ConfigurationPlan } from './configuration-plan.ts';
+export { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 export { AgentManual, type Equipment, InstalledAgents, ReceiverSummary, TestReport } from './equipment.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {

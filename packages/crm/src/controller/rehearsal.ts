@@ -41,6 +41,11 @@ export function rehearse(
   command: ClusterCommand,
   asker: Asker,
 ): Rehearsal {
+  // Such members first agree on a state, which may be another one than this node has.
+  if (command.type === 'recover' && (rest.standing === 'apart' || !quorate)) {
+    const message = 'what would be started is not known yet: the nodes that are here plan once they may decide';
+    return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
+  }
   const context: ApplyContext = {
     ...rest,
     state,
@@ -60,8 +65,11 @@ export function rehearse(
     if (consequence.type === 'refused') return refused(consequence.refusal);
   commitProposals(context);
   const after = modelOf(context, quorate);
-  if (before && after) return { refusal: null, consequences: consequences(before, after) };
-  return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node does not know the cluster yet' });
+  if (!before || !after)
+    return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node does not know the cluster yet' });
+  // The end of a maintenance forgets what runs, to look anew. It is taken to be found as it was left, not to be stopped.
+  const found = command.type === 'maintenance' ? { ...after, history: before.history } : after;
+  return { refusal: null, consequences: consequences(before, found) };
 }
 
 const refused = (refusal: Refusal): Rehearsal => ({ refusal, consequences: null });

@@ -18,10 +18,11 @@ import type {
   CommandAcceptance,
   CommandOutcome,
   ConfigurationChange,
+  PlannedCommand,
 } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { ConfigurationEdition, EditionWithDocument } from '../contract/configuration-history.ts';
-import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
+import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanation.ts';
 import type { JournalEntry, Newcomer, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
 import type { MonitoringView } from '../contract/monitoring-view.ts';
@@ -369,6 +370,10 @@ class Manager implements RunningManager {
   async planConfiguration(change: ConfigurationChange, caller: string, sight?: Sight): Promise<ConfigurationPlan> {
     const agents = await this.#agentsNamed(change.document, caller);
     return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight]);
+  }
+
+  planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {
+    return this.#advisor.ask(caller, 'planCommand', () => [this.#core.rehearsalBasis(), command, caller]);
   }
 
   async #agentsNamed(document: string, caller: string): Promise<KnownAgents | null> {

@@ -78,3 +78,39 @@ describe('the plan of a change', () => {
     expect(cluster.ask('node-1', removal).refusal).toEqual(refusal);
   });
 });
+
+describe('the plan of a command', () => {
+  const maintenance = (begins: boolean): ClusterCommand => ({ type: 'maintenance', begins, nodes: [], resources: [] });
+  const RECOVER: ClusterCommand = { type: 'recover', confirm: ['node-1'] };
+  const startsOn = (node: string) => ({
+    said: SERVICE_MEMBERS.map((id) => `start ${id} on ${node}`),
+    done: SERVICE_MEMBERS.map((id) => `start ${id}`).toSorted(),
+  });
+
+  it('starts nothing at the end of a maintenance but what was asked for meanwhile', () => {
+    const cluster = Scene.started();
+    for (const begins of [true, false])
+      expect(saidAndDone(cluster, maintenance(begins))).toEqual({ said: [], done: [] });
+    saidAndDone(cluster, { type: 'stop', resource: 'service' });
+    saidAndDone(cluster, maintenance(true));
+    expect(saidAndDone(cluster, { type: 'start', resource: 'service' })).toEqual({ said: [], done: [] });
+    expect(saidAndDone(cluster, maintenance(false))).toEqual(startsOn('node-1'));
+  });
+
+  it('names what is taken over from a node that a person calls off', () => {
+    const cluster = Scene.started({ deviceWorks: () => false });
+    cluster.kill('node-1');
+    cluster.runUntil(() => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1, 60_000, 'a failed isolation');
+    const { consequences } = rehearsed(cluster, RECOVER);
+    expect(consequences?.changes.map(({ sentence }) => sentence)).toEqual(startsOn('node-2').said);
+  });
+
+  it('does not say that nothing follows where the node waits for its peer and cannot know', () => {
+    const cluster = Scene.started();
+    cluster.lose('node-2');
+    cluster.kill('node-1');
+    cluster.boot('node-2');
+    cluster.runFor(20_000);
+    expect(rehearsed(cluster, RECOVER).refusal?.message).toContain('is not known yet');
+  });
+});
