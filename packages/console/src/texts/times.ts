@@ -6,13 +6,13 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** `235 ms`, `1.8 s`, `4 min`, `3 h`, `12 d`. */
+/** `235 ms`, `1.8 s`, `4 min`, `3 h`, `12 d`. Minutes and hours are rounded as in the journal, whose sentences stand beside it. */
 export function duration(ms: number): string {
   const { second, minute, hour, day } = texts().units;
   if (ms < SECOND) return `${Math.round(ms)} ms`;
-  if (ms < MINUTE) return `${(ms / SECOND).toFixed(ms < 10 * SECOND ? 1 : 0)} ${second}`;
-  if (ms < HOUR) return `${Math.floor(ms / MINUTE)} ${minute}`;
-  return ms < 2 * DAY ? `${Math.floor(ms / HOUR)} ${hour}` : `${Math.floor(ms / DAY)} ${day}`;
+  if (ms < 2 * MINUTE) return `${(ms / SECOND).toFixed(ms < 10 * SECOND ? 1 : 0)} ${second}`;
+  if (ms < 2 * HOUR) return `${Math.round(ms / MINUTE)} ${minute}`;
+  return ms < 2 * DAY ? `${Math.round(ms / HOUR)} ${hour}` : `${Math.floor(ms / DAY)} ${day}`;
 }
 
 /** A stopwatch: `0:03.4`. */

@@ -11,7 +11,7 @@ describe('people are told', () => {
     cluster.kill('node-1');
     cluster.runFor(ROW_MS);
     expect(cluster.told).toEqual([
-      'service is back on node-2. Away for about 1 second (estimated).',
+      'service is back on node-2. Away for less than a second (estimated).',
       'No other node could take service over from node-2 now: node-1 is switched off.',
     ]);
     cluster.boot('node-1');
@@ -76,7 +76,7 @@ describe('people are told', () => {
     cluster.kill('node-2');
     cluster.runFor(ROW_MS);
     expect(cluster.told).toEqual([
-      'service is back on node-1. Away for about 1 second (estimated).',
+      'service is back on node-1. Away for less than a second (estimated).',
       'No other node could take service over from node-1 now: only node-3 would be left, too few to go on.',
     ]);
   });

@@ -22,3 +22,9 @@ test('how long clients were without a service is measured where they are asked f
     data: { awayMs: 7000, estimated: true },
   });
 });
+
+test('a part of a second is not told as a whole one', () => {
+  const short = [{ ...trouble('web'), overMs: 1340 }];
+  expect(backEntry(short, there, () => null).message).toContain('Away for less than a second (estimated).');
+  expect(backEntry(short, there, () => 340).message).toContain('no answer for less than a second.');
+});

@@ -14,7 +14,7 @@ const subjectsOf = (troubles: readonly Trouble[]): readonly string[] =>
 
 /** `6 seconds`, `3 minutes`: as exact as anybody needs it. */
 export function timeWords(ms: number): string {
-  const seconds = Math.max(1, Math.round(ms / 1000));
+  const seconds = Math.round(ms / 1000);
   const [count, unit] =
     seconds < 120
       ? [seconds, 'second']
@@ -79,7 +79,8 @@ export function backEntry(
 
 function awayWords(ms: number | null, isEstimated: boolean): string {
   if (ms === null) return 'For how long it was away is not known.';
-  return isEstimated ? `Away for about ${timeWords(ms)} (estimated).` : `Clients got no answer for ${timeWords(ms)}.`;
+  const time = ms < 1000 ? 'less than a second' : `${isEstimated ? 'about ' : ''}${timeWords(ms)}`;
+  return isEstimated ? `Away for ${time} (estimated).` : `Clients got no answer for ${time}.`;
 }
 
 export function redundancyLostEntry(gaps: readonly TakeoverGap[]): Entry {
