@@ -170,10 +170,21 @@ export const CertificateView = Type.Object(
       }),
     ),
     address: Nullable(Type.String({ description: 'Where the TLS listener is, such as `0.0.0.0:2224`.' })),
+    names: Type.Optional(
+      Type.Array(Type.String(), {
+        description: 'The names and addresses of this host, and those that may come to it.',
+      }),
+    ),
   },
   { $id: 'CertificateView', additionalProperties: false },
 );
 export type CertificateView = Static<typeof CertificateView>;
+
+export const PeerAddresses = Type.Object(
+  { node: Type.String(), hosts: Type.Array(Type.String(), { description: 'Its names and addresses.' }) },
+  { additionalProperties: false },
+);
+export type PeerAddresses = Static<typeof PeerAddresses>;
 
 /** What another node says of the cluster, or why that is not known. */
 export const PeerView = Type.Object(

@@ -61,6 +61,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/api/v1/status' },
   { method: 'GET', url: '/api/v1/nodes' },
   { method: 'GET', url: '/api/v1/views' },
+  { method: 'GET', url: '/api/v1/addresses' },
   { method: 'GET', url: '/api/v1/status/trends' },
   { method: 'GET', url: '/api/v1/ring/trends' },
   { method: 'GET', url: '/api/v1/resources' },

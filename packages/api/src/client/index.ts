@@ -10,6 +10,7 @@ export type {
   EventList,
   LinkTrend,
   NotedAttribute,
+  PeerAddresses,
   PeerView,
   SessionView,
   TokenScope,

@@ -89,6 +89,7 @@ const knownCallers = (...stores: readonly KnownCallers[]): KnownCallers => ({
 class ApiParts {
   readonly #warnings: Warning[] = [];
   certificate: CertificateView = { fingerprint: null, expires: null, authority: null, address: null };
+  names: CertificateSource['names'] = [];
 
   get warnings(): readonly Warning[] {
     return this.#warnings;
@@ -189,8 +190,11 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const sessions = new Sessions(options);
   // A store that cannot be read may have tokens, whose bearers know this node by its certificate.
   const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
-  const look = async (): Promise<ServerCertificate> =>
-    currentCertificate({ ...options, directory }, await options.certificateSource(), isPinned());
+  const look = async (): Promise<ServerCertificate> => {
+    const source = await options.certificateSource();
+    parts.names = source.names;
+    return currentCertificate({ ...options, directory }, source, isPinned());
+  };
   const tls = new TlsPart(look, parts, log);
   const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
@@ -203,7 +207,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     certificate: async () => {
       await tlsTried.promise;
       await tls.renew();
-      return parts.certificate;
+      return { ...parts.certificate, names: [...parts.names] };
     },
     warnings: () => parts.warnings,
   });

@@ -1,21 +1,28 @@
 /**
  * `GET views`: what the other nodes say of the cluster, for people who wonder whom to believe. They are asked over every address that is known,
- * the network of the service included, so that a cut between the links hides nobody.
+ * the network of the service included, so that a cut between the links hides nobody. `GET addresses`: which these are.
  */
 import type { NodeStatus } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';
-import type { PeerView } from '../schemas.ts';
+import { PeerAddresses, type PeerView } from '../schemas.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const ANSWER_MS = 2000;
-/** Everybody who asks within this time gets the same answer. */
-const VALID_MS = 1000;
+const VIEWS_VALID_MS = 1000;
+const ADDRESSES_VALID_MS = 60_000;
 
 const urlOf = (host: string, port: string): string => `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 
-async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions): Promise<PeerView> {
-  const { fingerprint, address } = await certificate();
+/** The names and addresses that each other node has last told of itself. */
+type Told = Map<string, readonly string[]>;
+
+const hostsOf = ({ name, links }: NodeStatus, told: Told): string[] => [
+  ...new Set([name, ...(told.get(name) ?? []), ...links.map(({ peerAddress }) => peerAddress)]),
+];
+
+async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions, told: Told): Promise<PeerView> {
+  const { fingerprint, address, names: own = [] } = await certificate();
   // A session holds at every node, and whoever may ask this one may ask the others.
   const user = sessions.anybody();
   const nobody = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
@@ -23,17 +30,44 @@ async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions)
   if (user === null) return nobody('the cluster has no user in whose name it could be asked');
   const { token } = sessions.begin(user);
   const port = address.slice(address.lastIndexOf(':') + 1);
-  const hosts = [peer.name, ...peer.links.map(({ peerAddress }) => peerAddress)];
-  const asked = hosts.map((host) => createApiClient({ url: urlOf(host, port), token, fingerprint }).status());
-  const limit = new Promise<never>((_, reject) => setTimeout(() => reject(new Error('it does not answer')), ANSWER_MS));
-  return Promise.race([Promise.any(asked), limit]).then(
-    (status) => ({ node: peer.name, status, reason: null }),
-    () => nobody('it does not answer'),
-  );
+  const asked = hostsOf(peer, told).map(async (host) => {
+    const client = createApiClient({ url: urlOf(host, port), token, fingerprint });
+    const status = await client.status();
+    if (status.seenBy !== peer.name) throw new Error('the address has gone to another node');
+    return { client, status };
+  });
+  let view = nobody('it does not answer');
+  const learned = Promise.any(asked).then(async ({ client, status }) => {
+    view = { node: peer.name, status, reason: null };
+    const { names = [] } = await client.certificate();
+    // What this host has too leads to no node in particular: the loopback, and the addresses that move.
+    told.set(
+      peer.name,
+      names.filter((name) => !own.includes(name)),
+    );
+  });
+  await Promise.race([learned.catch(() => {}), new Promise((resolve) => setTimeout(resolve, ANSWER_MS))]);
+  return view;
+}
+
+/** Everybody who asks while the answer is sought, or within `validMs` after it, gets the same one. */
+function shared<Answer>(validMs: number, seek: () => Promise<Answer>): () => Promise<Answer> {
+  let latest: Promise<Answer> | null = null;
+  return () => {
+    latest ??= seek().finally(() => setTimeout(() => (latest = null), validMs).unref());
+    return latest;
+  };
 }
 
 export const viewRoutes: RoutePlugin = async (app, options) => {
-  let latest: Promise<PeerView[]> | null = null;
+  const told: Told = new Map();
+  const peers = (): NodeStatus[] => {
+    const { seenBy, nodes } = options.service.status();
+    return nodes.filter(({ name }) => name !== seenBy);
+  };
+  const views = shared(VIEWS_VALID_MS, () => Promise.all(peers().map((peer) => viewOf(peer, options, told))));
+  const learnAddresses = shared(ADDRESSES_VALID_MS, views);
+
   app.get(
     '/views',
     {
@@ -45,13 +79,23 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
         response: { 200: Type.Array(Type.Ref('PeerView')) },
       },
     },
+    async () => views(),
+  );
+
+  app.get(
+    '/addresses',
+    {
+      schema: {
+        operationId: 'getAddresses',
+        summary: 'Every name and address that is known of the other nodes',
+        description: 'Their links, and what each has last told of itself. They are asked once a minute at most.',
+        tags: ['status'],
+        response: { 200: Type.Array(PeerAddresses) },
+      },
+    },
     async () => {
-      if (latest === null) {
-        const { seenBy, nodes } = options.service.status();
-        latest = Promise.all(nodes.filter(({ name }) => name !== seenBy).map((peer) => viewOf(peer, options)));
-        void latest.finally(() => setTimeout(() => (latest = null), VALID_MS).unref());
-      }
-      return latest;
+      await learnAddresses();
+      return peers().map((peer) => ({ node: peer.name, hosts: hostsOf(peer, told) }));
     },
   );
 };

@@ -1,23 +1,33 @@
 /** Says that the picture is old, since when, and where a newer one may be had. */
-import type { StatusView } from '@nyx/crm/contract';
+import type { PeerAddresses } from '@nyx/api/client';
+import type { NodeStatus, StatusView } from '@nyx/crm/contract';
 import { silentS } from '../live.ts';
 import { texts } from '../texts/index.ts';
+import { useLatest } from './latest.ts';
+
+const ASK_EVERY_MS = 30_000;
+
+function hostsOf({ name, links }: NodeStatus, known: readonly PeerAddresses[] | null): readonly string[] {
+  const told = known?.find(({ node }) => node === name)?.hosts ?? [];
+  return [...new Set([name, ...told, ...links.map(({ peerAddress }) => peerAddress)])];
+}
 
 export function Old({ status }: { readonly status: StatusView }) {
   const t = texts().old;
+  // Asked while the node still answers: a browser seldom reaches the networks of the links.
+  const known = useLatest<readonly PeerAddresses[]>('addresses', ASK_EVERY_MS);
   if (silentS.value === 0) return null;
   const { port } = location;
-  const others = status.nodes.filter(({ name, links }) => name !== status.seenBy && links.length > 0);
+  const others = status.nodes.filter(({ name }) => name !== status.seenBy);
   const hostOf = (address: string): string => (address.includes(':') ? `[${address}]` : address);
   return (
     <section class="old" role="alert">
       <b>{t.title(status.seenBy, silentS.value)}</b> {t.detail}{' '}
-      {others.map(({ name, links }) => (
-        <span key={name}>
-          <a href={`https://${name}:${port}/${location.hash}`}>{name}</a>
-          {links.map(({ peerAddress }) => (
-            <a key={peerAddress} href={`https://${hostOf(peerAddress)}:${port}/${location.hash}`}>
-              {peerAddress}
+      {others.map((node) => (
+        <span key={node.name}>
+          {hostsOf(node, known).map((host) => (
+            <a key={host} href={`https://${hostOf(host)}:${port}/${location.hash}`}>
+              {host}
             </a>
           ))}
         </span>
