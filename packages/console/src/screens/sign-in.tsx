@@ -28,6 +28,8 @@ export function SignInScreen() {
   const [password, setPassword] = useState('');
   const [state, setState] = useState<'asked' | 'working' | 'over' | ApiRefusal>('asked');
   useEffect(() => {
+    // A code that has come since the page was loaded is left to the load that it causes.
+    if (!comesByLink.peek()) return;
     const code = takeCode();
     if (code !== null) setState('working');
     void arriveBy(code).then((isOver) => setState(isOver ? 'over' : 'asked'));
