@@ -74,8 +74,6 @@ export class Visitor {
 
   /** What keeps people with a screen reader or a keyboard from using the page as it is now. */
   async barriersOf(page: Page): Promise<readonly string[]> {
-    // On a busy machine the examination itself keeps the page from hearing its node, and a picture that is old is pale on purpose.
-    await page.evaluate("Object.assign(document.querySelector('.body').style, { opacity: 1, filter: 'none' }), null");
     const { violations } = await new AxeBuilder({ page }).analyze();
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
   }

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { goTo, untilWhole, Visitor } from '../console/visitor.ts';
-import { ClusterSession } from '../lab/cluster-session.ts';
+import { ClusterSession, isServing } from '../lab/cluster-session.ts';
 import { LabDirectory } from '../lab/lab-directory.ts';
 import { findProgram } from '../lab/packages.ts';
 import { DEADLINE_MS, otherThan, outputOf } from './bed.ts';
@@ -25,14 +25,41 @@ const CONTENT = {
 } as const;
 const SCREENS = ['cluster', 'stories', 'try', 'configuration', 'health'] as const;
 const PHONE = { viewport: { width: 390, height: 844 } };
+const LOOKS = [
+  ['light', {}],
+  ['dark, on a phone', { ...PHONE, colorScheme: 'dark' }],
+] as const;
+/** Longer than the waits of a test, which say what did not come. */
+const TEST_MS = 4 * DEADLINE_MS;
+
+async function openScreen(page: Page, screen: (typeof SCREENS)[number]): Promise<void> {
+  const link = `nav a[href="#/${screen}"]`;
+  // By the keyboard: the note that the picture is old may come and go under a pointer.
+  await page.locator(link).press('Enter');
+  // The screen before may have such content too.
+  await page.locator(`${link}[aria-current]`).waitFor();
+  await page.locator(CONTENT[screen]).first().waitFor();
+}
+
+/** Whether every node finds the cluster whole, and nothing to warn of. */
+async function isUnharmed(session: ClusterSession): Promise<boolean> {
+  const well = (await session.statuses()).filter((status) => isServing(status) && status.warnings.length === 0);
+  return well.length === session.nodes.length;
+}
 
 /** Opens what can be done with a node or resource, and begins one of it. */
 async function ask(page: Page, panel: string, act: string): Promise<void> {
   await goTo(page, `#/cluster/${panel}`);
-  await page.getByRole('complementary').getByRole('button', { name: act }).click();
+  // The whole name: "Start" is a part of "Restart".
+  await page
+    .getByRole('complementary')
+    .getByRole('button', { name: new RegExp(`^${act}…?$`) })
+    .press('Enter');
 }
 
-async function confirm(page: Page, act: string): Promise<void> {
+/** Confirms once the plan says `follows`. Until the plan is there, the button is not where it stays. */
+async function confirm(page: Page, act: string, follows = 'What follows'): Promise<void> {
+  await page.locator('dialog .consequences', { hasText: follows }).waitFor();
   await page.getByRole('dialog').getByRole('button', { name: act }).click();
   await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
 }
@@ -46,7 +73,7 @@ async function change({ lab, nodes }: ClusterSession, edit: (document: string) =
   return () => configure(before);
 }
 
-describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
+describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS }, () => {
   beforeAll(() => buildConsole());
   let running: ClusterSession | null = null;
   let visitor: Visitor;
@@ -60,7 +87,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     rmSync(parent, { recursive: true, force: true });
   };
   beforeEach(async () => {
-    if (running !== null) return;
+    if (running !== null && (await isUnharmed(running))) return;
+    await takeDown();
     mkdirSync(parent, { recursive: true });
     running = await ClusterSession.begin(new LabDirectory(join(parent, 'lab')), {
       nodes: 2,
@@ -69,13 +97,15 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     });
     visitor = await Visitor.begin(running);
     await untilWhole(running);
-  });
+  }, TEST_MS);
   // Nobody knows in which state a test that has failed leaves the cluster: the next one gets a new one.
   afterEach(({ task }) => (task.result?.state === 'fail' ? takeDown() : visitor.closePages()));
   afterAll(takeDown);
 
-  /** Not "all is well": on a busy machine the cluster may rightly warn of something. */
-  const isSafe = (page: Page): Promise<void> => page.getByText(/dies now, nyx-\w+ takes over/).waitFor();
+  const isWell = async (page: Page): Promise<void> => {
+    const verdict = page.locator('.verdict', { hasText: 'All is well' });
+    await verdict.getByText(/dies now, nyx-\w+ takes over/).waitFor();
+  };
 
   const says = (page: Page, sentence: string): Promise<void> =>
     page.getByRole('heading', { level: 1, name: sentence }).waitFor();
@@ -90,8 +120,10 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const [first = '', second = ''] = cluster().nodes;
     await cluster().lab.exec(first, ['nyxctl', 'passwd', 'alice', '--scope', 'read'], 'correct horse battery\n');
     const page = await visitor.open(await visitor.browse(), second);
+    await tryWith(page, 'a wrong guess');
+    await page.getByRole('alert').waitFor();
     await tryWith(page, 'correct horse battery');
-    await isSafe(page);
+    await isWell(page);
     await goTo(page, '#/cluster/resource/res_nginx');
     await page.getByRole('complementary').getByText('Agent').waitFor();
     expect(await page.getByRole('button', { name: 'Stop' }).count()).toBe(0);
@@ -100,14 +132,10 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await page.getByLabel('Password').waitFor();
   });
 
-  it.each([
-    ['light', {}],
-    ['dark, on a phone', { ...PHONE, colorScheme: 'dark' }],
-  ] as const)('has no barrier, no error and nothing beside the page: %s', async (_, options) => {
+  it.each(LOOKS)('has no barrier, no error and nothing beside the page: %s', async (_, options) => {
     const page = await visitor.enter(cluster().nodes[0] ?? '', { ...options, reducedMotion: 'reduce' });
     for (const screen of SCREENS) {
-      await page.locator(`nav a[href="#/${screen}"]`).click();
-      await page.locator(CONTENT[screen]).first().waitFor();
+      await openScreen(page, screen);
       expect([screen, await visitor.barriersOf(page)]).toEqual([screen, []]);
       const overflow = await page.evaluate<number>('document.documentElement.scrollWidth - innerWidth');
       expect([screen, overflow > 0]).toEqual([screen, false]);
@@ -117,25 +145,31 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
 
   it('stops and starts a service, and moves it off a node and back', async () => {
     const session = cluster();
-    const active = await session.activeNode();
-    const page = await visitor.enter(active);
+    const page = await visitor.enter(session.nodes[0] ?? '');
+    await ask(page, 'resource/res_nginx', 'Restart');
+    await page.getByRole('dialog').getByText('stop res_nginx').waitFor();
+    await page.keyboard.press('Escape');
+    await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
     await ask(page, 'resource/res_nginx', 'Stop');
     const stop = page.getByRole('dialog').getByRole('button', { name: 'Stop' });
     expect(await stop.isDisabled()).toBe(true);
     await page.getByLabel('Type nyx-service to confirm').fill('nyx-service');
     await confirm(page, 'Stop');
     await says(page, 'nyx-service is kept stopped');
+    await session.untilStatus('the end of the stop', DEADLINE_MS, ({ settled }) => settled);
     await ask(page, 'resource/res_nginx', 'Start');
-    await confirm(page, 'Start');
+    await confirm(page, 'Start', 'start res_nginx');
+    // What was stopped need not come back where it was.
+    await untilWhole(session);
+    const active = await session.activeNode();
     await says(page, `nyx-service runs on ${active}`);
 
     await ask(page, `node/${active}`, 'Stand by');
-    await page.getByRole('dialog').getByText('move res_nginx').waitFor();
-    await confirm(page, 'Stand by');
+    await confirm(page, 'Stand by', 'move res_nginx');
     await says(page, `nyx-service runs on ${otherThan(session, active)}`);
     await ask(page, `node/${active}`, 'Allow again');
     await confirm(page, 'Allow again');
-    await isSafe(page);
+    await isWell(page);
   });
 
   it('shows what a change of the configuration would do, makes it, and takes it back', async () => {
@@ -149,13 +183,14 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const apply = page.getByRole('button', { name: 'Put in force' });
     // A mistake is told where it is, and cannot be put in force.
     await page.keyboard.press('End');
-    await page.keyboard.type(' nonsense');
+    await page.keyboard.insertText(' nonsense');
     await page.locator('.follows li[data-tone="bad"]').first().waitFor();
     expect(await apply.isDisabled()).toBe(true);
     await page.getByRole('button', { name: 'Back to what is in force' }).click();
     await text.focus();
     await page.keyboard.press('Control+End');
-    await page.keyboard.type('\n# looked at in the browser');
+    // In one piece: a pause between keys brings the plan of half a draft, and a button that is enabled for a moment.
+    await page.keyboard.insertText('\n# looked at in the browser');
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
     await page.getByText('This is what is in force.').waitFor();
@@ -208,11 +243,11 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
   it('begins and ends the maintenance of the whole cluster, and skips to the content of the screen that is open', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await page.getByRole('button', { name: 'Maintenance' }).click();
-    await confirm(page, 'Leave alone');
+    await confirm(page, 'Leave alone', 'Nothing that runs is touched');
     await says(page, 'The cluster is in maintenance');
     await page.getByRole('button', { name: 'End the maintenance' }).click();
-    await confirm(page, 'Look after it again');
-    await isSafe(page);
+    await confirm(page, 'Look after it again', 'Nothing that runs is touched');
+    await isWell(page);
     await goTo(page, '#/stories');
     await page.getByText('To the content').press('Enter');
     await page.locator('main:focus #find').waitFor();
@@ -281,12 +316,23 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await untilWhole(session);
   });
 
-  it('looks old where the node falls silent after the first picture', async () => {
-    const page = await visitor.enter(cluster().nodes[0] ?? '');
-    await page.route(/\/api\/v1\/live/, (route) => route.abort());
-    await page.reload();
-    await page.getByRole('alert').getByText('has not answered for').waitFor();
-  });
+  it.each(LOOKS)(
+    'looks old where the node falls silent after the first picture, and has no barrier then: %s',
+    async (_, options) => {
+      const page = await visitor.enter(cluster().nodes[0] ?? '', { ...options, reducedMotion: 'reduce' });
+      await page.route(/\/api\/v1\/live/, (route) => route.abort());
+      await page.reload();
+      await page.getByRole('alert').getByText('has not answered for').waitFor();
+      // Stories come by the stream alone.
+      for (const screen of SCREENS.filter((each) => each !== 'stories')) {
+        await openScreen(page, screen);
+        expect([screen, await visitor.barriersOf(page)]).toEqual([screen, []]);
+      }
+      const { interfaces } = await cluster().lab.machine(cluster().nodes[1] ?? '');
+      for (const { address } of interfaces) await page.getByRole('link', { name: address, exact: true }).waitFor();
+      expect(await page.getByRole('link', { name: 'localhost', exact: true }).count()).toBe(0);
+    },
+  );
 
   it('says so where the sessions elsewhere could not be ended', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
@@ -301,7 +347,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const others = await Promise.all(
       Array.from({ length: 7 }, () => visitor.open(page.context(), cluster().nodes[0] ?? '')),
     );
-    for (const tab of [page, ...others]) await isSafe(tab);
+    for (const tab of [page, ...others]) await isWell(tab);
   });
 
   it('has both sides of a cut side by side, as long as nobody can be isolated', async () => {
@@ -312,14 +358,11 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     const fault = { node, peer, networks: ['link-0', 'link-1'], percent: 100, oneWay: false } as const;
     await session.lab.request({ command: 'fault', ...fault });
     await page.getByRole('heading', { name: 'The nodes believe different things' }).waitFor();
-    expect(await page.locator('.beliefs th[scope="col"]').allTextContents()).toEqual([
-      `as ${node} sees it`,
-      `as ${peer} sees it`,
-    ]);
-    await session.lab.heal();
-    // An isolation that is still wanted would strike a node that has just come back.
-    await untilWhole(session);
-    await session.lab.request({ command: 'fencing', works: true });
+    // The table is gone whenever the peer answers late.
+    const columns = () => page.locator('.beliefs th[scope="col"]').allTextContents();
+    await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as ${node} sees it`, `as ${peer} sees it`]);
+    // An isolation that is still wanted would strike in a later test.
+    await takeDown();
   });
 
   it('shows a failover as it happens, and says when the host that it asks is dead', async () => {
@@ -333,23 +376,28 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', () => {
     await watching.getByText('isolated', { exact: true }).first().waitFor();
     const old = orphaned.getByRole('alert');
     await old.getByText(`${active} has not answered for`).waitFor();
-    expect(await old.getByRole('link', { name: other }).count()).toBe(1);
+    expect(await old.getByRole('link', { name: other, exact: true }).count()).toBe(1);
     await session.lab.start(active);
     await untilWhole(session);
     await orphaned.getByRole('alert').waitFor({ state: 'detached' });
-    await isSafe(orphaned);
+    await isWell(orphaned);
   });
 
-  // The last one: for a minute nobody from there signs in at that node.
-  it('holds off whoever guesses', async () => {
-    const page = await visitor.open(await visitor.browse(), cluster().nodes[0] ?? '');
-    const guess = async (): Promise<number> => {
-      const [answer] = await Promise.all([page.waitForResponse('**/api/v1/session'), tryWith(page, 'a wrong guess')]);
-      await page.getByRole('alert').waitFor();
-      return answer.status();
-    };
-    // Guesses are counted by the minute, which may end between two of them. That the eleventh is refused, the tests of the API show.
-    await expect.poll(guess, { timeout: DEADLINE_MS }).toBe(429);
+  it('holds off the eleventh guess, and lets in by a link all the same', async () => {
+    const [node = ''] = cluster().nodes;
+    const page = await visitor.open(await visitor.browse(), node);
+    await page.getByLabel('Password').fill('one more guess');
+    // All at once, so that the minute which begins with the first does not end between them.
+    const statuses = await page.evaluate<number[]>(`Promise.all(Array.from({ length: 11 }, async () => {
+      const body = JSON.stringify({ name: 'alice', password: 'a wrong guess' });
+      const { status } = await fetch('/api/v1/session', { method: 'POST', headers: { 'content-type': 'application/json' }, body });
+      if (status === 429) document.querySelector('form').requestSubmit();
+      return status;
+    }))`);
+    expect(statuses.toSorted()).toEqual([...Array(10).fill(401), 429]);
     await page.getByRole('alert').getByText('Too many').waitFor();
+    await visitor.enter(node);
+    // For a minute that node takes no password from here.
+    await takeDown();
   });
 });
