@@ -112,11 +112,19 @@ const PART_IN_WORDS: Readonly<Record<string, string>> = {
   headers: 'A header',
 };
 
-/** The keys that the schema of one part of a request has, for offering the nearest to one that it has not. */
-function knownKeys(request: FastifyRequest, part: string): readonly string[] {
-  const schema = request.routeOptions.schema?.[part as 'body' | 'querystring'] as SchemaWithKeys | undefined;
-  return schema === undefined ? [] : keysOf(schema);
+/** What is wrong with one part of a request. A body that names one of several forms by its `type` is judged by that form alone. */
+function describePart(request: FastifyRequest, part: string, issues: readonly ValidationIssue[]): string {
+  const schema: SchemaWithKeys = request.routeOptions.schema?.[part as 'body' | 'querystring'] ?? {};
+  const forms = schema.anyOf?.filter((form) => typeOf(form) !== undefined) ?? [];
+  if (forms.length === 0) return describeIssue(keysOf(schema), part, issues);
+  const named = forms.find((form) => typeOf(form) === (request.body as { type?: unknown } | null)?.type);
+  if (named === undefined) return `The body needs one of these as its type: ${forms.map(typeOf).join(', ')}.`;
+  const verdict: unknown = request.compileValidationSchema(named, 'body')(request.body);
+  return describeIssue(keysOf(named), part, (verdict as { error?: readonly ValidationIssue[] }).error ?? []);
 }
+
+const typeOf = ({ properties }: SchemaWithKeys): unknown =>
+  (properties?.type as { const?: unknown } | undefined)?.const;
 
 interface SchemaWithKeys {
   readonly properties?: Readonly<Record<string, unknown>>;
@@ -138,13 +146,12 @@ function sayingOf(issue: ValidationIssue, _index: number, all: readonly Validati
   return isOfConstant ? [] : [issue.message];
 }
 
-function describeIssue(request: FastifyRequest, part: string, issues: readonly ValidationIssue[]): string {
+function describeIssue(known: readonly string[], part: string, issues: readonly ValidationIssue[]): string {
   const where = PART_IN_WORDS[part] ?? 'The request';
   // One issue a key comes before the one that lists them, which is left out where there are many.
   const extra = issues.find((issue) => issue.schemaPath.endsWith('/additionalProperties'));
   const unknown = extra?.instancePath.split('/').at(-1)?.replaceAll('~1', '/').replaceAll('~0', '~');
   if (unknown !== undefined) {
-    const known = knownKeys(request, part);
     const near = nearestWord(unknown, known);
     const offer = near === null ? '' : ` Did you mean ${JSON.stringify(near)}?`;
     const list = known.length === 0 ? 'It takes none.' : `It takes: ${known.join(', ')}.`;
@@ -167,7 +174,7 @@ function asNyxError(thrown: unknown, request: FastifyRequest): NyxError | null {
   if (isNyxError(thrown)) return thrown;
   const error = thrown as FrameworkError;
   if (error.validation !== undefined) {
-    const detail = describeIssue(request, error.validationContext ?? '', error.validation);
+    const detail = describePart(request, error.validationContext ?? '', error.validation);
     return new NyxError('NYX_API_INVALID_REQUEST', detail);
   }
   const status = error.statusCode ?? 500;
