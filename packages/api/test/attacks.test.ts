@@ -67,13 +67,14 @@ it.each([
 });
 
 it('a token in an address or a cookie lets nobody in, and is repeated in no answer and no log', async () => {
+  const { token } = await createApiClient({ socketPath: bed.socketPath }).createToken('careless', 'admin');
   const answers = [
     await ask('GET', `/api/v1/status?access_token=${token}`),
     await ask('GET', '/api/v1/status', { cookie: `token=${token}` }),
-    await ask('POST', `/api/v1/simulate?token=${token}`, { authorization: `Bearer ${token}` }),
+    await ask('POST', `/api/v1/cleanup?token=${token}`, { authorization: `Bearer ${token}` }),
   ];
   expect(answers.map(({ status }) => status)).toEqual([401, 401, 400]);
-  expect(logged.join()).toContain('/api/v1/simulate');
+  expect(logged.join()).toContain('/api/v1/cleanup');
   expect(JSON.stringify([answers, logged])).not.toContain(token);
 });
 
@@ -91,6 +92,7 @@ it('a token that may read is refused by every route but those that change nothin
     'DELETE session',
     'POST configuration/check',
     'POST configuration/plan',
+    'POST plan',
     'POST session',
     'POST simulate',
     'POST what-if',
