@@ -1,4 +1,6 @@
 /** Each command: what it asks of the cluster, what it says, and how it ends. */
+
+import { execSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -283,6 +285,14 @@ describe('keygen', () => {
     expect(statSync(path).mode & 0o777).toBe(0o600);
     const [key] = readKeyFile(path);
     expect(stdout).not.toContain(Buffer.from(key ?? []).toString('hex'));
+  });
+
+  it('offers a way to copy it that works where the directory is missing', async () => {
+    const path = join(bed.directory, 'cluster.key');
+    const there = join(bed.directory, 'other', 'etc', 'cluster.key');
+    const [, remote = 'false'] = (await runHere('keygen', path)).stdout.split('ssh root@NODE ');
+    execSync(remote.replace(path, there));
+    expect([readKeyFile(there), statSync(there).mode & 0o777]).toEqual([readKeyFile(path), 0o600]);
   });
 
   it('refuses to overwrite without --force, which replaces permissions too', async () => {

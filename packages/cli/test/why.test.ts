@@ -38,6 +38,7 @@ describe('on a file', () => {
     ['what-if-lost', () => ['what-if', 'node', 'east', 'lost', '--cib', files.plain]],
     ['what-if-removed', () => ['what-if', 'remove constraint prefer-west', '--cib', files.preferring]],
     ['what-if-both', () => ['what-if', 'node east standby and node west standby', '--cib', files.plain]],
+    ['what-if-no-quorum', () => ['what-if', 'quorum', 'lost', '--cib', files.plain]],
     ['what-if-nothing', () => ['what-if', 'set', 'web', 'priority=5', '--cib', files.plain]],
   ])('%s', async (name, argv) => {
     const { code, stdout, stderr } = await runHere(...argv());

@@ -1,6 +1,6 @@
 /** `keygen`: the key that the nodes of a cluster share. It is written, never shown. */
 import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import type { Command } from '../command.ts';
@@ -61,9 +61,8 @@ export const keygen: Command = {
     const path = named ?? out ?? KEY_FILE;
     writeKeyFile(path, options.has('force'));
     context.terminal.print(`Wrote a new cluster key to ${path}, for its owner alone.`);
-    context.terminal.print(
-      context.terminal.styles.dim(`Next: copy it to every node, such as: scp -p ${path} root@NODE:${path}`),
-    );
+    const copy = `ssh root@NODE install -D -m 0600 /dev/stdin ${resolve(path)} < ${path}`;
+    context.terminal.print(context.terminal.styles.dim(`Next: copy it to every node, such as: ${copy}`));
     return EXIT.done;
   },
 };

@@ -7,7 +7,6 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
-import { filesGiven } from './why.ts';
 
 /** Assumptions may be quoted one by one, or written in a row with `and` between. */
 const assumptionsIn = (given: readonly string[]): readonly string[] =>
@@ -43,10 +42,9 @@ export const whatIfCommand: Command = {
   ],
   async run(context, given, options) {
     const answer = await ask(context, options, assumptionsIn(given));
-    const { terminal, program } = context;
+    const { terminal } = context;
     if (options.has('json')) terminal.print(JSON.stringify(answer, null, 2));
-    else
-      for (const line of whatIfLines(answer, terminal, { program, files: filesGiven(options) })) terminal.print(line);
+    else for (const line of whatIfLines(answer, terminal)) terminal.print(line);
     return EXIT.done;
   },
 };

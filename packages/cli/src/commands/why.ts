@@ -30,7 +30,7 @@ function show(
 }
 
 /** The words that ask the same files again, for commands that are offered. */
-export const filesGiven = (options: GivenOptions): string =>
+const filesGiven = (options: GivenOptions): string =>
   ['cib', 'config', 'at']
     .map((name) => (options.value(name) === null ? '' : ` --${name} ${options.value(name)}`))
     .join('');

@@ -191,15 +191,14 @@ export const whyNotLines = (answer: WhyNotAnswer, paper: Paper, shown: Omit<Show
   ...adviceLines(answer, shown, paper),
 ];
 
-/** The answer to `what-if`. */
-export function whatIfLines(answer: WhatIfAnswer, paper: Paper, { program, files }: Place): readonly string[] {
+/** The answer to `what-if`. It offers no next command: any other would tell of the cluster as it is. */
+export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string[] {
   const { assumed, differences, changes, blocked } = answer;
   const { styles, columns } = paper;
   const names = widest(differences.map(({ resource }) => resource));
-  const [first] = differences;
   return [
     ...hangingText('If ', `${printable(assumed.join(', and '))}:`, columns),
-    ...(differences.length === 0 ? ['  Every resource would be where it is to be anyway.'] : []),
+    ...(differences.length === 0 ? hangingText('  ', 'No resource would end up elsewhere.', columns) : []),
     ...differences.flatMap(({ resource, before, after }) =>
       hangingText(`  ${resource.padEnd(names)}  `, `${printable(before)} → ${printable(after)}`, columns),
     ),
@@ -208,6 +207,5 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper, { program, files
     ...blocked.flatMap(({ resource, sentence: why }) =>
       hangingText(`  ${styles.bad('✗')} `, `${resource} would wait: ${sentence(why)}`, columns),
     ),
-    styles.dim(`Next: ${program} ${first ? `why ${first.resource}` : files === '' ? 'status' : 'simulate'}${files}`),
   ];
 }
