@@ -14,3 +14,13 @@ it.each([
 ])('whether a device works that %s', (_, hosts, works) => {
   expect(deviceReport('bmc', ['alpha'], hosts).works).toBe(works);
 });
+
+it.each([
+  ['on', true, true, /: it is on$/],
+  ['off', false, true, /: it is off$/],
+  ['off', true, false, /: it is off, although alpha answers/],
+] as const)('tells that a target is %s (it answers: %s)', (power, answers, works, words) => {
+  const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
+  const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];
+  expect(deviceReport('bmc', ['alpha'], hosts).attempts).toEqual([{ works, message: expect.stringMatching(words) }]);
+});

@@ -51,6 +51,8 @@ const DeviceAnswer = Type.Object({
   target: Type.String(),
   /** Empty where it works. */
   trouble: Type.String(),
+  /** What it said, where it works. */
+  power: Type.Optional(Type.Union([Type.Literal('on'), Type.Literal('off')])),
   durationMs: Type.Number({ minimum: 0 }),
 });
 

@@ -183,7 +183,7 @@ async function askDevice(
     });
     const isKnown = succeeded && power !== 'unknown';
     const trouble = isKnown ? '' : exitReason || `it ended as ${status} and did not say whether there is power`;
-    return { ...told, trouble, durationMs };
+    return { ...told, trouble, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
     return { ...told, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
   }
