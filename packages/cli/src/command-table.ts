@@ -300,6 +300,26 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         load: async () => (await import('./commands/entries.ts')).fenceUnset,
       },
       {
+        words: 'alert add',
+        summary: 'Have people told when a service is down or at risk',
+        load: async () => (await import('./commands/entries.ts')).alertAdd,
+      },
+      {
+        words: 'alert remove',
+        summary: 'Take an alert out of the configuration',
+        load: async () => (await import('./commands/entries.ts')).alertRemove,
+      },
+      {
+        words: 'alert set',
+        summary: 'Change settings of an alert',
+        load: async () => (await import('./commands/entries.ts')).alertSet,
+      },
+      {
+        words: 'alert unset',
+        summary: 'Take settings of an alert out',
+        load: async () => (await import('./commands/entries.ts')).alertUnset,
+      },
+      {
         words: 'defaults set',
         summary: 'Change settings of all resources',
         load: async () => (await import('./commands/entries.ts')).defaultsSet,

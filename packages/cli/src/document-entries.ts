@@ -23,8 +23,14 @@ export interface DocumentEntry {
   readonly settings: readonly string[] | null;
 }
 
-export type Noun = 'resource' | 'node' | 'fence' | 'defaults';
-const SECTIONS = { resource: 'resources', node: 'nodes', fence: 'fencing' } as const;
+export type Noun = 'resource' | 'node' | 'fence' | 'alert' | 'defaults';
+const SECTIONS = { resource: 'resources', node: 'nodes', fence: 'fencing', alert: 'alerts' } as const;
+const UNKNOWN = {
+  resource: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
+  node: 'NYX_CLUSTER_UNKNOWN_NODE',
+  fence: 'NYX_CLUSTER_UNKNOWN_DEVICE',
+  alert: 'NYX_CLUSTER_UNKNOWN_ALERT',
+} as const;
 const ABOUT_AGENT: readonly string[] = ['agent', 'template', 'parameters', 'operations'];
 const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'group'];
 
@@ -33,6 +39,7 @@ export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   const settings = {
     resource: [...SETTINGS.resource, 'template', ...ABOUT_COPIES],
     fence: SETTINGS.fenceDevice,
+    alert: SETTINGS.alert,
     node: null,
     defaults: null,
   };
@@ -56,8 +63,7 @@ export function documentEntry(document: string, noun: Noun, id: string): Documen
   const place = members.find(([, group]) => id in group);
   if (place) return plainEntry(noun, [section, place[0], 'group', id]);
   const near = nearestWord(id, [...Object.keys(entries), ...members.flatMap(([, group]) => Object.keys(group))]);
-  const code = noun === 'node' ? 'NYX_CLUSTER_UNKNOWN_NODE' : 'NYX_CLUSTER_UNKNOWN_RESOURCE';
-  throw new NyxError(code, `${section} has no ${id}${near === null ? '.' : `. Did you mean ${near}?`}`);
+  throw new NyxError(UNKNOWN[noun], `${section} has no ${id}${near === null ? '.' : `. Did you mean ${near}?`}`);
 }
 
 /** Where a setting or parameter of the entry stands; `when`: the condition under which alone it holds. */
@@ -111,8 +117,8 @@ export const assignments = (
     return { type: 'set', path: settingPath(entry, word.slice(0, at), when), text: valueText(word.slice(at + 1)) };
   });
 
-/** Keys below which an agent's parameters stand. */
-const WITH_PARAMETERS: readonly unknown[] = ['parameters', 'parameters-on', 'primitive', 'group'];
+/** Keys below which an agent's parameters stand, or an address that lets anybody write to a chat. */
+const UNTOLD: readonly unknown[] = ['parameters', 'parameters-on', 'primitive', 'group', 'webhook', 'recipients'];
 
 /**
  * `KEY=VALUE` for the history, which more people read than the document. A parameter of an agent may be a password, so its value is left out; what is
@@ -122,7 +128,7 @@ export const tellable = (entry: DocumentEntry, words: readonly string[]): readon
   words.map((word) => {
     const [key = ''] = word.split('=', 1);
     const isSetting = entry.settings === null || entry.settings.includes(key.split('.', 1)[0] ?? '');
-    return isSetting && !key.split('.').some((step) => WITH_PARAMETERS.includes(step)) ? word : `${key}=...`;
+    return isSetting && !key.split('.').some((step) => UNTOLD.includes(step)) ? word : `${key}=...`;
   });
 
 /** Every text in a value. */

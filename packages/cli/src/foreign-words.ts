@@ -18,6 +18,7 @@ const OWN_WORDS: ReadonlyMap<string, string> = new Map(
     'resource set': ['resource update'],
     'resource remove': ['resource delete'],
     'fence add': ['stonith create'],
+    'alert add': ['alert create'],
     recover: ['stonith confirm', 'node clearstate'],
     edit: ['configure', 'config edit'],
     'config restore': ['undo'],

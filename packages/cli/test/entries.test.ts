@@ -118,6 +118,7 @@ describe('a change of an entry', () => {
       ],
     ],
     ['fence remove rack', ['-  rack: { agent: fence_apc, targets: [gamma] }']],
+    ['alert add ops mail recipients=[root]', ['+alerts:', '+  ops: { to: mail, recipients: [root] }']],
     ['defaults set stickiness=200', ['+defaults:', '+  stickiness: 200']],
     [
       'constraint add locate promoted data prefer alpha score 10',
@@ -164,6 +165,7 @@ describe('a change of an entry', () => {
     ['resource add x ocf:heartbeat:Dummy --group shop', 'resource add x ocf:heartbeat:Dummy --group shop'],
     ['fence add x fence_apc targets=[alpha] password=me', 'fence add x fence_apc targets=[alpha] password=...'],
     ['constraint add locate mail avoid disk = ssd', 'constraint add locate mail avoid disk = ssd'],
+    ['alert add chat mattermost webhook=https://chat/hooks/key', 'alert add chat mattermost webhook=...'],
     ['constraint remove 3', 'constraint remove (locate mail avoid gamma)'],
   ])('%s is in the history as %s', async (words, told) => {
     expect(await bed.ask(...words.split(' '))).toMatchObject({ code: 0 });

@@ -1,5 +1,5 @@
 /**
- * `resource`, `node`, `fence`, `defaults` and `constraint`: the changes that people make most, as edits of the one document. They keep its
+ * `resource`, `node`, `fence`, `alert`, `defaults` and `constraint`: the changes that people make most, as edits of the one document. They keep its
  * comments and order, and end as `config apply` does: with the plan, a question, and a new version.
  */
 import { type DocumentEdit, editDocument } from '@nyx/crm/configuration';
@@ -141,6 +141,7 @@ const DEVICE: Shape = {
   example: 'power-third',
   setting: 'timeout=90s',
 };
+const ALERT: Shape = { noun: 'alert', what: 'an alert', name: 'ALERT', example: 'chat', setting: 'timeout=30s' };
 const DEFAULTS: Shape = { noun: 'defaults', what: 'all resources', name: '', example: '', setting: 'stickiness=200' };
 
 const PLACES: OptionDescriptions = {
@@ -230,6 +231,32 @@ export const fenceAdd: Command = {
 export const fenceRemove = removing(DEVICE, ['A node that no device isolates is not taken over from when it is lost.']);
 export const fenceSet = setting(DEVICE);
 export const fenceUnset = unsetting(DEVICE);
+
+export const alertAdd: Command = {
+  summary: 'Have people told when a service is down or at risk',
+  argumentsUsage: 'ALERT KIND KEY=VALUE...',
+  argumentCount: [3, MANY],
+  options: DRAFT_OPTIONS,
+  details: [
+    'KIND is mattermost or webhook, with webhook=ADDRESS; mail, with recipients=[ADDRESS,...]; or ocf, an alert agent, with program=PATH.',
+    'Unless events=[...] says otherwise, people are told four things: a service is down, it is back, no other node could take over, ' +
+      'one could again. Try it with: nyxctl alert test ALERT',
+  ],
+  examples: [
+    "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",
+    'nyxctl alert add on-call mail recipients=[ops@example.org] events=[service]',
+  ],
+  async run(context, [id = '', kind = '', ...words], options) {
+    const entry = plainEntry('alert', ['alerts', id]);
+    return changeDocument(context, options, () => ({
+      edits: [{ type: 'set', path: entry.own, text: `{ to: ${valueText(kind)} }` }, ...assignments(entry, words)],
+      words: ['alert', 'add', id, kind, ...tellable(entry, words)],
+    }));
+  },
+};
+export const alertRemove = removing(ALERT, ['Its receiver is told nothing more.']);
+export const alertSet = setting(ALERT);
+export const alertUnset = unsetting(ALERT);
 
 export const defaultsSet = setting(DEFAULTS);
 export const defaultsUnset = unsetting(DEFAULTS);

@@ -425,5 +425,6 @@ export type AsFarAsRead<Value> = Value extends string | number | boolean
 export const SETTINGS = {
   resource: Object.keys(primitive),
   fenceDevice: Object.keys(FenceDevice.properties),
+  alert: Object.keys(Alert.properties),
   constraint: [...new Set(Constraint.anyOf.flatMap(({ properties }) => Object.keys(properties)))],
 } as const;
