@@ -40,10 +40,14 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   const isFailing = devices.some((device) => device.state === 'failing');
   const lines = fact('Fencing', devicesText(status), columns, styles, isFailing ? styles.warn : undefined);
   // It is about a peer that falls silent now; once one has, only its own isolation matters.
-  if (devices.length > 0 && pending.length === 0) {
-    const wait = delay.ms === 0 ? 'no delay' : `delay ${spokenDuration(delay.ms)}`;
-    const origin = printable(delay.origin).replace(/^no delay: /, '');
-    lines.push(...fact('', `${wait}: ${origin}`, columns, styles, styles.dim));
+  const peers = status.nodes.filter(
+    ({ name, state }) => name !== status.seenBy && ['online', 'standby'].includes(state),
+  );
+  if (devices.length > 0 && pending.length === 0 && peers.length > 0) {
+    const who = peers.length === 1 ? peers[0]?.name : 'a node';
+    const when = delay.ms === 0 ? 'at once' : `after ${spokenDuration(delay.ms)}`;
+    const text = `if ${who} falls silent, it is fenced ${when}: ${printable(delay.origin)}`;
+    lines.push(...fact('', text, columns, styles, styles.dim));
   }
   for (const { target, attempt, state, reason, lastError } of pending) {
     const doing = {

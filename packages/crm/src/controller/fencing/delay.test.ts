@@ -35,6 +35,12 @@ describe('the tie-break of two nodes', () => {
     );
   });
 
+  it('says who waits for whom, and what for', () => {
+    expect(fencingDelay({ ...tie, peerHeld: 3 }, { ofSelf: time(2250), ofPeer: time(400) }).origin).toBe(
+      'the other node runs the service, so it gets 2.25 s to fence this one first (measured)',
+    );
+  });
+
   it.each([
     ['the holder', { selfHeld: 3 }, 0],
     ['the other side', { peerHeld: 3 }, 900],

@@ -46,6 +46,8 @@ const CHECK_MAX_MS = 2500;
 /** How long a power supply or its controller may go on after the order. No check tells, and of a target that was off already no `off` does. */
 const POWER_GOES_MS = 2000;
 
+const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(2))} s`;
+
 /** Which turn this side has, by the table above; 0 where more than two nodes vote. */
 function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
   if (!tie.twoNode) return 0;
@@ -92,9 +94,7 @@ function isolationTime(
     const estimate = OFF_PER_CHECK * checkMs + POWER_GOES_MS;
     const measured = Math.max(0, ...offDurationsMs);
     const [ofAgent, how] =
-      measured > estimate
-        ? [measured, `the slowest recent off of ${device.id}`]
-        : [estimate, `twice a usual check of ${device.id} and ${POWER_GOES_MS} ms for the power to go`];
+      measured > estimate ? [measured, `measured with ${device.id}`] : [estimate, `estimated for ${device.id}`];
     const duration = ofAgent + device.delayMs;
     if (duration > slowest || slowest === 0) {
       slowest = duration;
@@ -102,11 +102,7 @@ function isolationTime(
     }
   }
   if (devices.length === 0) return { ms: 0, origin };
-  const round = Math.round(slowest);
-  return {
-    ms: round + detectionSkewMs,
-    origin: `${origin} (${round} ms) and the skew of detection between two nodes (${detectionSkewMs} ms)`,
-  };
+  return { ms: Math.round(slowest) + detectionSkewMs, origin };
 }
 
 /** The delay with the time for which the first device for `target` is to wait in any case. */
@@ -117,7 +113,10 @@ export function withDelayOfDevice(
 ): FencingDelay {
   const [device] = devicesFor(configuration, target);
   if (!device || device.delayMs === 0) return { ms, origin };
-  return { ms: ms + device.delayMs, origin: `${origin}; ${device.id} waits for ${device.delayMs} ms, as configured` };
+  return {
+    ms: ms + device.delayMs,
+    origin: `${origin}; ${device.id} is configured to wait ${seconds(device.delayMs)}`,
+  };
 }
 
 /** For how long a node must have been silent before it is isolated, unless its device says that it has no power. */
@@ -135,35 +134,33 @@ export function afterPatience(
   if (leftMs === 0) return { ms, origin };
   return {
     ms: ms + leftMs,
-    origin: `${origin}, once a cut has had ${patienceMs} ms from the last answer to end by itself`,
+    origin: `${origin}; a hiccup of the network gets ${seconds(patienceMs)} to pass`,
   };
 }
 
 /** The delay before this node isolates its peer, in the words that `status` and journal show. */
 export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes): FencingDelay {
-  if (!tie.twoNode) return { ms: 0, origin: 'no delay: more than two nodes vote' };
-  const impaired = tie.selfImpaired ?? '';
+  if (!tie.twoNode) return { ms: 0, origin: 'the majority decides' };
+  const impaired = `${tie.selfImpaired}, so the other node`;
+  const yielding = (who: string, ms: number): FencingDelay => ({
+    ms,
+    origin: `${who} gets ${seconds(ms)} to fence this one first (${ofSelf.origin})`,
+  });
   switch (turnOf(tie)) {
     case 0: {
       const why =
         tie.selfHeld > tie.peerHeld
-          ? 'this node holds the service'
-          : 'this node has the lower id and nobody holds more';
-      return { ms: 0, origin: `no delay: ${why}` };
+          ? 'this node runs the service'
+          : 'neither node runs more and this one has the lower id';
+      return { ms: 0, origin: `${why}, so it goes first` };
     }
     case 1: {
-      const why = tie.peerHeld > tie.selfHeld ? 'the peer holds the service' : 'the peer has the lower id';
-      return { ms: ofSelf.ms, origin: `${why}, so it may go first: ${ofSelf.origin}` };
+      const why = tie.peerHeld > tie.selfHeld ? 'the other node runs the service' : 'the other node has the lower id';
+      return yielding(`${why}, so it`, ofSelf.ms);
     }
     case 2:
-      return {
-        ms: ofPeer.ms + ofSelf.ms,
-        origin: `${impaired}, so the peer may go first, which itself waits for ${ofPeer.ms} ms: ${ofSelf.origin}`,
-      };
+      return yielding(impaired, ofPeer.ms + ofSelf.ms);
     case 3:
-      return {
-        ms: ofSelf.ms + ofPeer.ms + ofSelf.ms,
-        origin: `${impaired}, so the peer may go first, whatever its own networks are like: twice ${ofSelf.origin}, and its own wait of ${ofPeer.ms} ms`,
-      };
+      return yielding(impaired, ofSelf.ms + ofPeer.ms + ofSelf.ms);
   }
 }

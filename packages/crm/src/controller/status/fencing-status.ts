@@ -44,6 +44,8 @@ function presentDelay(input: StatusInput): FencingStatus['delay'] {
   if (!configuration.fencing.enabled) return { ms: 0, origin: 'fencing is switched off by an explicit setting' };
   const peer = configuration.nodes.find((node) => node.name !== self.name);
   if (!peer) return { ms: 0, origin: 'there is no peer' };
+  // Who ran what by the disk is no more than what was so.
+  if (!input.isCurrent) return { ms: 0, origin: 'this node takes no part at present' };
   const held = holdings(state);
   const delay = fencingDelay(
     {
