@@ -1,8 +1,22 @@
 /** The status as the ring alone can tell it: nodes, links and quorum, and that the manager is down. */
 import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@nyx/crm/contract';
+import type { NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 
 const UNKNOWN = 'not known while the manager is down';
+const STARTING = 'nyxd has started it, and it does not answer yet';
+/** A manager that has been supervised for longer has had its time to open the API. */
+const START_MAX_MS = 60_000;
+
+/** Whether the manager is away only because nyxd has just begun. */
+export const isStarting = ({ manager }: StatusView): boolean => manager.state === 'down' && manager.reason === STARTING;
+
+function whyAway({ manager, supervised }: RingStatus, error: NyxError): string {
+  if (manager.state !== 'up' && manager.reason !== '') return manager.reason;
+  const isFirst = manager.state !== 'down' && manager.restarts === 0;
+  const isYoung = supervised.every(({ sinceMs }) => sinceMs < START_MAX_MS);
+  return isFirst && isYoung && error.code === 'NYX_API_UNREACHABLE' ? STARTING : error.message;
+}
 
 function nodesOf(ring: RingStatus): NodeStatus[] {
   const { configuration, absent } = ring.membership;
@@ -30,16 +44,15 @@ const warningsOf = (ring: RingStatus): Warning[] =>
     remedy: 'Make the key and the settings equal on both nodes, then: systemctl restart nyxd',
   }));
 
-/** `reason` says why the manager did not answer; the ring's own words are taken where it knows better. */
-export function statusOfRing(ring: RingStatus, reason: string, at: string): StatusView {
+/** `error` says why the manager did not answer; the ring's own words are taken where it knows better. */
+export function statusOfRing(ring: RingStatus, error: NyxError, at: string): StatusView {
   const { quorum, self } = ring.membership;
   const { quorate, votes, expectedVotes, twoNode, waitingFor } = quorum;
-  const isSupervised = ring.manager.state !== 'up' && ring.manager.reason !== '';
   return {
     cluster: ring.cluster,
     seenBy: self.name,
     at,
-    manager: { state: 'down', reason: isSupervised ? ring.manager.reason : reason },
+    manager: { state: 'down', reason: whyAway(ring, error) },
     quorum: { quorate, votes, expectedVotes, twoNode, waitingFor: [...waitingFor], reason: quorum.reason },
     dc: null,
     settled: false,

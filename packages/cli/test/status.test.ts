@@ -4,7 +4,7 @@ import { statuses } from '@nyx/api/testing';
 import type { StatusView } from '@nyx/crm/contract';
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
-import { connectRing } from '@nyx/membership/client';
+import { connectRing, type RingStatus } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { statusScreen } from '../src/screens/status-screen.ts';
 import { type NyxctlBed, nyxctlBed, timeless } from './nyxctl-bed.ts';
@@ -16,7 +16,9 @@ beforeEach(() => {
 afterEach(() => bed.remove());
 
 /** A real ring of this process that has formed, the first of two nodes; the other has never been there. */
-const aloneRing = async (): Promise<RunningRing> => {
+const aloneRing = async (
+  manager: RingStatus['manager'] = { state: 'down', restarts: 3, reason: 'it ended 3 times within a minute' },
+): Promise<RunningRing> => {
   const address = (node: number, link: number) => `127.${201 + (process.pid % 50)}.${link}.${node}`;
   const ring = await startRing({
     cluster: 'nyx',
@@ -35,7 +37,7 @@ const aloneRing = async (): Promise<RunningRing> => {
     socketPath: bed.ringSocketPath,
     log: silentLog,
     realtime: { active: false, reason: 'not permitted here' },
-    manager: () => ({ state: 'down', restarts: 3, reason: 'it ended 3 times within a minute' }),
+    manager: () => manager,
   });
   const memberCount = () => ring.status().membership.configuration.members.length;
   await expect.poll(memberCount, { timeout: 20_000 }).toBe(1);
@@ -96,6 +98,18 @@ describe('the status while the manager is down', () => {
       expect(json.manager.state).toBe('down');
       expect(Object.keys(json).sort()).toEqual(Object.keys(statuses.healthyStatus()).sort());
       expect(json.nodes.find((node) => node.name === 'nyx-secondary')?.links).toHaveLength(2);
+    } finally {
+      await ring.close();
+    }
+  });
+
+  it.each([
+    [0, '▲ nyx: the manager is starting'],
+    [1, '✗ nyx: the manager is down'],
+  ])('tells a start from a death: after %i restarts', async (restarts, words) => {
+    const ring = await aloneRing({ state: 'up', restarts, reason: '' });
+    try {
+      expect((await bed.ask('status')).stdout).toContain(words);
     } finally {
       await ring.close();
     }

@@ -6,6 +6,7 @@ import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { statusOfRing } from '../ring-fallback.ts';
 import { statusScreen } from '../screens/status-screen.ts';
 import { watchStatus } from '../watch.ts';
 
@@ -17,9 +18,8 @@ export async function readStatus(context: CommandContext): Promise<StatusView> {
     if (context.isRemote || !isNyxError(error)) throw error;
     const isDown = ['NYX_API_UNREACHABLE', 'NYX_API_TIMED_OUT'].includes(error.code);
     if (!isDown || error.data.errno === 'EACCES') throw error;
-    const { statusOfRing } = await import('../ring-fallback.ts');
     try {
-      return statusOfRing(await context.ringStatus(), error.message, new Date().toISOString());
+      return statusOfRing(await context.ringStatus(), error, new Date().toISOString());
     } catch {
       // Neither process answers: the first error says what to do.
       throw error;

@@ -2,6 +2,7 @@
 
 import type { StatusView } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
+import { isStarting } from '../ring-fallback.ts';
 import type { Style, Styles } from '../terminal.ts';
 import { hangingText, momentNear, spokenDuration } from './text.ts';
 
@@ -68,6 +69,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
 function managerFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { state, reason } = status.manager;
   if (state === 'in-charge' || state === 'member') return [];
+  if (isStarting(status)) return fact('Manager', reason, columns, styles, styles.warn);
   return fact(
     'Manager',
     `${state}: ${printable(reason)}`,

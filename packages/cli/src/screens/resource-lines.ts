@@ -150,7 +150,7 @@ function widthsOf(resources: readonly ResourceStatus[]): Widths {
 
 export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { resources } = status;
-  if (status.manager.state === 'down') return [styles.dim('  not known while the manager is down')];
+  if (status.manager.state === 'down') return [styles.dim('  not known until the manager answers')];
   if (resources.length === 0) return [styles.dim('  none yet; to add one: nyxctl resource add --help')];
   const widths = widthsOf(resources);
   const shown = new Set<string>();

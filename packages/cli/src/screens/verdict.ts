@@ -5,8 +5,9 @@
  * before what is merely under way.
  */
 
-import type { StatusView } from '@nyx/crm/contract';
+import type { ResourceState, StatusView } from '@nyx/crm/contract';
 import { listed } from '@nyx/foundation';
+import { isStarting } from '../ring-fallback.ts';
 import { isActiveTwice } from './places.ts';
 import { counted } from './text.ts';
 
@@ -25,6 +26,7 @@ const nameOrCount = (names: readonly string[]): string =>
   names.length === 1 ? (names[0] ?? '') : counted(names.length, 'resource');
 
 function membershipTrouble(status: StatusView): Verdict | null {
+  if (isStarting(status)) return warn('the manager is starting');
   if (status.manager.state === 'down') return bad('the manager is down');
   if (status.manager.state === 'refused') return bad('this node may not take part');
   if (!status.quorum.quorate) return bad('not quorate: nothing is started here');
@@ -45,6 +47,36 @@ function fencingTrouble(status: StatusView): Verdict | null {
   const lost = status.nodes.filter((node) => node.state === 'lost').map((node) => node.name);
   if (lost.length > 0) return bad(`${listed(lost)} ${isAre(lost)} lost`);
   return null;
+}
+
+/** Whether those who use the services notice: a group counts as one, and what is stopped as a whole or left alone counts for nothing. */
+function serviceWords({ resources }: StatusView): string | null {
+  const services = [...Map.groupBy(resources, ({ id, group }) => group ?? id)];
+  const having = (...states: readonly ResourceState[]): readonly string[] =>
+    services.filter(([, members]) => members.some(({ state }) => states.includes(state))).map(([name]) => name);
+  const named = (names: readonly string[]): string =>
+    names.length > 2 ? counted(names.length, 'service') : listed(names);
+  // What is promoted nowhere in sight may have been so on the silent node.
+  const unled = resources.filter(
+    ({ instances }) => instances?.length && instances.every(({ role }) => role === 'Unpromoted'),
+  );
+  const doubtful = [
+    ...new Set([
+      ...having('unknown', 'blocked', 'failed', 'starting', 'stopping'),
+      ...unled.map(({ id, group }) => group ?? id),
+    ]),
+  ];
+  if (doubtful.length > 0) return `${named(doubtful)} may be down`;
+  const resting = having('stopped', 'maintenance');
+  const running = having('started').filter((name) => !resting.includes(name));
+  return running.length === 0 ? null : `${named(running)} still ${running.length === 1 ? 'runs' : 'run'}`;
+}
+
+/** The trouble with a node, after what it means for the services. */
+function nodeTrouble(status: StatusView): Verdict | null {
+  const trouble = fencingTrouble(status);
+  const services = trouble && serviceWords(status);
+  return trouble && services ? bad(`${services}; ${trouble.text}`) : trouble;
 }
 
 function resourceTrouble(status: StatusView): Verdict | null {
@@ -107,7 +139,7 @@ function maintenanceWords({ holds }: StatusView): string | null {
 
 /** What matters most about the cluster now. */
 export function clusterVerdict(status: StatusView): Verdict {
-  const trouble = membershipTrouble(status) ?? fencingTrouble(status) ?? resourceTrouble(status);
+  const trouble = membershipTrouble(status) ?? nodeTrouble(status) ?? resourceTrouble(status);
   const maintenance = maintenanceWords(status);
   if (maintenance === null) return trouble ?? smallerTrouble(status) ?? { level: 'good', text: wellText(status) };
   return trouble === null ? warn(maintenance) : bad(`${trouble.text}; ${maintenance}`);
