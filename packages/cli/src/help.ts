@@ -2,10 +2,10 @@
 import type { Command, OptionDescriptions } from './command.ts';
 import { GLOBAL_OPTIONS } from './command-line.ts';
 import { COMMANDS } from './command-table.ts';
-import { wrapText } from './screens/text.ts';
-import type { Styles } from './terminal.ts';
+import { foldLine, hangingText, wrapText } from './screens/text.ts';
+import type { Terminal } from './terminal.ts';
 
-const WIDTH = 80;
+type Paper = Pick<Terminal, 'styles' | 'columns'>;
 
 const optionWords = (name: string, value: string | undefined): string =>
   value === undefined ? `--${name}` : `--${name} ${value}`;
@@ -16,14 +16,12 @@ const optionWidth = (...lists: readonly OptionDescriptions[]): number =>
     ...lists.flatMap((list) => Object.entries(list).map(([name, { value }]) => optionWords(name, value).length)),
   ) + 4;
 
-function optionLines(options: OptionDescriptions, width: number): string[] {
+function optionLines(options: OptionDescriptions, width: number, columns: number): string[] {
   const rows = Object.entries(options).map(([name, { value, help }]) => [optionWords(name, value), help] as const);
-  return rows.flatMap(([words, help]) =>
-    wrapText(help, WIDTH - width).map((line, index) => `${(index === 0 ? `  ${words}` : '').padEnd(width)}${line}`),
-  );
+  return rows.flatMap(([words, help]) => hangingText(`  ${words}`.padEnd(width), help, columns));
 }
 
-export function mainHelp(styles: Styles): string[] {
+export function mainHelp({ styles, columns }: Paper): string[] {
   const options = { ...GLOBAL_OPTIONS, version: { help: 'Show the version' } };
   const width = Math.max(...COMMANDS.flatMap(({ entries }) => entries.map(({ words }) => words.length))) + 4;
   return [
@@ -33,41 +31,41 @@ export function mainHelp(styles: Styles): string[] {
     ...COMMANDS.flatMap(({ heading, entries }) => [
       '',
       styles.bold(heading),
-      ...entries.map(({ words, summary }) => `${`  ${words}`.padEnd(width)}${summary}`),
+      ...entries.flatMap(({ words, summary }) => hangingText(`  ${words}`.padEnd(width), summary, columns)),
     ]),
     '',
     styles.bold('Options of every command'),
-    ...optionLines(options, optionWidth(options)),
+    ...optionLines(options, optionWidth(options), columns),
     '',
     `${styles.bold('Exit code')}  0 done  1 failed  2 usage  3 unreachable  4 refused  5 timed out`,
-  ];
+  ].flatMap((line) => foldLine(line, columns));
 }
 
 /** The commands that begin with one word. */
-export function nounHelp(noun: string): string[] {
+export function nounHelp(noun: string, { columns }: Paper): string[] {
   const own = COMMANDS.flatMap(({ entries }) => entries).filter(({ words }) => words.startsWith(`${noun} `));
   const width = Math.max(...own.map(({ words }) => words.length)) + 'nyxctl '.length + 2;
   return [
-    ...own.map(({ words, summary }) => `${`nyxctl ${words}`.padEnd(width)}${summary}`),
+    ...own.flatMap(({ words, summary }) => hangingText(`nyxctl ${words}`.padEnd(width), summary, columns)),
     '',
     `See each with: nyxctl ${noun} COMMAND --help`,
   ];
 }
 
-export function commandHelp(words: string, command: Command, styles: Styles): string[] {
+export function commandHelp(words: string, command: Command, { styles, columns }: Paper): string[] {
   const width = optionWidth(command.options, GLOBAL_OPTIONS);
   const usage = ['nyxctl', words, command.argumentsUsage, '[OPTION...]'].filter((part) => part !== '').join(' ');
   return [
-    `${command.summary}.`,
+    ...wrapText(`${command.summary}.`, columns),
     '',
-    `${styles.bold('Usage')}  ${usage}`,
+    ...hangingText(`${styles.bold('Usage')}  `, usage, columns),
     ...(Object.keys(command.options).length === 0
       ? []
-      : ['', styles.bold('Options'), ...optionLines(command.options, width)]),
+      : ['', styles.bold('Options'), ...optionLines(command.options, width, columns)]),
     '',
     styles.bold('Options of every command'),
-    ...optionLines(GLOBAL_OPTIONS, width),
-    ...command.details.flatMap((text) => ['', ...wrapText(text, WIDTH)]),
+    ...optionLines(GLOBAL_OPTIONS, width, columns),
+    ...command.details.flatMap((text) => ['', ...wrapText(text, columns)]),
     ...(command.examples.length === 0
       ? []
       : ['', styles.bold('Examples'), ...command.examples.map((line) => `  ${line}`)]),

@@ -13,8 +13,7 @@ import { UsageError } from './usage-error.ts';
 
 async function showHelp(terminal: Terminal, words: string | null, command: Command | null): Promise<ExitCode> {
   const { commandHelp, mainHelp } = await import('./help.ts');
-  const lines =
-    words === null || command === null ? mainHelp(terminal.styles) : commandHelp(words, command, terminal.styles);
+  const lines = words === null || command === null ? mainHelp(terminal) : commandHelp(words, command, terminal);
   for (const line of lines) terminal.print(line);
   return EXIT.done;
 }
@@ -44,7 +43,7 @@ async function runCommand(argv: readonly string[], terminal: Terminal, signal: A
   const noun = nounAskedAbout(argv);
   if (noun !== null) {
     const { nounHelp } = await import('./help.ts');
-    for (const line of nounHelp(noun)) terminal.print(line);
+    for (const line of nounHelp(noun, terminal)) terminal.print(line);
     return EXIT.done;
   }
   if (argv.length === 0 || ['--help', '-h', 'help'].includes(argv[0] ?? '')) {

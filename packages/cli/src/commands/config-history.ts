@@ -38,7 +38,7 @@ export const configHistory: Command = {
       printable(by),
       printable(reason === '' ? `from ${origin}` : reason),
     ]);
-    for (const line of formatTable(['VERSION', 'WHEN', 'WHO', 'WHY'], rows, terminal.styles)) terminal.print(line);
+    for (const line of formatTable(['VERSION', 'WHEN', 'WHO', 'WHY'], rows, terminal)) terminal.print(line);
     const versions = history.map(({ version }) => version);
     const isGap = versions.some((version, index) => index > 0 && (versions[index - 1] ?? 0) - version > 1);
     if (isGap) terminal.print(terminal.styles.dim('Versions in between changed no document, as standby and stop do.'));

@@ -34,7 +34,7 @@ export const agentsCommand: Command = {
     const rows = manual.parameters.map(({ name, required, defaultValue, description }) =>
       [name, required ? '(required)' : (defaultValue ?? ''), description].map(printable),
     );
-    const table = formatTable(['PARAMETER', 'DEFAULT', 'MEANING'], rows, context.terminal.styles);
+    const table = formatTable(['PARAMETER', 'DEFAULT', 'MEANING'], rows, context.terminal);
     show(context, options, manual, [printable(manual.description), '', ...table]);
     return EXIT.done;
   },
@@ -50,7 +50,7 @@ export const attributesCommand: Command = {
   async run(context, _given, options) {
     const attributes = await context.api().attributes();
     const rows = attributes.map(({ node, name, value }) => [node, name, value].map(printable));
-    const table = formatTable(['NODE', 'NAME', 'VALUE'], rows, context.terminal.styles);
+    const table = formatTable(['NODE', 'NAME', 'VALUE'], rows, context.terminal);
     show(context, options, attributes, rows.length === 0 ? ['No node has an attribute.'] : table);
     return EXIT.done;
   },

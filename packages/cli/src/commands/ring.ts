@@ -74,7 +74,7 @@ function supervisedLines(context: CommandContext, { supervised }: RingStatus): s
     printable(each.reason),
   ]);
   const heading = ['SUPERVISED', 'STATE', 'SINCE', 'RECOVERY', 'RESTARTS', 'LAST FAILURE'];
-  return ['', ...formatTable(heading, rows, context.terminal.styles)];
+  return ['', ...formatTable(heading, rows, context.terminal)];
 }
 
 function ringLines(context: CommandContext, ring: RingStatus): string[] {
@@ -112,7 +112,7 @@ function ringLines(context: CommandContext, ring: RingStatus): string[] {
     ),
     ...ring.refusedPeers.flatMap(({ peer, reason }) => fact(context, '', `${peer}: ${reason}`)),
     '',
-    ...formatTable(['ID', 'NODE', 'STATE', 'WATCHDOG'], rows, context.terminal.styles),
+    ...formatTable(['ID', 'NODE', 'STATE', 'WATCHDOG'], rows, context.terminal),
     ...supervisedLines(context, ring),
   ];
 }
@@ -127,7 +127,7 @@ function linkLines(context: CommandContext, ring: RingStatus): string[] {
     String(link.flaps),
     `${link.localAddress} → ${link.peerAddress}`,
   ]);
-  return formatTable(['PEER', 'LINK', 'STATE', 'SINCE', 'ROUND TRIP', 'FLAPS', 'PATH'], rows, context.terminal.styles);
+  return formatTable(['PEER', 'LINK', 'STATE', 'SINCE', 'ROUND TRIP', 'FLAPS', 'PATH'], rows, context.terminal);
 }
 
 function quorumLines(context: CommandContext, ring: RingStatus): string[] {
@@ -151,9 +151,9 @@ function groupLines(context: CommandContext, ring: RingStatus): string[] {
       String(client),
     ]),
   );
-  const { styles } = context.terminal;
+  const { terminal } = context;
   const groupTable =
-    rows.length === 0 ? ['No program has joined a group.'] : formatTable(['GROUP', 'NODE', 'CLIENT'], rows, styles);
+    rows.length === 0 ? ['No program has joined a group.'] : formatTable(['GROUP', 'NODE', 'CLIENT'], rows, terminal);
   const clients = ring.statistics.clients.filter((client) => client.groups.length > 0);
   if (clients.length === 0) return groupTable;
   const clientRows = clients.map(({ client, multicasts, unreadBytes, throttled }) => [
@@ -162,7 +162,7 @@ function groupLines(context: CommandContext, ring: RingStatus): string[] {
     String(unreadBytes),
     throttled ? 'held back' : 'free',
   ]);
-  return [...groupTable, '', ...formatTable(['CLIENT HERE', 'SENT', 'UNREAD BYTES', 'SENDING'], clientRows, styles)];
+  return [...groupTable, '', ...formatTable(['CLIENT HERE', 'SENT', 'UNREAD BYTES', 'SENDING'], clientRows, terminal)];
 }
 
 /** Shows every status until the user interrupts or the ring ends. */

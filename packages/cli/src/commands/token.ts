@@ -62,7 +62,7 @@ export const tokenList: Command = {
     else if (tokens.length === 0) terminal.print('There are no tokens.');
     else {
       const rows = tokens.map(({ name, scope, created }) => [name, scope, created.slice(0, 10)]);
-      for (const line of formatTable(['NAME', 'SCOPE', 'CREATED'], rows, terminal.styles)) terminal.print(line);
+      for (const line of formatTable(['NAME', 'SCOPE', 'CREATED'], rows, terminal)) terminal.print(line);
     }
     return EXIT.done;
   },

@@ -61,7 +61,7 @@ export const userList: Command = {
     else if (users.length === 0) terminal.print(`There are no users. To add one: ${program} passwd`);
     else {
       const rows = users.map(({ name, scope }) => [name, scope]);
-      for (const line of formatTable(['NAME', 'SCOPE'], rows, terminal.styles)) terminal.print(line);
+      for (const line of formatTable(['NAME', 'SCOPE'], rows, terminal)) terminal.print(line);
     }
     return EXIT.done;
   },

@@ -3,7 +3,7 @@
 import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { ScreenOptions } from './status-screen.ts';
-import { hangingText, timeOfDay } from './text.ts';
+import { foldLine, hangingText, timeOfDay } from './text.ts';
 
 const STYLES: Partial<Record<JournalKind, 'good' | 'warn' | 'bad' | 'dim'>> = {
   'node-joined': 'good',
@@ -40,5 +40,7 @@ export function eventLines(entry: JournalEntry, { columns, styles }: ScreenOptio
   const [first = '', ...rest] = hangingText(head, `${printable(entry.message)}${cause}`, columns);
   const style = STYLES[entry.kind];
   const paint = style === undefined ? (text: string) => text : styles[style];
-  return [styles.dim(head) + paint(first.slice(head.length)), ...rest.map(paint)];
+  return [styles.dim(head) + paint(first.slice(head.length)), ...rest.map(paint)].flatMap((line) =>
+    foldLine(line, columns),
+  );
 }

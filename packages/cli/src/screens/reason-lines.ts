@@ -6,7 +6,7 @@ import type { JournalEntry, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/c
 import { printable } from '@nyx/foundation';
 import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
-import { hangingText, momentNear, widest } from './text.ts';
+import { foldLine, hangingText, momentNear, widest } from './text.ts';
 
 /** What the commands that are offered begin and end with. */
 interface Place {
@@ -54,7 +54,7 @@ function restsOnLines(because: Because | null, { styles, columns }: Paper): read
   ]);
   return because.complete
     ? lines
-    : [...lines, styles.dim('The cluster is large: the search for more was ended early.')];
+    : [...lines, ...foldLine(styles.dim('The cluster is large: the search for more was ended early.'), columns)];
 }
 
 const VERDICTS = { chosen: '✓', possible: '○', forbidden: '✗', unavailable: '✗' } as const;
@@ -67,7 +67,7 @@ function candidateLines(heading: string, candidates: readonly CandidateReasons[]
   const names = widest(candidates.map(({ node }) => node));
   const scores = widest(candidates.map(({ score }) => scoreText(score)));
   return [
-    paper.styles.bold(heading),
+    ...foldLine(paper.styles.bold(heading), paper.columns),
     ...candidates.flatMap(({ node, verdict, score, parts }) => {
       const first = `  ${VERDICTS[verdict]} ${node.padEnd(names)}  ${scoreText(score).padStart(scores)}  `;
       const sum = parts.map((part) => `${part.sentence} ${scoreText(part.score)}`).join(', ');
@@ -112,7 +112,9 @@ function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): 
     ...actions.flatMap((action) =>
       hangingText(`  ${action.sentence.padEnd(names)}  `, printable(waits(action)), columns),
     ),
-    ...(orders.length === 0 ? [] : [styles.bold('What is ordered; nothing else waits for another resource')]),
+    ...(orders.length === 0
+      ? []
+      : foldLine(styles.bold('What is ordered; nothing else waits for another resource'), columns)),
     ...orders.flatMap((order) => hangingText('  ', printable(order), columns)),
   ];
 }

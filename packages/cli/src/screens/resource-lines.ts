@@ -100,11 +100,14 @@ function resourceLines(
   const shortAgent = resource.agent.split(':').at(-1) ?? resource.agent;
   const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
   const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
+  // On a narrow screen the state is worth more than the agent, and that more than how it is watched.
+  const room = columns - before;
+  const all = withScript(`${agent}  ${resource.detection ?? ''}`, resource, room).trimEnd();
+  const details = room < 12 ? undefined : [all, shortAgent].find((text) => text.length <= room);
   const head = [
     styles.dim(branch.first),
     `${styles[style](mark)} ${resource.id.padEnd(widths.id)}  `,
-    `${styles[style](words)}  `,
-    styles.dim(withScript(`${agent}  ${resource.detection ?? ''}`, resource, columns - before)),
+    details === undefined ? styles[style](words.trimEnd()) : `${styles[style](words)}  ${styles.dim(details)}`,
   ].join('');
   return [head.trimEnd(), ...remarkLines(resource, `${branch.rest}  `, told.reason, columns, styles)];
 }

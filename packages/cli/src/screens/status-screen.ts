@@ -9,7 +9,7 @@ import type { Styles } from '../terminal.ts';
 import { factLines } from './facts.ts';
 import { nodesLines } from './node-lines.ts';
 import { resourcesLines } from './resource-lines.ts';
-import { hangingText, momentNear, timeOfDay } from './text.ts';
+import { foldLine, hangingText, momentNear, timeOfDay } from './text.ts';
 import { clusterVerdict } from './verdict.ts';
 
 export interface ScreenOptions {
@@ -63,16 +63,18 @@ const warningLines = (warnings: readonly Warning[], { columns, styles }: ScreenO
 /** The lines of the screen, without line ends. Where they do not fit into `rows`, the services and what is to be done come first. */
 export function statusScreen(status: StatusView, options: ScreenOptions, rows = Number.POSITIVE_INFINITY): string[] {
   const { columns, styles } = options;
+  const fold = (line: string): string[] => foldLine(line, columns);
+  const head = fold(headLine(status, options));
   const cluster = [
     '',
     ...factLines(status, columns, styles),
     ...section('Nodes', nodesLines(status, columns, styles), styles),
-  ];
+  ].flatMap(fold);
   const services = [
     ...section('Resources', resourcesLines(status, columns, styles), styles),
     ...section('Failures', failureLines(status.failures, status.at, options), styles),
     ...section('Warnings', warningLines(status.warnings, options), styles),
-  ];
-  const fits = 1 + cluster.length + services.length <= rows;
-  return [headLine(status, options), ...(fits ? [...cluster, ...services] : [...services, ...cluster])];
+  ].flatMap(fold);
+  const fits = head.length + cluster.length + services.length <= rows;
+  return [...head, ...(fits ? [...cluster, ...services] : [...services, ...cluster])];
 }

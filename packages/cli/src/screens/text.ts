@@ -1,4 +1,8 @@
-/** Laying text out in columns of a terminal. Widths are counted before styles are added. */
+/** Laying text out in columns of a terminal. Styles take no room. */
+import { stripVTControlCharacters } from 'node:util';
+
+/** How many columns a text takes. */
+const widthOf = (text: string): number => stripVTControlCharacters(text).length;
 
 /** Breaks `text` at spaces into lines of at most `width` characters. A longer word has a line of its own. */
 export function wrapText(text: string, width: number): string[] {
@@ -15,12 +19,38 @@ export function wrapText(text: string, width: number): string[] {
   return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
 
-/** Wraps `text` behind `first`, later lines indented as far. */
+/** Narrower text is a column of single words. */
+const TEXT_MIN = 18;
+
+/** Wraps `text` behind `first`, later lines indented as far; below it, where `first` leaves too little room. */
 export function hangingText(first: string, text: string, columns: number): string[] {
-  const indent = ' '.repeat(first.length);
-  return wrapText(text, Math.max(20, columns - first.length)).map(
-    (line, index) => (index === 0 ? first : indent) + line,
-  );
+  const indent = ' '.repeat(widthOf(first));
+  const room = columns - indent.length;
+  if (room < TEXT_MIN && text.length > room)
+    return [first.trimEnd(), ...wrapText(text, columns - 6).map((line) => `      ${line}`)];
+  return wrapText(text, room).map((line, index) => (index === 0 ? first : indent) + line);
+}
+
+/**
+ * Breaks a line that is too wide at spaces, and indents the rest below its beginning; a branch of a tree goes on beside it.
+ * A word that is too wide by itself stays whole, so that it can be copied.
+ */
+export function foldLine(line: string, columns: number): string[] {
+  if (widthOf(line) <= columns) return [line];
+  const [margin = ''] = /^[ │├└─]*/.exec(stripVTControlCharacters(line)) ?? [];
+  const indent = `${margin.replace('├', '│').replaceAll(/[└─]/g, ' ')}  `;
+  const lines: string[] = [];
+  let last = '';
+  for (const [spaced, word = ''] of line.matchAll(/ *([^ ]+)/g)) {
+    if (widthOf(last + spaced) <= columns) last += spaced;
+    else if (widthOf(word) === 0) last += word;
+    else {
+      const isBlank = stripVTControlCharacters(last).trim() === '';
+      if (!isBlank) lines.push(last);
+      last = (isBlank ? last.replaceAll(' ', '') : '') + indent.slice(0, Math.max(0, columns - widthOf(word))) + word;
+    }
+  }
+  return [...lines, last];
 }
 
 /** The width of the widest of `texts`. */

@@ -1,0 +1,69 @@
+/** Screens at every width that a terminal is taken to have, with colours and without. */
+import { stripVTControlCharacters } from 'node:util';
+import { ScriptedCluster, statuses } from '@nyx/api/testing';
+import { expect, it } from 'vitest';
+import { ENTRIES } from '../src/command-table.ts';
+import { commandHelp, mainHelp } from '../src/help.ts';
+import { eventLines } from '../src/screens/event-lines.ts';
+import { whatIfLines, whyLines, whyNotLines } from '../src/screens/reason-lines.ts';
+import { type ScreenOptions, statusScreen } from '../src/screens/status-screen.ts';
+import { formatTable } from '../src/screens/table.ts';
+import { plainStyles, stylesFor } from '../src/terminal.ts';
+
+const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);
+
+/** A single word, such as a path, may be wider: broken, it could not be copied. */
+const tooWide = (screen: (paper: ScreenOptions) => readonly string[], widths = WIDTHS): readonly string[] =>
+  widths.flatMap((columns) =>
+    [false, true]
+      .flatMap((coloured) => screen({ columns, styles: stylesFor(coloured) }))
+      .map((line) => stripVTControlCharacters(line))
+      .filter((line) => line.length > columns && line.includes(' '))
+      .map((line) => `${columns}: ${line}`),
+  );
+
+it.each(Object.entries(statuses))('%s fits, and names every node and resource', (_, make) => {
+  const status = make();
+  expect(tooWide((paper) => statusScreen(status, paper))).toEqual([]);
+  const narrow = statusScreen(status, { columns: 40, styles: plainStyles }).join(' ');
+  for (const name of [...status.nodes.map((node) => node.name), ...status.resources.map(({ id }) => id)])
+    expect(narrow).toContain(name);
+});
+
+it('reasons and events fit, but for commands, which stay whole to be copied', async () => {
+  const cluster = new ScriptedCluster();
+  const shown = { program: 'nyxctl', files: '', scores: true, actions: true };
+  const why = await cluster.why('res_ip');
+  const whyNot = await cluster.whyNot('res_ip', 'nyx-secondary', null);
+  const whatIf = await cluster.whatIf(['node nyx-primary lost']);
+  const event = cluster.append('fencing-succeeded', 'nyx-secondary was isolated by power-of-nyx-secondary', {
+    cause: 1,
+  });
+  const screen = (paper: ScreenOptions) => [
+    ...whyLines({ ...why, advice: null }, paper, shown),
+    ...whyNotLines({ ...whyNot, advice: null }, paper, shown),
+    ...whatIfLines(whatIf, paper),
+    ...eventLines(event, paper),
+  ];
+  expect(tooWide(screen)).toEqual([]);
+});
+
+it('the help fits, but for examples', async () => {
+  expect(tooWide(mainHelp)).toEqual([]);
+  for (const { words, load } of ENTRIES) {
+    const command = { ...(await load()), examples: [] };
+    const sentences = (paper: ScreenOptions) =>
+      commandHelp(words, command, paper).filter((line) => line.trim().includes(' '));
+    expect(tooWide(sentences, [40, 60, 80])).toEqual([]);
+  }
+});
+
+it('a table fits a terminal, and keeps its rows in a pipe', () => {
+  const table = (isInteractive: boolean) => (paper: ScreenOptions) =>
+    formatTable(['PEER', 'ROUND TRIP', 'PATH'], [['nyx-secondary', '182 µs', '192.168.100.1 → 192.168.100.2']], {
+      ...paper,
+      isInteractive,
+    });
+  expect(tooWide(table(true))).toEqual([]);
+  expect(table(false)({ columns: 40, styles: plainStyles })).toHaveLength(2);
+});
