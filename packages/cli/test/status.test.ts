@@ -77,6 +77,13 @@ describe('the status screen', () => {
     expect(linesIn(23).toSorted()).toEqual(linesIn().toSorted());
   });
 
+  it('and the journal agree that a node waits', async () => {
+    bed.service.show({ manager: { state: 'joining', reason: 'it waits for beta' } });
+    await bed.startApi();
+    expect((await bed.ask('status')).stdout).toContain('it waits for beta');
+    expect((await bed.ask('events')).stderr).toContain('last took part. Now: it waits for beta');
+  });
+
   it('as JSON is the document of the API', async () => {
     await bed.startApi();
     const { stdout } = await bed.ask('status', '--json');

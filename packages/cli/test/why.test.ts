@@ -78,6 +78,15 @@ describe('a live cluster', () => {
     expect(stdout).toMatch(/Since .*, before on nyx-secondary:\snyx-secondary\sstopped\sanswering\./);
   });
 
+  it('tells of a later start in the same place, and no longer of the move', async () => {
+    const { seq: cause } = bed.service.append('quorum', 'a reboot');
+    const start = { resource: 'res_ip', node: 'nyx-primary', cause, data: { operation: 'start' } };
+    bed.service.append('operation-finished', 'start of res_ip on nyx-primary done', start);
+    const { stdout } = await bed.ask('why', 'res_ip');
+    expect(stdout).toMatch(/res_ip was last started at .*: a reboot\./);
+    expect(stdout).not.toContain('Since');
+  });
+
   it('refuses what it does not know, and offers what is near', async () => {
     const unknown = await bed.ask('why', 'res_pi');
     expect(unknown.code).toBe(4);

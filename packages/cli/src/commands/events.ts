@@ -1,7 +1,7 @@
 /** `events`: the journal, each entry with its cause; the last ones, those since a point, or as they come. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { JournalEntry } from '@nyx/crm/contract';
-import { isNyxError, parseDurationMs } from '@nyx/foundation';
+import { isNyxError, parseDurationMs, printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { eventLines } from '../screens/event-lines.ts';
@@ -86,12 +86,15 @@ export const events: Command = {
   async run(context, _given, options) {
     const asJson = options.has('json');
     const since = sinceOption(options);
-    const { lastEvent, at } = await context.api().status();
+    const { lastEvent, at, manager } = await context.api().status();
     const after = since === null ? Math.max(0, lastEvent - LAST_SHOWN) : await eventBefore(context, since, at);
     if (options.has('follow')) return follow(context, asJson, after);
     const { events: entries, missed, oldest } = await context.api().events(after);
     if (missed) tellMissed(context, oldest);
     for (const entry of entries) show(context, asJson, entry);
+    if (manager.state === 'joining' || manager.state === 'refused') {
+      context.terminal.note(`The journal ends where this node last took part. Now: ${printable(manager.reason)}`);
+    }
     if (since === null && after > 0 && !asJson) {
       context.terminal.note(context.terminal.noteStyles.dim('Older ones: nyxctl events --since 0'));
     }

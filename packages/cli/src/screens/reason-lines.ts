@@ -147,8 +147,12 @@ function explanationLines(answer: WhyAnswer | WhyNotAnswer, paper: Paper, shown:
   ];
 }
 
+const isArrival = ({ kind, data }: JournalEntry): boolean =>
+  kind === 'failover' || (kind === 'operation-finished' && data.operation === 'start');
+
 /**
- * Since when a resource is where it is, and what began that, by the journal; nothing where it has not moved as far back as that goes.
+ * Since when a resource is where it is, and what began that, by the journal; nothing where it was not started as far back as that goes.
+ * A later start in the same place ends what a move had begun.
  */
 export function arrivalLines(
   events: readonly JournalEntry[],
@@ -157,18 +161,17 @@ export function arrivalLines(
 ): readonly string[] {
   const resources = members.map(({ resource }) => resource);
   const where = members.flatMap(({ currentNodes }) => currentNodes);
-  const arrival = events.findLast(({ kind, resource }) => kind === 'failover' && resources.includes(resource ?? ''));
-  const { from, to } = arrival?.data ?? {};
+  const arrival = events.findLast((entry) => isArrival(entry) && resources.includes(entry.resource ?? ''));
+  const { from, to = arrival?.node } = arrival?.data ?? {};
   if (!arrival || !where.includes(String(to))) return [];
   let first = arrival;
   for (let next: JournalEntry | undefined = arrival; next; next = events.find(({ seq }) => seq === first.cause))
     first = next;
   const why = first === arrival ? '' : `: ${first.message}`;
-  return hangingText(
-    '',
-    printable(`Since ${momentNear(arrival.at, new Date().toISOString())}, before on ${from}${why}.`),
-    columns,
-  );
+  const when = momentNear(arrival.at, new Date().toISOString());
+  const what =
+    from === undefined ? `${arrival.resource} was last started at ${when}` : `Since ${when}, before on ${from}`;
+  return hangingText('', printable(`${what}${why}.`), columns);
 }
 
 /** The answer to `why`. */

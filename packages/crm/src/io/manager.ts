@@ -409,7 +409,8 @@ class Manager implements RunningManager {
   #modelNow(): ClusterModel {
     const model = this.#core.schedulerModel();
     if (model === null) {
-      throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not know the cluster yet');
+      const { reason } = this.#core.status().manager;
+      throw new NyxError('NYX_CLUSTER_NOT_READY', `this node does not know the cluster yet: ${reason}`);
     }
     return model;
   }

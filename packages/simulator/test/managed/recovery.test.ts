@@ -176,3 +176,23 @@ describe('a lone survivor', () => {
     cluster.expectService('node-2');
   });
 });
+
+describe('the survivor of two, after its reboot', () => {
+  it('claims no service while it waits, and then has the reboot in the journal as the cause of what follows', () => {
+    const cluster = Scene.started();
+    cluster.kill('node-1');
+    cluster.runFor(30_000);
+    cluster.kill('node-2');
+    cluster.runFor(2000);
+    cluster.boot('node-2');
+    cluster.runFor(1500);
+    expect(cluster.core('node-2').status().fencing.delay.origin).toBe('this node takes no part at present');
+    cluster.runFor(60_000);
+    cluster.expectService('node-2');
+    const { journal } = cluster.core('node-2').state;
+    const joined = journal.findLast(({ kind }) => kind === 'node-joined');
+    expect(journal.find(({ seq }) => seq === joined?.cause)?.message).toBe(
+      'the cluster begins again after a reboot of node-2; every other node is off',
+    );
+  });
+});

@@ -2,6 +2,7 @@
  * What all members in step do to the state when they have agreed to go on together: who is there, who is absent and what became of
  * them, and the record of the new component.
  */
+import { listed } from '@nyx/foundation';
 import type { Summary } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { turn } from '../state/follow-ups.ts';
@@ -51,6 +52,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
     if (!agreement.live || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
   const names = present.map((member) => member.name);
+  if (!agreement.live) tellNewBeginning(context, entry);
   noteBoots(state, entry);
   // A rival that is here may run anything too, until it has told.
   for (const node of state.nodes)
@@ -75,6 +77,24 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   noteFiles(state, summaries);
   determineDc(state, writer);
   decideProposals(context);
+}
+
+/** Nobody was there to write down that the last member went. This entry stands for the gap, and is the cause of what the members do first. */
+function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries, areOthersOff }: ComponentEntry): void {
+  if (state.founding === null) return;
+  const members = present.map(({ name, id }) => nodeRecord(state, name, id));
+  const booted = members
+    .filter(
+      ({ name, boot }) => boot !== null && summaries.some((summary) => summary.name === name && summary.boot !== boot),
+    )
+    .map(({ name }) => name);
+  const after =
+    booted.length > 0
+      ? `a reboot of ${listed(booted)}`
+      : `a restart of Nyx on ${listed(members.map(({ name }) => name))}`;
+  const message = `the cluster begins again after ${after}${areOthersOff ? '; every other node is off' : ''}`;
+  const seq = writeEntry(state, writer, { kind: 'quorum', message, data: { fromDisk: true } });
+  for (const member of members) member.conditionSeq = seq;
 }
 
 function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry): void {

@@ -66,7 +66,8 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   forgetResources(state, name);
   recallLeftRunning(state, name);
   state.fencing = state.fencing.filter((operation) => operation.target !== name || operation.phase === 'running');
-  node.conditionSeq = writeEntry(state, writer, { kind: 'node-joined', message: `${name} joined`, node: name });
+  const cause = node.conditionSeq || null;
+  node.conditionSeq = writeEntry(state, writer, { kind: 'node-joined', message: `${name} joined`, node: name, cause });
   trigger(state, node.conditionSeq);
   determineDc(state, writer);
 }
