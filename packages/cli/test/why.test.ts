@@ -34,6 +34,7 @@ describe('on a file', () => {
     ['why-fenced', () => ['why', 'service', '--cib', files.fenced]],
     ['why-draft', () => ['why', 'service', '--config', files.draft]],
     ['why-not', () => ['why-not', 'service', 'west', '--cib', files.plain]],
+    ['why-not-member', () => ['why-not', 'web', 'west', '--cib', files.plain]],
     ['why-not-there', () => ['why-not', 'service', 'east', '--cib', files.plain]],
     ['what-if-lost', () => ['what-if', 'node', 'east', 'lost', '--cib', files.plain]],
     ['what-if-removed', () => ['what-if', 'remove constraint prefer-west', '--cib', files.preferring]],

@@ -122,6 +122,17 @@ export function diagnoseAbsence(survey: Survey, resource: string, node: string, 
     return amiss(`${resource} is not to be promoted on ${node}`, causes);
   }
   const kept = whyNotOn(survey, members, node);
+  const [, group] = survey.lineage(resource);
+  // Members that only hold each other explain nothing: the reason is that of their group.
+  if (
+    group?.kind === 'group' &&
+    !survey.cloneOf(resource) &&
+    kept.length > 0 &&
+    kept.every(({ isCompany }) => isCompany)
+  ) {
+    const ofGroup = diagnoseAbsence(survey, group.id, node, null);
+    return { ...ofGroup, sentence: `${resource} goes with its group; ${ofGroup.sentence}`, isWeighed: false };
+  }
   if (kept.length > 0) {
     const isFree = hard(kept).length === 0 && plannedNodes(survey, resource).length > 0;
     return amiss(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
