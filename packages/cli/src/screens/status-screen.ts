@@ -38,7 +38,7 @@ const logTime = (at: string): string =>
 function failureLines(failures: readonly FailureStatus[], now: string, { columns, styles }: ScreenOptions): string[] {
   if (failures.length === 0) return [];
   const lines = failures.flatMap(({ resource, node, operation, exitCode, reason, at }) => {
-    const code = exitCode === null ? '' : `, exit code ${exitCode}`;
+    const code = exitCode === null || reason.startsWith(`exit code ${exitCode}`) ? '' : `, exit code ${exitCode}`;
     return [
       `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${code}`,
       ...hangingText('      ', printable(reason), columns).map(styles.dim),

@@ -66,3 +66,7 @@ describe('figures in words', () => {
     expect(listed(names)).toBe(text);
   });
 });
+
+it('a number is not parted from its unit', () => {
+  expect(wrapText('it gets 1.5 s to pass', 11)).toEqual(['it gets', '1.5 s to', 'pass']);
+});

@@ -4,11 +4,14 @@ import { stripVTControlCharacters } from 'node:util';
 /** How many columns a text takes. */
 const widthOf = (text: string): number => stripVTControlCharacters(text).length;
 
+/** A number stays with its unit of time. */
+const BETWEEN_WORDS = /(?!(?<=\d) (?:[mµ]?s|min)\b)\s+/;
+
 /** Breaks `text` at spaces into lines of at most `width` characters. A longer word has a line of its own. */
 export function wrapText(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of text.split(/\s+/).filter((one) => one !== '')) {
+  for (const word of text.split(BETWEEN_WORDS).filter((one) => one !== '')) {
     if (line === '') line = word;
     else if (line.length + 1 + word.length <= width) line += ` ${word}`;
     else {

@@ -186,7 +186,9 @@ describe('the survivor of two, after its reboot', () => {
     cluster.runFor(2000);
     cluster.boot('node-2');
     cluster.runFor(1500);
-    expect(cluster.core('node-2').status().fencing.delay.origin).toBe('this node takes no part at present');
+    const { delay, devices } = cluster.core('node-2').status().fencing;
+    expect(devices.map(({ state }) => state)).toEqual(['unknown', 'unknown']);
+    expect(delay.origin).toBe('this node takes no part at present');
     cluster.runFor(60_000);
     cluster.expectService('node-2');
     const { journal } = cluster.core('node-2').state;

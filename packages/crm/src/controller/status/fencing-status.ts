@@ -22,7 +22,11 @@ export function fencingStatus(input: StatusInput): FencingStatus {
         id: device.id,
         agent: device.agent,
         targets: [...device.targets],
-        state: record?.disproof ? 'failing' : isChecked(state, device) ? (record?.state ?? 'unknown') : 'unknown',
+        state: record?.disproof
+          ? 'failing'
+          : input.isCurrent && isChecked(state, device)
+            ? (record?.state ?? 'unknown')
+            : 'unknown',
         lastOffMs: durations.length === 0 ? null : Math.max(...durations),
       };
     }),
