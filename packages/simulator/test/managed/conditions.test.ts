@@ -104,6 +104,7 @@ describe('a service whose clients do not reach it', () => {
     cluster.impair('node-1', null);
     cluster.runFor(20_000);
     cluster.expectService('node-2');
+    expect(cluster.told).toEqual(['service is back on node-2. Away for about 3 seconds (estimated).']);
   });
 
   it('has nobody who could take over while clients do not reach the other node', () => {
@@ -123,6 +124,7 @@ describe('a service whose clients do not reach it', () => {
     for (const node of ['node-1', 'node-2']) cluster.impair(node, BROKEN);
     cluster.runFor(30_000);
     cluster.expectService('node-1');
+    expect(cluster.told).toEqual([`service is down. Clients do not reach node-1: ${BROKEN}.`]);
     expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
   });
 });

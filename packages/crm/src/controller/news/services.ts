@@ -5,6 +5,7 @@
  * members run on nodes that can be asked, and none has failed; of a clone one instance is enough, of what is to be promoted a promoted one.
  */
 import type { ClusterModel } from '@nyx/scheduler';
+import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import {
   type ClusterConfiguration,
   namesOnRecord,
@@ -16,6 +17,7 @@ import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { frozenCopy } from '../planning/unfit-copies.ts';
 import { makesRun, mayRunAt, recordsOf } from '../replica/records.ts';
+import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
@@ -99,8 +101,23 @@ function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: Primiti
       why: `${frozen.why}. ${frozen.remedy}.`,
     };
   if (maintenanceOf(holds, placed, place)) return { is: 'unknown' };
-  if (instance) return { is: 'there', node: instance.activeOn.find(isHeard) ?? null };
+  const node = instance?.activeOn.find(isHeard);
+  if (node !== undefined) return seeHidden(view, placed, node) ?? { is: 'there', node };
   return seeAbsence(view, placed, activity, mustBePromoted);
+}
+
+/** A floating address serves nobody on a node that clients do not reach. `null` where that is not so. */
+function seeHidden(
+  { state, configuration, epochMs }: ServiceView,
+  { primitive }: PlacedPrimitive,
+  node: string,
+): Sight | null {
+  const { impairment = null, impairedSinceMs = null } = findNode(state, node) ?? {};
+  if (impairedSinceMs === null || !isHidden(state.agentAttributes, node)) return null;
+  if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
+  const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
+  const why = `Clients do not reach ${node}: ${impairment}.`;
+  return { is: 'away', node, causeSeq, isSudden: true, isUncertain: false, wellAgoMs: epochMs - impairedSinceMs, why };
 }
 
 /** A member that runs on no node which can be asked, or has failed. */
