@@ -226,16 +226,16 @@ describe('a password', () => {
 });
 
 describe('the log', () => {
-  it('says who has signed in, and nothing of what strangers try and readers ask', async () => {
+  it('says who has signed in and whose password was guessed at, and nothing else that strangers try and readers ask', async () => {
     const lines: string[] = [];
     const { stranger, signIn } = await signInBed({
       log: { ...silentLog, log: (_, message) => void lines.push(message) },
     });
     lines.length = 0;
-    for (const body of [{} as never, { code: '' }, { name: '', password: '' }])
+    for (const body of [{} as never, { code: '' }, { name: '', password: '' }, { name: 'bob', password: 'a guess' }])
       await expect(stranger.signIn(body)).rejects.toThrow();
     await (await signIn('bob')).checkConfiguration('a: 1', 'x');
-    expect(lines).toEqual(['A user signs in']);
+    expect(lines).toEqual(['A wrong password is tried', 'A user signs in']);
   });
 });
 

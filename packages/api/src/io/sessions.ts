@@ -79,6 +79,8 @@ export class Sessions {
   async signIn(name: string, password: string): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
     if ((await this.isPasswordOf(user, password)) && user) return this.#welcome(user, 'password');
+    // The limit of guesses bounds these lines. A name that is nobody's may be a password in the wrong field.
+    if (user) this.#options.log.log('warn', 'A wrong password is tried', { name: user.name });
     throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The name or the password is wrong.');
   }
 
