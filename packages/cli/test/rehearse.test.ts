@@ -112,4 +112,11 @@ describe('rehearse', () => {
     const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', 'tcp://127.0.0.1:1');
     expect([code, stderr]).toEqual([4, expect.stringContaining('does not answer now')]);
   });
+
+  it('fails where the node could not be switched off, although clients get their answers', async () => {
+    bed.service.onCommand = () =>
+      void bed.service.append('command', 'it is given up', { data: { endsRehearsal: true } });
+    const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('it is given up')]);
+  });
 });

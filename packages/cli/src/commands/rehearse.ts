@@ -145,7 +145,8 @@ async function awaitReturn(context: CommandContext, node: string, deadlineMs: nu
   return false;
 }
 
-const failure = (message: string): NyxError => new NyxError('NYX_CLI_REHEARSAL_FAILED', message);
+const failure = (message: string, remedy?: string): NyxError =>
+  new NyxError('NYX_CLI_REHEARSAL_FAILED', message, remedy === undefined ? {} : { remedy });
 
 const answersBy = (watch: ServiceWatch, deadlineMs: number): Promise<boolean> =>
   Promise.race([
@@ -163,11 +164,14 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
     const { acceptance, outcome } = await api.rehearse(node, { timeoutMs });
     if (outcome?.settled !== true)
       throw new NyxError('NYX_API_TIMED_OUT', `Nobody has taken over from ${node} in time.`);
+    const { events } = await api.events(acceptance.seq);
+    const givenUp = events.find(({ data }) => data.endsRehearsal === true);
+    if (givenUp) throw failure(givenUp.message, 'A real takeover would fail too. Mend the device, and rehearse again.');
     const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
     if (blocked) throw failure(`${blocked.resource} was not taken over from ${node}: ${blocked.why}`);
     if (watch !== null && !(await answersBy(watch, deadlineMs)))
       throw failure(`${url} does not answer since ${node} was switched off`);
-    slowest = slowestPart((await api.events(acceptance.seq)).events);
+    slowest = slowestPart(events);
   } finally {
     awayMs = watch?.end() ?? null;
   }

@@ -141,7 +141,7 @@ export const API_ERRORS = {
       'Mend what the message names, and repeat the command: it goes on where it was left. Its programs are in the packages drbd-utils and e2fsprogs.',
   },
   NYX_CLI_REHEARSAL_FAILED: {
-    meaning: 'A node was switched off for a rehearsal, and its services are not back for their clients.',
+    meaning: 'A node could not be switched off for a rehearsal, or its services are not back for their clients.',
     remedy: 'This is a real outage. See what is missing with: nyxctl status',
   },
   NYX_CLI_NO_BACKUP: {

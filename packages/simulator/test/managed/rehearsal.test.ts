@@ -1,5 +1,6 @@
 /** A failover on request: the node comes back by itself, and nothing is risked for it. */
 import { describe, expect, it } from 'vitest';
+import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const rehearse = { type: 'rehearse', node: 'node-1' } as const;
@@ -27,6 +28,23 @@ describe('a rehearsal', () => {
     expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
     cluster.runFor(5000);
     cluster.expectService('node-1');
+    expect(cluster.fenced).toEqual([]);
+  });
+
+  it('is given up once each device has failed: the service is repaired again, and nobody loses power later', () => {
+    let works = true;
+    const levels = document().replace('alerts:', '  outlet: { agent: fence_lab, targets: [node-1] }\nalerts:');
+    const cluster = Scene.started({ document: levels, deviceWorks: () => works });
+    cluster.runFor(5000);
+    works = false;
+    cluster.ask('node-2', rehearse);
+    cluster.settle();
+    const failed = cluster.core('node-2').state.journal.filter(({ kind }) => kind === 'fencing-failed');
+    expect(failed.map(({ data }) => data.device)).toEqual(['power-1', 'outlet']);
+    cluster.crash('web');
+    cluster.runUntil(() => cluster.placeOf('web') !== null);
+    works = true;
+    cluster.runFor(120_000);
     expect(cluster.fenced).toEqual([]);
   });
 });
