@@ -2,10 +2,12 @@
  * Commands given to this member: refused at once where that is certain, else followed until the agreed order has
  * decided.
  */
+import type { Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
 import type { Effects } from './effects.ts';
 import type { Summary } from './messages.ts';
+import { takeoverGap } from './news/takeover.ts';
 import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
@@ -14,7 +16,7 @@ import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from 
 import { olderMemberRefusal } from './replica/users.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
-import { isMajority } from './sync/primary-component.ts';
+import { isMajority, votersOf } from './sync/primary-component.ts';
 
 export interface SubmissionView {
   readonly state: ClusterState;
@@ -51,9 +53,28 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
     if ('code' in names) return names;
     return serviceStop(view, configuration, names, `with ${names.join(' and ')} in standby`);
   }
-  if (command.type === 'leave' && !command.stopServices)
-    return serviceStop(view, configuration, [self], `without ${self}`);
+  if (command.type === 'leave' && !command.stopServices) return leaveRefusal(view, configuration, self);
+  if (command.type === 'rehearse') return rehearsalRefusal(view, configuration, command.node);
   return olderMemberRefusal(view.summaries, command);
+}
+
+/** A node that leaves takes its vote with it, which one in standby does not. */
+function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration, self: string): Refusal | null {
+  const refusal = serviceStop(view, configuration, [self], `without ${self}`);
+  const staying = view.state.nodes
+    .filter((node) => counts(node) && !node.leaving && node.name !== self)
+    .map(({ name }) => name);
+  if (refusal || configuration.quorum.twoNode || isMajority(votersOf(configuration), staying)) return refusal;
+  return serviceStop({ ...view, quorate: false }, configuration, [self], `without the vote of ${self}`);
+}
+
+/** The gaps in the state are a moment old, and leave out nodes that are needed for their vote alone. */
+function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfiguration, node: string): Refusal | null {
+  if (!countedNodes(view.state).has(node)) return null;
+  const known = { ...view, configuration };
+  const model = clusterModel(known);
+  const gap = takeoverGap(known, model, view.schedule(model), node);
+  return gap && { code: 'NYX_CLUSTER_REHEARSAL_REFUSED', message: `the services need ${node} now: ${gap.why}` };
 }
 
 /** Refuses to empty the nodes where services would then be without any, and names these; `how` says by what. */
@@ -67,12 +88,25 @@ function serviceStop(
   const attributes = { ...state.attributes };
   for (const name of names) attributes[name] = { standby: true };
   const plan = view.schedule(clusterModel({ state: { ...state, attributes }, configuration, epochMs, quorate }));
-  const ended = stopWords(endedResources(plan, plan, countedNodes(state), configuration));
+  const ended = stopWords(
+    endedResources(plan, quorate ? plan : withoutStarts(plan), countedNodes(state), configuration),
+  );
   if (ended.length === 0) return null;
   return {
     code: 'NYX_CLUSTER_SERVICE_STOPS',
     message: `${ended.join(', ')} ${how}`,
   };
+}
+
+/** Without a quorum a plan still assigns a node to what it stops or demotes, and cannot carry that out. */
+function withoutStarts(plan: Schedule): Schedule {
+  const has = (wanted: 'stop' | 'demote', id: string): boolean =>
+    plan.graph.actions.some(({ kind, resource }) => kind === wanted && resource === id);
+  const resources = plan.assignment.resources.map((each): typeof each => {
+    if (has('stop', each.resource)) return { ...each, nextNode: null, nextRole: 'Stopped' };
+    return has('demote', each.resource) ? { ...each, nextRole: 'Unpromoted' } : each;
+  });
+  return { ...plan, assignment: { ...plan.assignment, resources } };
 }
 
 const stopWords = ({ stopped, demoted }: EndedResources): readonly string[] => [

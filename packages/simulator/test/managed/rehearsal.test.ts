@@ -47,4 +47,19 @@ describe('a rehearsal', () => {
     cluster.runFor(120_000);
     expect(cluster.fenced).toEqual([]);
   });
+
+  it('is refused in the very moment after the other node went into standby', () => {
+    const cluster = Scene.started();
+    cluster.runFor(5000);
+    cluster.ask('node-2', { type: 'standby', nodes: ['node-2'], stopServices: false });
+    cluster.settle();
+    expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
+  });
+
+  it('is refused with a node that runs nothing, and whose vote is needed', () => {
+    const cluster = Scene.started({ nodeCount: 3 });
+    cluster.lose('node-3');
+    cluster.runFor(5000);
+    expect(cluster.ask('node-1', { type: 'rehearse', node: 'node-2' }).refusal?.message).toContain('too few');
+  });
 });

@@ -42,6 +42,15 @@ describe('commands', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
+  it('so is a leave of a node that runs nothing, where the others need its vote', () => {
+    const cluster = Scene.started({ nodeCount: 3 });
+    const leave = { type: 'leave', stopServices: false } as const;
+    expect(cluster.ask('node-3', leave).refusal).toBeUndefined();
+    cluster.runUntil(() => cluster.host('node-3').hasLeft);
+    cluster.runFor(5000);
+    expect(cluster.ask('node-2', leave).refusal?.message).toContain('would run nowhere without the vote of node-2');
+  });
+
   it('move ends and leaves nothing behind', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
