@@ -51,4 +51,9 @@ describe('a node whose service is stopped', () => {
   test('does not wait for that where nobody could miss it', async () => {
     expect(await stop([NOT_READY, READY], 'down')).toMatchObject({ outcome: NOT_READY });
   });
+
+  test('waits for a peer that is being restarted, and hands over to it', async () => {
+    const restarts = new NyxError('NYX_CLUSTER_OTHER_RESTARTS', 'node-2 is being restarted');
+    expect(await stop([restarts, READY], 'down')).toMatchObject({ outcome: 'left', announced: [] });
+  });
 });

@@ -8,6 +8,8 @@ import { isNyxError, type Log } from '@nyx/foundation';
 
 /** A member that has just started catches up within seconds. */
 const CATCHING_UP_MS = 30_000;
+/** How long a node that is being restarted is waited for, so that it can take over. */
+const TURN_MS = 120_000;
 const LOOK_EVERY_MS = 200;
 
 export interface StopParts {
@@ -22,19 +24,25 @@ export interface StopParts {
  * ended without a farewell, its peers would take it for lost and isolate it.
  */
 export async function leaveOnStop({ manager, log, announce }: StopParts): Promise<void> {
-  const untilMs = performance.now() + CATCHING_UP_MS;
+  const begunMs = performance.now();
+  let readyMs = begunMs;
   for (let stopServices = false; ; ) {
     try {
       await manager.submit({ type: 'leave', stopServices });
       return;
     } catch (error) {
       if (!isNyxError(error)) throw error;
-      if (error.code === 'NYX_CLUSTER_SERVICE_STOPS') {
+      const nowMs = performance.now();
+      const isOthersTurn = error.code === 'NYX_CLUSTER_OTHER_RESTARTS';
+      if (isOthersTurn && nowMs - begunMs < TURN_MS) {
+        readyMs = nowMs;
+        await pause(LOOK_EVERY_MS);
+      } else if (isOthersTurn || error.code === 'NYX_CLUSTER_SERVICE_STOPS') {
         const text = `Nyx is being stopped on this host, and no other node can take over: ${error.message}.`;
         log.log('warn', text);
         announce(text);
         stopServices = true;
-      } else if (error.code === 'NYX_CLUSTER_NOT_READY' && hasPeers(manager) && performance.now() < untilMs) {
+      } else if (error.code === 'NYX_CLUSTER_NOT_READY' && hasPeers(manager) && nowMs - readyMs < CATCHING_UP_MS) {
         await pause(LOOK_EVERY_MS);
       } else throw error;
     }

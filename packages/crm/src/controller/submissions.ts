@@ -13,6 +13,7 @@ import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
 import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
+import { othersRestart } from './replica/requests.ts';
 import { olderMemberRefusal } from './replica/users.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
@@ -53,7 +54,8 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
     if ('code' in names) return names;
     return serviceStop(view, configuration, names, `with ${names.join(' and ')} in standby`);
   }
-  if (command.type === 'leave' && !command.stopServices) return leaveRefusal(view, configuration, self);
+  if (command.type === 'leave' && !command.stopServices)
+    return othersRestart(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
   if (command.type === 'rehearse') return rehearsalRefusal(view, configuration, command.node);
   return olderMemberRefusal(view.summaries, command);
 }

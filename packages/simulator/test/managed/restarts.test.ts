@@ -69,4 +69,28 @@ describe('an announced restart', () => {
       'NYX_CLUSTER_RESTART_REFUSED',
     );
   });
+
+  it.each([
+    ['node-1', 'node-2'],
+    ['node-2', 'node-1'],
+  ])('of %s has %s stay until it is over, and then hand over', (restarted, other) => {
+    const cluster = Scene.started();
+    const leave = () => cluster.ask(other, { type: 'leave', stopServices: false }).refusal?.code;
+    cluster.ask(restarted, { type: 'announce-restart', withinMs: 10_000 });
+    cluster.restartRing(restarted, 3000);
+    cluster.runFor(1000);
+    expect(leave()).toBe('NYX_CLUSTER_OTHER_RESTARTS');
+    cluster.runUntil(() => leave() === undefined);
+    cluster.runFor(30_000);
+    cluster.expectService(restarted);
+    expect(cluster.warnings(restarted)).not.toContain('NYX_CLUSTER_PEERS_AWAITED');
+  });
+
+  it('is refused while another node is leaving', () => {
+    const cluster = Scene.started();
+    cluster.ask('node-1', { type: 'leave', stopServices: false });
+    expect(cluster.ask('node-2', { type: 'announce-restart', withinMs: 5000 }).refusal?.message).toContain(
+      'node-1 is leaving',
+    );
+  });
 });

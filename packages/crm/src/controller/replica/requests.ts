@@ -84,7 +84,10 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
     case 'recover':
       return decideRecover(context, command.confirm);
     case 'leave':
-      return decideLeave(context);
+      return (
+        (command.stopServices ? null : othersRestart(context.state, context.sender, context.writer.epochMs)) ??
+        decideLeave(context)
+      );
     case 'announce-restart':
       return decideAnnouncement(context, configuration, command.withinMs);
     default:
@@ -280,6 +283,17 @@ function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutc
 const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
   node.backByMs > nowMs || (node.condition === 'member' && !node.caughtUp);
 
+/** Why `self` must stay for now, or `null`: a node that comes back from a restart and finds its peer gone waits for a person. */
+export function othersRestart({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
+  const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, epochMs));
+  if (!other) return null;
+  return {
+    code: 'NYX_CLUSTER_OTHER_RESTARTS',
+    message: `${other.name} is being restarted and is not back yet`,
+    remedy: `Wait until ${other.name} is online again: nyxctl status --watch`,
+  };
+}
+
 /** One node at a time: while one is away nobody else could take over. A promise to be back is worth something only where peers isolate before they take over: else they would not wait. */
 function decideAnnouncement(
   context: ApplyContext,
@@ -289,12 +303,14 @@ function decideAnnouncement(
   const { state, sender, consequences, writer } = context;
   const node = findNode(state, sender);
   if (!node || !counts(node)) return NOT_FOUNDED;
-  const other = state.nodes.find((each) => each !== node && isBeingRestarted(each, writer.epochMs));
-  if (other) {
+  const refusal = othersRestart(state, sender, writer.epochMs);
+  if (refusal) return refusal;
+  const leaving = state.nodes.find((each) => each !== node && counts(each) && each.leaving);
+  if (leaving) {
     return {
       code: 'NYX_CLUSTER_OTHER_RESTARTS',
-      message: `${other.name} is being restarted and is not back yet`,
-      remedy: `Wait until ${other.name} is online again: nyxctl status --watch`,
+      message: `${leaving.name} is leaving and has not handed everything over yet`,
+      remedy: `Wait until ${leaving.name} has left: nyxctl status --watch`,
     };
   }
   if (!configuration.fencing.enabled) {
