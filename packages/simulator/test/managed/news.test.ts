@@ -126,4 +126,18 @@ describe('people are told', () => {
     cluster.runFor(ROW_MS);
     expect(cluster.told.slice(1), cluster.story()).toEqual([]);
   });
+
+  it.each([0, 5000])('by the last node that leaves, %i ms after the other, that the service is down', (apartMs) => {
+    const cluster = Scene.started();
+    cluster.ask('node-2', { type: 'leave', stopServices: true });
+    cluster.runFor(apartMs);
+    cluster.runUntil(() => !cluster.ask('node-1', { type: 'leave', stopServices: true }).refusal);
+    cluster.runUntil(() => cluster.host('node-1').hasLeft);
+    expect(cluster.told).toEqual([expect.stringContaining('service is down. No node can run it: node-1 is leaving')]);
+    cluster.kill('node-1', 'node-2');
+    cluster.runFor(ROW_MS);
+    cluster.boot();
+    cluster.runFor(ROW_MS);
+    expect(cluster.told.slice(1)).toEqual(['service is back on node-1. Away for about 2 minutes (estimated).']);
+  });
 });

@@ -12,6 +12,7 @@ import type { Effects } from '../effects.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import type { Subject, Trouble } from '../state/troubles.ts';
+import { isEverybodyLeaving, LAST_WORD_TIMER } from './last-word.ts';
 import type { News } from './news-messages.ts';
 import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './news-words.ts';
 import { type ServiceView, type Sight, seeServices } from './services.ts';
@@ -83,7 +84,7 @@ export class NewsDuty {
       this.#isTakeoverDue = true;
       this.#isArmed = false;
     }
-    return id === TAKEOVER_TIMER || id === REVIEW_TIMER;
+    return id === TAKEOVER_TIMER || id === REVIEW_TIMER || id === LAST_WORD_TIMER;
   }
 
   /** A message of this duty has been delivered. True where another look is owed. */
@@ -104,13 +105,10 @@ export class NewsDuty {
     const takeoverGaps = found === undefined ? state.takeoverGaps : found;
     const sights = new Map<Subject, Sight>([...seeServices(view, model), [null, redundancyOf(takeoverGaps)]]);
     this.#forgetAllBut(state.troubles);
-    const review = reviewTroubles(
-      state.troubles,
-      sights,
-      epochMs,
-      (notedMs) => this.#ageOf(notedMs, view),
-      view.nowMs - this.#firstLookMs,
-    );
+    const review = reviewTroubles(state.troubles, sights, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
+      togetherMs: view.nowMs - this.#firstLookMs,
+      isLastLook: isEverybodyLeaving(state) && !hasStopsLeft(state, plan),
+    });
     if (review.againMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
     else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.againMs });
     const isNewsOfTakeover = JSON.stringify(takeoverGaps) !== JSON.stringify(state.takeoverGaps);
@@ -173,6 +171,10 @@ export class NewsDuty {
     return found;
   }
 }
+
+/** One message tells of all services, once they have stopped. */
+const hasStopsLeft = ({ operations }: NewsView['state'], { graph }: Schedule): boolean =>
+  [...operations, ...graph.actions].some(({ kind }) => kind === 'stop');
 
 const copied = (gaps: readonly TakeoverGap[] | null) =>
   gaps?.map(({ node, resources, why }) => ({ node, resources: [...resources], why })) ?? null;

@@ -39,9 +39,15 @@ interface Open {
   readonly isOver: boolean;
 }
 
+interface Members {
+  /** For how long they have been the same. What a node that does not answer runs is told of only after that: whoever was cut off is isolated by then. */
+  readonly togetherMs: number;
+  /** All of them are leaving: a service that is away is told of now or never. */
+  readonly isLastLook: boolean;
+}
+
 /**
- * `togetherMs`: for how long the present members have been the same. What a node that does not answer runs is told of only after that: whoever was
- * cut off is isolated by then. `ageOf`: how long ago something was noted that carries this civil time. A trouble whose subject is not among `sights` any more is over and
+ * `ageOf`: how long ago something was noted that carries this civil time. A trouble whose subject is not among `sights` any more is over and
  * of no concern to anybody.
  */
 export function reviewTroubles(
@@ -49,14 +55,14 @@ export function reviewTroubles(
   sights: ReadonlyMap<Subject, Sight>,
   epochMs: number,
   ageOf: (notedMs: number) => number,
-  togetherMs = Number.POSITIVE_INFINITY,
+  members: Members = { togetherMs: Number.POSITIVE_INFINITY, isLastLook: false },
 ): TroubleReview {
   const ended: Subject[] = known.filter(({ subject }) => !sights.has(subject)).map(({ subject }) => subject);
   const open: Open[] = [];
   for (const [subject, sight] of sights) {
     const before = known.find((trouble) => trouble.subject === subject);
     const trouble = followed(before, subject, sight, epochMs);
-    if (trouble !== null) open.push({ trouble, ...dueOf(trouble, sight, ageOf, togetherMs) });
+    if (trouble !== null) open.push({ trouble, ...dueOf(trouble, sight, ageOf, members) });
     else if (before) ended.push(subject);
   }
   const isDue = ({ dueMs }: Open): boolean => dueMs !== null && dueMs <= 0;
@@ -138,12 +144,13 @@ function dueOf(
   trouble: Trouble,
   sight: Sight,
   ageOf: (notedMs: number) => number,
-  togetherMs: number,
+  { togetherMs, isLastLook }: Members,
 ): Pick<Open, 'dueMs' | 'isOver'> {
   const { overMs } = trouble;
   if (overMs !== null && sight.is === 'there') return { isOver: true, dueMs: STEADY_MS - ageOf(overMs) };
   if (trouble.isTold || sight.is !== 'away') return { isOver: false, dueMs: null };
   const { isSudden, subject } = trouble;
+  if (isLastLook && subject !== null && !sight.isUncertain) return { isOver: false, dueMs: 0 };
   const kind = subject === null ? 'redundancy' : sight.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
   const ageMs = ageOf(trouble.notedMs);
   return { isOver: false, dueMs: PATIENCE_MS[kind] - (kind === 'uncertain' ? Math.min(ageMs, togetherMs) : ageMs) };

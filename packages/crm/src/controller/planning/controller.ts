@@ -17,6 +17,7 @@ import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
 import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
 import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
+import { LastWord } from '../news/last-word.ts';
 import { NewsDuty } from '../news/news-duty.ts';
 import type { Environment } from '../replica/context.ts';
 import { makesRun, mayRunOn } from '../replica/records.ts';
@@ -66,6 +67,7 @@ export class Controller {
   readonly #watch = new OperationWatch();
   readonly #absences = new AbsenceWatch();
   readonly #news = new NewsDuty();
+  readonly #lastWord = new LastWord();
   readonly #headStart = new HeadStart();
   #inTransit = 0;
   #operationCount = 0;
@@ -161,6 +163,7 @@ export class Controller {
     const unsure = unsurePlaces(state, configuration, plan);
     const ready = readyActions(plan, (action) => restartsInPlace(state, configuration, action)).filter(
       (action) =>
+        !(action.kind === 'shutdown' && action.node === state.dc && this.#lastWord.holdsLeave(view, model, effects)) &&
         !(startsWait && (makesRun(action.kind) || action.kind === 'migrateTo')) &&
         !awaitsAccess(state, configuration, action) &&
         !awaitsLook(action) &&

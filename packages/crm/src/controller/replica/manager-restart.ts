@@ -87,6 +87,7 @@ export function beginFromDisk(state: ClusterState): void {
   state.detection = {};
   state.implementations = {};
   state.blocked = [];
+  state.takeoverGaps = null;
   state.triggerSeq = null;
   state.announcedTriggerSeq = null;
   state.transitionSeq = null;
