@@ -140,4 +140,27 @@ describe('people are told', () => {
     cluster.runFor(ROW_MS);
     expect(cluster.told.slice(1)).toEqual(['service is back on node-1. Away for about 2 minutes (estimated).']);
   });
+
+  it.each(['node-1', 'node-2'])(
+    'no more by %s that it waits once the wait is over, had the chat been away',
+    (first) => {
+      const cluster = Scene.started();
+      const owed = new Map<string, number>();
+      cluster.cluster.addChecker({
+        property: 'nothing: it counts what each shell is to deliver',
+        evaluations: 0,
+        onStep({ name }, _input, { alerts }) {
+          if (alerts !== null) owed.set(name, alerts.length);
+        },
+      });
+      cluster.runFor(5000);
+      cluster.kill('node-1', 'node-2');
+      cluster.boot(first);
+      cluster.runFor(ROW_MS);
+      expect(owed.get(first)).toBe(1);
+      cluster.boot();
+      cluster.runFor(ROW_MS);
+      expect(owed.get(first)).toBe(0);
+    },
+  );
 });

@@ -111,3 +111,13 @@ test('whatever happens, nothing is told twice that was delivered, and what waits
     }),
   );
 });
+
+test.each(['service', 'redundancy'] as const)(
+  'the end of a trouble with %s is never told before its beginning',
+  (kind) => {
+    const queue = new AlertQueue();
+    queue.owe([alert(1), alert(2)].map((each) => ({ ...each, news: { ...each.news, kind } })));
+    for (const tried of queue.due(0)) queue.failed(tried, 'nobody answers', 0);
+    expect(seqs(queue.due(1000))).toEqual([1]);
+  },
+);

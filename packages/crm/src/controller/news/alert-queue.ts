@@ -2,7 +2,8 @@
  * Alerts that are still to be delivered: what is tried next, and when, and how long each is kept.
  *
  * One message at a time goes to each receiver. After a failure there is a pause, longer with each in a row; then the message that
- * was tried least is next, so that one which is refused holds up no other. What is older than a day is no news any more.
+ * was tried least is next, so that one which is refused holds up no other. Only news of services, and of redundancy, keep their order:
+ * people take the last one for what is so. What is older than a day is no news any more.
  */
 import type { AlertEffect } from '../effects.ts';
 import { NEWS_MS } from '../state/troubles.ts';
@@ -30,6 +31,9 @@ const isSame =
   (other: AlertEffect): boolean =>
     one.alert === other.alert && one.news.seq === other.news.seq;
 
+const mayBeNext = ({ news: { kind } }: KeptAlert, index: number, kept: readonly KeptAlert[]): boolean =>
+  (kind !== 'service' && kind !== 'redundancy') || kept.findIndex(({ news }) => news.kind === kind) === index;
+
 export class AlertQueue {
   readonly #lanes = new Map<string, Lane>();
 
@@ -51,8 +55,9 @@ export class AlertQueue {
     for (const lane of this.#lanes.values()) {
       lane.kept = lane.kept.filter((alert) => alert === lane.underWay || isNews(alert, nowMs));
       if (lane.underWay !== null || lane.notBeforeMs > nowMs) continue;
-      const attempts = Math.min(...lane.kept.map((alert) => alert.attempts));
-      lane.underWay = lane.kept.find((alert) => alert.attempts === attempts) ?? null;
+      const candidates = lane.kept.filter(mayBeNext);
+      const attempts = Math.min(...candidates.map((alert) => alert.attempts));
+      lane.underWay = candidates.find((alert) => alert.attempts === attempts) ?? null;
       if (lane.underWay !== null) due.push(lane.underWay);
     }
     return due;

@@ -21,7 +21,7 @@ export class Alerting {
   /** The epoch in which the others were told of all of it. */
   #toldIn: string | null = null;
   readonly #waiting = new WaitingNews();
-  #handedOver: readonly OwedAlert[] = NOTHING;
+  #handedOver: readonly OwedAlert[] | null = NOTHING;
 
   noteDelivered(delivery: Delivery): void {
     this.#delivered = [...this.#delivered, delivery];
@@ -32,6 +32,8 @@ export class Alerting {
   follow(replica: Replica, isInCharge: boolean, epochMs: number, effects: Effects): void {
     const { state, configuration, inStep, epoch } = replica;
     this.#waiting.follow(replica, epochMs, effects);
+    // What a waiting member could not deliver is withdrawn when the wait ends, or it would arrive after the news that all is well.
+    if (effects.alerts !== null) this.#handedOver = null;
     if (!inStep) return;
     if (this.#toldIn !== epoch) this.#tell(state, epoch, effects);
     const owed = isInCharge ? state.owedAlerts : NOTHING;
