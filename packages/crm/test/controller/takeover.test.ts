@@ -1,0 +1,28 @@
+/** Which broken fence devices leave a node without anybody to take over from it. */
+import { assert } from '@nyx/foundation';
+import { expect, test } from 'vitest';
+import { takeoverGap } from '../../src/controller/news/takeover.ts';
+import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
+import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { document, settledState } from './two-nodes.ts';
+
+test.each([
+  ['another level', '', undefined],
+  ['needed with the first', ', with: [outlet]', 'outlet cannot switch alpha off at present'],
+])('a broken device that is %s', (_, setting, why) => {
+  const { readDocument, schedule } = rememberingEnvironment();
+  const devices = `[alpha]${setting} }\n  outlet: { agent: fence_lab, targets: [alpha] }`;
+  const reading = readDocument(document().replace('[alpha] }', devices), 'test');
+  assert(reading.ok, 'the document is one');
+  const state = settledState();
+  state.devices.outlet = {
+    state: 'failing',
+    trouble: 'it is silent',
+    offDurationsMs: [],
+    checkDurationsMs: [],
+    disproof: null,
+  };
+  const view = { state, configuration: reading.configuration, schedule, epochMs: 0, quorate: true };
+  const model = clusterModel(view);
+  expect(takeoverGap(view, model, schedule(model), 'alpha')?.why).toBe(why);
+});
