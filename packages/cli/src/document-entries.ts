@@ -156,7 +156,12 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   const root = readValue(document);
   const { own } = documentEntry(document, noun, id);
   if (noun === 'node')
-    return [...withoutMention(root, [id]), ...withoutTarget(root, id), { type: 'remove', path: own }];
+    return [
+      ...withoutMention(root, [id]),
+      ...withoutTarget(root, id),
+      ...withoutTwoNode(root),
+      { type: 'remove', path: own },
+    ];
   if (noun !== 'resource') return [{ type: 'remove', path: own }];
   const [section = '', group = ''] = own;
   const members = Object.keys(below(below(below(root, String(section)), String(group)), 'group'));
@@ -170,6 +175,10 @@ export function roomForDevices(document: string): readonly DocumentEdit[] {
   const root = readValue(document);
   return isTree(root) && root.fencing === 'unfenced' ? [{ type: 'set', path: ['fencing'], text: '' }] : [];
 }
+
+/** What only two nodes may say goes with one of them. It is the default once there are two again. */
+const withoutTwoNode = (root: unknown): readonly DocumentEdit[] =>
+  below(root, 'quorum')['two-node'] === true ? [{ type: 'remove', path: ['quorum', 'two-node'] }] : [];
 
 /** A device has one target less, or goes with its last one. */
 function withoutTarget(root: unknown, node: string): readonly DocumentEdit[] {

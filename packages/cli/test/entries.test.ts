@@ -1,4 +1,5 @@
 /** Commands that change entries of the configuration: which lines of the document they change. */
+import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/crm/configuration';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
@@ -209,5 +210,13 @@ describe('a change of an entry', () => {
     expect(code).not.toBe(0);
     expect(stderr).toContain(said);
     expect(bed.service.commands).toEqual([]);
+  });
+
+  it('that takes a node out of the example of the package leaves a configuration', async () => {
+    const document = readFileSync(new URL('../../../deploy/nyx.yaml', import.meta.url), 'utf8');
+    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
+    await bed.ask('node', 'remove', 'nyx-secondary');
+    const [command] = bed.service.commands;
+    expect(readConfiguration(command?.type === 'configure' ? command.document : '', 'nyx.yaml').ok).toBe(true);
   });
 });
