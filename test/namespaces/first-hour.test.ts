@@ -2,6 +2,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { WEBHOOK_URL } from '../lab/topology.ts';
 import { firstHourLines, typeFirstHour } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
@@ -55,6 +56,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
       const rehearsal = await other.must(`${firstHourLines('on the host that does not run the service')[0]} --yes`);
       expect(rehearsal).toContain(holder.name);
       expect(await untilServed(site())).toBe(other);
+      await waitFor('the news', DEADLINE_MS, () =>
+        site().chat.some((text) => text.includes(`site is back on ${other.name}`)),
+      );
     },
     BUILD_DEADLINE_MS,
   );
