@@ -76,6 +76,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
+  it('stops what it runs also when it is stopped right after a restart', async () => {
+    await host.must('systemctl restart nyxd.service && systemctl stop nyxd.service');
+    expect(await property('Result', 'nyxd.service')).toBe('success');
+    expect(await property('ActiveState', 'web.service')).toBe('inactive');
+    await host.must('systemctl start nyxd.service');
+    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
+  });
+
   it('is left as it is while a replicated disk is half copied', async () => {
     // These hosts have no DRBD: a program before nyxctl in the path adds a copy to the real status.
     const copy = JSON.stringify({ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' });

@@ -7,10 +7,14 @@ const READY = { seq: 1, version: 1, summary: 'node-1 asked for leave' };
 const NOT_READY = new NyxError('NYX_CLUSTER_NOT_READY', 'this node takes no commands yet');
 
 /** Stops a node whose manager answers with these, one after the other, beside a peer that it reaches or not. */
-async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 'down' = 'up') {
+async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 'down' = 'up', holder = 'node-2') {
   const commands: ClusterCommand[] = [];
   const announced: string[] = [];
-  const status = { nodes: [{ links: [] }, { links: [{ state: peer }] }] } as unknown as StatusView;
+  const status = {
+    seenBy: 'node-1',
+    resources: [{ node: holder }],
+    nodes: [{ links: [] }, { links: [{ state: peer }] }],
+  } as unknown as StatusView;
   const submit = async (command: ClusterCommand) => {
     const answer = answers[commands.push(command) - 1];
     if (answer === undefined || answer instanceof NyxError) throw answer;
@@ -55,5 +59,9 @@ describe('a node whose service is stopped', () => {
   test('waits for a peer that is being restarted, and hands over to it', async () => {
     const restarts = new NyxError('NYX_CLUSTER_OTHER_RESTARTS', 'node-2 is being restarted');
     expect(await stop([restarts, READY], 'down')).toMatchObject({ outcome: 'left', announced: [] });
+  });
+
+  test('waits also without a peer where its service would be left running', async () => {
+    expect(await stop([NOT_READY, READY], 'down', 'node-1')).toMatchObject({ outcome: 'left' });
   });
 });

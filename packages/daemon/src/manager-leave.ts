@@ -3,7 +3,7 @@
  * ends is said to everybody who could still prevent it.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ClusterService } from '@nyx/crm/contract';
+import type { ClusterService, StatusView } from '@nyx/crm/contract';
 import { isNyxError, type Log } from '@nyx/foundation';
 
 /** A member that has just started catches up within seconds. */
@@ -42,13 +42,17 @@ export async function leaveOnStop({ manager, log, announce }: StopParts): Promis
         log.log('warn', text);
         announce(text);
         stopServices = true;
-      } else if (error.code === 'NYX_CLUSTER_NOT_READY' && hasPeers(manager) && nowMs - readyMs < CATCHING_UP_MS) {
+      } else if (
+        error.code === 'NYX_CLUSTER_NOT_READY' &&
+        isWorthWaiting(manager.status()) &&
+        nowMs - readyMs < CATCHING_UP_MS
+      ) {
         await pause(LOOK_EVERY_MS);
       } else throw error;
     }
   }
 }
 
-/** Whether anybody is there who could miss this node. */
-const hasPeers = (manager: Pick<ClusterService, 'status'>): boolean =>
-  manager.status().nodes.some(({ links }) => links.some(({ state }) => state === 'up'));
+/** Whether anybody is there who could miss this node, or something may run here that would be left behind. */
+const isWorthWaiting = ({ nodes, resources, seenBy }: StatusView): boolean =>
+  nodes.some(({ links }) => links.some(({ state }) => state === 'up')) || resources.some(({ node }) => node === seenBy);

@@ -60,9 +60,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const network = await NetworkEvidence.begin({ watched: linksOf(local), clock: monotonicClock, log });
   const agentsOf = agentsBy(agents.catalogue);
   await checkFoundingFile(options, local, ring, agentsOf);
-  // SIGTERM comes from the ring process when this node is to leave. Ctrl-C reaches the whole terminal group; the ring process decides what it means.
-  const stopped = once(process, 'SIGTERM');
-  process.on('SIGINT', () => {});
+  const stopped = askedToLeave();
   const disks = new DrbdWatch();
   const manager = await startManager({
     ring,
@@ -111,6 +109,15 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   // What agents had started stays; what is still running is found by the next manager.
   await Promise.all([api.close(), programCalls.close()]);
   return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
+}
+
+/** SIGTERM comes from the ring process when this node is to leave, and not before the channel to it is closed. */
+function askedToLeave(): Promise<unknown> {
+  const asked = once(process, 'SIGTERM');
+  // Ctrl-C reaches the whole terminal group; the ring process decides what it means.
+  process.on('SIGINT', () => {});
+  if (process.connected) process.disconnect?.();
+  return asked;
 }
 
 /** The console as it is installed, or as it was built beside these sources. */

@@ -42,6 +42,8 @@ const stateInWords = (value: unknown): RingStatus['manager']['state'] => {
 /** Starts the manager with the command line that this process was given, and keeps it running. */
 export function superviseManager(commandLine: readonly string[], log: Log, onLeft: () => void): ManagerChild {
   let child: ChildProcess | null = null;
+  /** Settles once the child heeds SIGTERM, which it tells by closing its channel. Before that the signal would kill it. */
+  let heedsSignal: Promise<void> = Promise.resolve();
   let farewell: ((how: ManagerFarewell) => void) | null = null;
 
   const perform = (action: string) => {
@@ -63,9 +65,10 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
 
   const spawnManager = () => {
     const process_ = spawn(process.execPath, [YOUNG_HEAP, MANAGER_PROGRAM, ...commandLine], {
-      stdio: ['ignore', 'inherit', 'inherit'],
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     child = process_;
+    heedsSignal = new Promise((resolve) => process_.once('disconnect', resolve));
     process_.once('spawn', () => {
       driver.send({ type: 'spawned' });
     });
@@ -92,7 +95,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
       if (running === null) return Promise.resolve('died');
       return new Promise((resolve) => {
         farewell = resolve;
-        running.kill('SIGTERM');
+        void heedsSignal.then(() => running.kill('SIGTERM'));
       });
     },
     async end(graceMs) {
