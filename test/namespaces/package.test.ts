@@ -115,6 +115,15 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.must(`NYX_UPGRADE_ALONE=1 ${install('now')}`);
   });
 
+  it('is not purged while a policy of the host keeps it running', async () => {
+    writeFileSync(join(site().shared, 'policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
+    const { stderr } = await host.run(
+      'cp /mnt/shared/policy-rc.d /usr/sbin; dpkg --purge nyx; rm /usr/sbin/policy-rc.d',
+    );
+    expect(stderr).toContain('not removed while it runs');
+    await host.must('test -e /etc/nyx/cluster.key');
+  });
+
   it('leaves the configuration when it is removed, and nothing when it is purged', async () => {
     await host.must('dpkg --remove nyx');
     expect(await property('ActiveState', 'nyxd.service')).not.toBe('active');
