@@ -242,3 +242,15 @@ test('the page on the doctor names every kind of finding', () => {
   const page = readFileSync(new URL('../../../docs/doctor.md', import.meta.url), 'utf8');
   expect(Object.keys(FINDING_KINDS).filter((kind) => !page.includes(`\`${kind}\``))).toEqual([]);
 });
+
+it('nodes that their watchdogs isolate need no device', () => {
+  const { findings } = judge(
+    examined((cluster) => {
+      cluster.document = DOCUMENT.replace(
+        /fencing:.*/s,
+        '  gamma: { id: 3, links: [12.0.1.3, 10.77.1.3] }\nwatchdog: { self-fencing: true }\n',
+      );
+    }),
+  );
+  expect(findings.map(({ kind }) => kind)).not.toContain('not-fenced');
+});

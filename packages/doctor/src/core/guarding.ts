@@ -45,7 +45,12 @@ const notFenced: FindingKind = {
   severity: 'warning',
   commands: 'none',
   look({ configuration }) {
-    if (!configuration || configuration.nodes.length < 2) return [];
+    if (
+      !configuration ||
+      configuration.nodes.length < 2 ||
+      (configuration.fencing.enabled && configuration.watchdog?.selfFencing)
+    )
+      return [];
     const { nodes, fencing } = configuration;
     const without = nodes.filter(({ name }) => !fencing.devices.some(({ targets }) => targets.includes(name)));
     if (without.length === 0) return [];
