@@ -67,7 +67,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
           () => told().join('\n'),
         );
       } finally {
-        console.log(name, told());
         explained = site().chat.length;
       }
     });
