@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandAnswer } from '@nyx/api/client';
-import { formatDuration, isNyxError } from '@nyx/foundation';
+import { formatDuration, isNyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -21,7 +21,7 @@ export const announceRestart: Command = {
     json: { help: 'Print the answer as JSON' },
   },
   details: [
-    'Resources stay as they are. When nyxd then ends here without leaving, its peers isolate this node only once the ' +
+    'Resources stay as they are, unless the peers have no quorum without this node: the answer says so. When nyxd then ends here without leaving, its peers isolate this node only once the ' +
       'time is over; until then nothing is taken over from it, also if the whole machine dies. So keep it short. ' +
       '`systemctl restart nyxd` does it by itself.',
   ],
@@ -33,7 +33,7 @@ export const announceRestart: Command = {
     context.terminal.print(
       options.has('json')
         ? JSON.stringify(answer, null, 2)
-        : `The peers will wait for this node. Restart nyxd within ${formatDuration(withinMs)}.`,
+        : `${printable(answer.acceptance.summary)}.\nThe peers will wait for this node. Restart nyxd within ${formatDuration(withinMs)}.`,
     );
     return EXIT.done;
   },

@@ -20,6 +20,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   if (blocked) return 'it is blocked: an operation failed that nothing can make good but a cleanup or a fencing';
   if (!managed) return 'it is not managed: it is watched, and neither started nor stopped';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
+  if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
   const chosen = candidates.find(({ node }) => node === nextNode);
   const parts = (chosen?.contributions ?? [])
     .filter(({ score }) => score !== 0)
@@ -29,6 +30,15 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
     : `${nextNode} is preferred: ${parts.join(', ')}`;
 }
 
+const NO_QUORUM = 'it is not started, because the nodes that are here have no quorum';
+
+/** Without a quorum a plan still assigns a node to what it cannot start. */
+const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNodes }: ResourceAssignment): boolean =>
+  !model.quorate &&
+  model.options.noQuorumPolicy !== 'ignore' &&
+  currentNodes.length === 0 &&
+  plan.blocked.some((each) => each.resource === resource);
+
 /** Where the instances of a primitive are to be, and why none is promoted where one could be. */
 function instancesWords(model: ClusterModel, plan: Schedule, primitive: string): string {
   const instances = plan.assignment.resources.filter(({ resource }) => stripInstance(resource) === primitive);
@@ -37,6 +47,7 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   const placed = instances.filter(({ nextNode }) => nextNode !== null);
   const telling = instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
   if (telling) return placementWords(model, plan, telling.resource);
+  if (placed.every((each) => awaitsQuorum(model, plan, each))) return NO_QUORUM;
   const nodesOf = (all: readonly ResourceAssignment[]): string => all.map(({ nextNode }) => nextNode).join(' and ');
   const clone = model.resources.find(({ id }) => id === first.top);
   if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true') return `it belongs on ${nodesOf(placed)}`;

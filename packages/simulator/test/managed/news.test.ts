@@ -127,6 +127,14 @@ describe('people are told', () => {
     expect(cluster.told.slice(1), cluster.story()).toEqual([]);
   });
 
+  it('that the quorum is lost, where one of the last two of three leaves', () => {
+    const cluster = Scene.started({ nodeCount: 3 });
+    cluster.lose('node-3');
+    cluster.ask('node-2', { type: 'leave', stopServices: true });
+    cluster.runFor(ROW_MS);
+    expect(cluster.told).toContainEqual(expect.stringMatching(/service is down.*no quorum/));
+  });
+
   it.each([0, 5000])('by the last node that leaves, %i ms after the other, that the service is down', (apartMs) => {
     const cluster = Scene.started();
     cluster.ask('node-2', { type: 'leave', stopServices: true });

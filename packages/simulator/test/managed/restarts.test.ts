@@ -94,3 +94,17 @@ describe('an announced restart', () => {
     );
   });
 });
+
+it.each([
+  ['node-1', false],
+  ['node-2', true],
+])('a restart of %s, one of the last two of three, says whether it interrupts the service', (node, interrupts) => {
+  const cluster = Scene.started({ nodeCount: 3 });
+  cluster.lose('node-3');
+  const { acceptance } = cluster.ask(node, { type: 'announce-restart', withinMs: 15_000 });
+  expect(acceptance?.summary.includes('without its vote')).toBe(interrupts);
+  cluster.restartRing(node, 3000);
+  cluster.runFor(15_000);
+  expect(cluster.log.includes('stop web node-1')).toBe(interrupts);
+  cluster.expectService('node-1');
+});

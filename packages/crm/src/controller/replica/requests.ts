@@ -12,6 +12,7 @@ import { withChange, withoutBan } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { askerWords, trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
+import { isMajority, votersOf } from '../sync/primary-component.ts';
 import { NOT_FOUNDED, standingRefusal } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';
@@ -294,6 +295,22 @@ export function othersRestart({ nodes }: ClusterState, self: string, epochMs: nu
   };
 }
 
+/** What the others give up while the vote of the sender is missing; empty where that is nothing. `deploy/nyxd-stop` looks for "without its vote". */
+function missingVoteWords({ state, sender, writer }: ApplyContext, configuration: ClusterConfiguration): string {
+  const { quorum, defaults } = configuration;
+  const others = state.nodes.filter((node) => counts(node) && node.name !== sender).map(({ name }) => name);
+  if (quorum.twoNode || isMajority(votersOf(configuration), others)) return '';
+  if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return '';
+  const affected = [...activityOf(state, configuration, writer.epochMs).values()]
+    .filter(({ instances }) =>
+      instances.some(({ managed, activeOn }) => managed && activeOn.some((name) => others.includes(name))),
+    )
+    .map(({ id }) => id);
+  return affected.length === 0
+    ? ''
+    : `; without its vote there is no quorum, which interrupts ${affected.join(', ')} until it is back`;
+}
+
 /** One node at a time: while one is away nobody else could take over. A promise to be back is worth something only where peers isolate before they take over: else they would not wait. */
 function decideAnnouncement(
   context: ApplyContext,
@@ -321,7 +338,7 @@ function decideAnnouncement(
     };
   }
   return {
-    summary: `${sender} is being restarted and promises to be back within ${formatDuration(withinMs)}`,
+    summary: `${sender} is being restarted and promises to be back within ${formatDuration(withinMs)}${missingVoteWords(context, configuration)}`,
     node: sender,
     durable: false,
     then() {
