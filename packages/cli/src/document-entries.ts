@@ -155,13 +155,15 @@ function withoutMention(root: unknown, names: readonly string[]): readonly Docum
 export function removal(document: string, noun: Noun, id: string): readonly DocumentEdit[] {
   const root = readValue(document);
   const { own } = documentEntry(document, noun, id);
-  if (noun === 'node')
+  if (noun === 'node') {
+    refuseLastDevice(root, id);
     return [
       ...withoutMention(root, [id]),
       ...withoutTarget(root, id),
       ...withoutTwoNode(root),
       { type: 'remove', path: own },
     ];
+  }
   if (noun !== 'resource') return [{ type: 'remove', path: own }];
   const [section = '', group = ''] = own;
   const members = Object.keys(below(below(below(root, String(section)), String(group)), 'group'));
@@ -179,6 +181,22 @@ export function roomForDevices(document: string): readonly DocumentEdit[] {
 /** What only two nodes may say goes with one of them. It is the default once there are two again. */
 const withoutTwoNode = (root: unknown): readonly DocumentEdit[] =>
   below(root, 'quorum')['two-node'] === true ? [{ type: 'remove', path: ['quorum', 'two-node'] }] : [];
+
+/** Throws where every fence device would go with the node: nothing is started then, and whether to do without is for a person to say. */
+function refuseLastDevice(root: unknown, node: string): void {
+  const devices = below(root, 'fencing');
+  const targets = Object.keys(devices).flatMap((device) => below(devices, device).targets);
+  if (targets.length === 0 || targets.some((target) => target !== node)) return;
+  if (below(root, 'watchdog')['self-fencing'] === true || Object.keys(below(root, 'resources')).length === 0) return;
+  throw new NyxError(
+    'NYX_CONFIG_NOTHING_STARTS',
+    `The last fence device would go with ${node}, and without one no resource is started.`,
+    {
+      remedy:
+        'First add one for a node that stays: nyxctl fence add. Or take the node out and write `fencing: unfenced` in one change: nyxctl edit',
+    },
+  );
+}
 
 /** A device has one target less, or goes with its last one. */
 function withoutTarget(root: unknown, node: string): readonly DocumentEdit[] {

@@ -66,6 +66,12 @@ function tellPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCo
   return exitCodeOfPlan(plan);
 }
 
+/** How the person is asked before a change; `null` where nobody is to be asked. */
+export const questioner = (
+  { terminal }: CommandContext,
+  options: GivenOptions,
+): CommandContext['terminal']['confirm'] => (options.has('yes') || options.has('json') ? null : terminal.confirm);
+
 /** Carries the change out, on a terminal after its plan was seen and agreed to. `taken` is told what the cluster has accepted. */
 export async function submitDraft(
   context: CommandContext,
@@ -74,14 +80,14 @@ export async function submitDraft(
   taken: (answer: CommandAnswer) => void = () => {},
 ): Promise<ExitCode> {
   let agreed = change;
-  const { confirm } = context.terminal;
-  if (confirm !== null && !options.has('yes') && !options.has('json')) {
+  const confirm = questioner(context, options);
+  if (confirm !== null) {
     const version = await showDifference(context, change);
     const plan = await adviceInTime(context, context.api().planConfiguration(change));
     const code = plan === null ? EXIT.done : tellPlan(context, plan);
     if (code !== EXIT.done) return code;
     if (!(await confirm('Put it in force?'))) {
-      context.terminal.note('Nothing was changed.');
+      context.terminal.note('The configuration was not changed.');
       return EXIT.refused;
     }
     // What was agreed to holds for what was in force then.

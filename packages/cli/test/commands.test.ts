@@ -359,7 +359,7 @@ describe('config', () => {
     bed.service.consequences = CONSEQUENCES;
     const path = file('cluster: nyx\ntiming: fast\n');
     const declined = await bed.answer([false], 'config', 'apply', path);
-    expect(declined).toMatchObject({ code: 4, stderr: 'Nothing was changed.\n' });
+    expect(declined).toMatchObject({ code: 4, stderr: 'The configuration was not changed.\n' });
     expect(declined.stdout).toContain('restart res_nginx');
     expect(bed.service.commands).toEqual([]);
     expect(await bed.answer([true], 'config', 'apply', path)).toMatchObject({ code: 0 });

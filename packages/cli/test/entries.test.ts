@@ -220,3 +220,32 @@ describe('a change of an entry', () => {
     expect(readConfiguration(command?.type === 'configure' ? command.document : '', 'nyx.yaml').ok).toBe(true);
   });
 });
+
+describe('the removal of a silent node', () => {
+  const words = ['remove', 'gamma', '--confirm=gamma'];
+  beforeEach(() => {
+    bed.service.show({
+      nodes: [{ name: 'gamma', id: 3, state: 'lost', standby: false, dc: false, links: [], awaiting: null }],
+    });
+  });
+
+  it.each([
+    [[false], []],
+    [[true, false], ['recover']],
+    [
+      [true, true],
+      ['recover', 'configure'],
+    ],
+  ])('does what was agreed to, and says no less: %j', async (answers, commands) => {
+    const { stderr } = await bed.answer(answers, ...words);
+    expect(bed.service.commands.map(({ type }) => type)).toEqual(commands);
+    expect(stderr.includes('Nothing was changed')).toBe(commands.length === 0);
+  });
+
+  it('is refused where the last fence device would go with it', async () => {
+    const document = DOCUMENT.replace(/ {2}power: .*\n/, '');
+    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
+    expect(await bed.ask(...words)).toMatchObject({ code: 4, stderr: expect.stringContaining('last fence device') });
+    expect(bed.service.commands).toEqual([]);
+  });
+});

@@ -3,9 +3,9 @@
 import { editDocument } from '@nyx/crm/configuration';
 import type { NodeStatus } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
-import type { Command, CommandContext } from '../command.ts';
+import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { removal } from '../document-entries.ts';
-import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
+import { DRAFT_OPTIONS, questioner, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { FORGET_COMMAND } from '../node-files.ts';
 
@@ -14,9 +14,8 @@ const GONE: ReadonlySet<NodeStatus['state']> = new Set(['left', 'fenced', 'never
 const PRESENT: ReadonlySet<NodeStatus['state']> = new Set(['online', 'standby', 'joining']);
 
 /** Throws for a node that may still run something. Whether one that has fallen silent is off, only a person can tell. */
-async function settleAbsence(context: CommandContext, node: NodeStatus, confirmed: string | null): Promise<void> {
+function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
   const { name, state } = node;
-  if (GONE.has(state)) return;
   if (PRESENT.has(state)) {
     throw new NyxError('NYX_CLUSTER_NODE_IN_USE', `${name} is there, and takes part in the cluster.`, {
       remedy: `Have it leave first, on ${name}: systemctl disable --now nyxd. Then repeat the command.`,
@@ -27,7 +26,22 @@ async function settleAbsence(context: CommandContext, node: NodeStatus, confirme
       remedy: `If you have seen that it is off: nyxctl remove ${name} --confirm=${name}`,
     });
   }
+}
+
+/** Has the cluster go on without the node; false where the person declines. It is a step of its own: no removal can be planned before it. */
+async function goOnWithout(context: CommandContext, options: GivenOptions, name: string): Promise<boolean> {
+  const { terminal } = context;
+  const confirm = questioner(context, options);
+  if (
+    confirm !== null &&
+    !(await confirm(`First ${name} is taken for off, and what it ran starts elsewhere. Go on?`))
+  ) {
+    terminal.note('Nothing was changed.');
+    return false;
+  }
   await context.api().recover([name], null);
+  terminal.note(`${name} counts as isolated from now on, whether or not it is removed.`);
+  return true;
 }
 
 export const remove: Command = {
@@ -46,7 +60,10 @@ export const remove: Command = {
     // Says which nodes there are, where there is none of this name.
     const edits = removal(document, 'node', name);
     const node = (await context.api().status()).nodes.find((each) => each.name === name);
-    if (node) await settleAbsence(context, node, options.value('confirm'));
+    if (node && !GONE.has(node.state)) {
+      refuseUnlessOff(node, options.value('confirm'));
+      if (!(await goOnWithout(context, options, name))) return EXIT.refused;
+    }
     const origin = `nyxctl remove ${name}`;
     const change = { document: editDocument(document, edits), origin, base: version };
     const code = await submitDraft(context, options, change);
