@@ -18,3 +18,23 @@ it.each([
   const { stderr } = await bed.ask('restore', path, ...options);
   expect(stderr.replace(/\s+/g, ' ')).toContain(words);
 });
+
+it('names what was stopped at the time of a backup, which is made although a secret is missing', async () => {
+  const bed = nyxctlBed();
+  onTestFinished(() => bed.remove());
+  const [key, path] = [join(bed.directory, 'key'), join(bed.directory, 'backup')];
+  writeFileSync(key, 'key');
+  const web = '{ agent: ocf:heartbeat:Dummy, parameters: { fake: { secret: no-such-secret } } }';
+  const asked = { at: '2026-01-01T12:00:00.000Z', by: 'alice', reason: '' };
+  bed.service.documents = [
+    { ...asked, version: 4, origin: '', document: `${document}key: ${key}\nresources:\n  web: ${web}\n` },
+  ];
+  bed.service.show({ holds: [{ ...asked, kind: 'stop', node: null, resource: 'web' }] });
+  await bed.startApi();
+  expect(await bed.ask('backup', path)).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('Not kept: the secret no-such-secret'),
+  });
+  expect((await bed.ask('restore', path, '--alone')).stderr).toMatch(/web\s+is\s+stopped/);
+  expect((await bed.ask('restore', path, '--alone', '--yes')).stderr).toContain('This host');
+});

@@ -1,9 +1,15 @@
 /** `backup` and `restore`: all that a cluster cannot be founded anew without, in one file. */
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { nodeOfHost, readConfiguration, SECRETS_DIRECTORY, secretsNamed } from '@nyx/crm/configuration';
+import {
+  nodeOfHost,
+  readConfiguration,
+  replicatedDisks,
+  SECRETS_DIRECTORY,
+  secretsNamed,
+} from '@nyx/crm/configuration';
 import type { StatusView } from '@nyx/crm/contract';
-import { isNyxError, listed, NyxError } from '@nyx/foundation';
+import { isNyxError, listed, NyxError, printable } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -21,17 +27,47 @@ interface Backup {
   readonly document: string;
   readonly key: string;
   readonly secrets: Readonly<Record<string, string>>;
+  /** What was in force beside the configuration, in words. A cluster that is founded anew has none of it. */
+  readonly held: readonly string[];
 }
 
-/** The document in force; while the manager does not answer, what stands in this host's file. */
-async function documentToKeep(context: CommandContext): Promise<string> {
+function holdWords({ kind, node, resource }: StatusView['holds'][number]): string {
+  if (kind === 'stop') return `${resource} is stopped`;
+  if (kind === 'promotion') return `the latest data of ${resource} are on ${node} alone`;
+  return `${node ?? resource ?? 'the cluster'} is in maintenance`;
+}
+
+const heldWords = ({ holds, nodes }: StatusView): readonly string[] => [
+  ...holds.map(holdWords),
+  ...nodes.filter(({ standby }) => standby).map(({ name }) => `${name} is in standby`),
+];
+
+/** The secrets that the document names, as far as this host has them. */
+function secretsToKeep({ terminal }: CommandContext, document: string): Backup['secrets'] {
+  const secrets: Record<string, string> = {};
+  for (const name of secretsNamed(document)) {
+    try {
+      secrets[name] = readOwn(join(SECRETS_DIRECTORY, name));
+    } catch (error) {
+      if (!isNyxError(error) || (error.cause as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+      terminal.note(`Not kept: the secret ${name}, which this host does not have.`);
+    }
+  }
+  return secrets;
+}
+
+/** What is in force; while the manager does not answer, what stands in this host's file. */
+async function inForce(context: CommandContext): Promise<Pick<Backup, 'document' | 'held'>> {
   try {
-    return (await context.api().configuration()).document;
+    const { document } = await context.api().configuration();
+    return { document, held: heldWords(await context.api().status()) };
   } catch (error) {
     const own = isNyxError(error) && error.code === 'NYX_API_UNREACHABLE' ? ownDocument() : null;
     if (own === null) throw error;
-    context.terminal.note(`nyxd does not answer: the configuration is that of ${CONFIGURATION_FILE}.`);
-    return own;
+    context.terminal.note(
+      `nyxd does not answer: the configuration is that of ${CONFIGURATION_FILE}, and what is stopped is not known.`,
+    );
+    return { document: own, held: [] };
   }
 }
 
@@ -48,19 +84,22 @@ export const backup: Command = {
   examples: ['nyxctl backup web.nyx-backup', 'nyxctl backup - | gpg --symmetric > web.nyx-backup.gpg'],
   async run(context, [path = '']) {
     if (context.isRemote) throw new UsageError('backup works on a node itself, not with --url.');
-    const document = await documentToKeep(context);
+    const { document, held } = await inForce(context);
     const read = readConfiguration(document, 'the configuration in force');
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
-    const names = secretsNamed(document);
-    const secrets = Object.fromEntries(names.map((name) => [name, readOwn(join(SECRETS_DIRECTORY, name))]));
-    const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets };
+    const secrets = secretsToKeep(context, document);
+    const names = Object.keys(secrets);
+    const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets, held };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
     if (path === '-') process.stdout.write(text);
     else await layFiles([{ path, text }]);
     const { terminal } = context;
     const parts = ['the configuration', 'the key', ...(names.length === 0 ? [] : [`the secrets ${listed(names)}`])];
     terminal.note(`Kept ${listed(parts)} of the cluster ${read.configuration.cluster}.`);
+    if (held.length > 0) terminal.note(`A restore reminds of this, and does not bring it back: ${held.join('; ')}.`);
+    if (replicatedDisks(read.configuration).length > 0)
+      terminal.note('Not kept: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
     terminal.note(terminal.noteStyles.dim('To found it anew from that, on each of its hosts: nyxctl restore FILE'));
     return EXIT.done;
   },
@@ -76,12 +115,22 @@ function readBackup(path: string): Backup {
   } catch (error) {
     if (isNyxError(error)) throw error;
   }
-  const { format, document, key, secrets } = value ?? {};
+  const { format, document, key, secrets, held = [] } = value ?? {};
   const isWhole = format === FORMAT && typeof document === 'string' && typeof key === 'string';
   if (!isWhole || typeof secrets !== 'object' || secrets === null) return refuse();
   if (Object.values(secrets).some((text) => typeof text !== 'string')) return refuse();
-  return { format, document, key, secrets };
+  if (!Array.isArray(held)) return refuse();
+  return { format, document, key, secrets, held };
 }
+
+const forgetting = (held: Backup['held']): NyxError =>
+  new NyxError(
+    'NYX_CLUSTER_CONFIRMATION',
+    `A cluster that is founded anew starts everything, and forgets what held at the time of the backup: ${printable(held.join('; '))}.`,
+    {
+      remedy: 'If the cluster still runs elsewhere, or everything may start on any node, add --yes.',
+    },
+  );
 
 /** How long another host that is there may take to answer. */
 const SILENCE_MS = 5000;
@@ -99,6 +148,7 @@ export const restore: Command = {
   options: {
     timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' },
     alone: { help: 'The backup has one node, and no other host has joined since' },
+    yes: { help: 'Go on although stops, standby or maintenance are forgotten' },
   },
   details: [
     'For a host that has nothing of a cluster, and whose name is in the backup. Where the cluster still runs, the host joins it and takes its ' +
@@ -108,7 +158,8 @@ export const restore: Command = {
   async run(context, [path = ''], options) {
     if (context.isRemote) throw new UsageError('restore works on the host itself, not with --url.');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
-    const { document, key, secrets } = readBackup(path);
+    const { document, key, secrets, held } = readBackup(path);
+    if (held.length > 0 && !options.has('yes')) throw forgetting(held);
     const read = readConfiguration(document, path);
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
