@@ -57,6 +57,7 @@ export const RehearsalReport = Type.Object(
     awayMs: Nullable(Type.Integer({ minimum: 0, description: 'For how long clients were without the services.' })),
     slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
     isBack: Type.Boolean({ description: 'Whether the node takes part again.' }),
+    failure: Type.Optional(Type.String({ maxLength: 200, description: 'Why it has failed, if it has.' })),
   },
   { additionalProperties: false },
 );

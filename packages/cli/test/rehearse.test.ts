@@ -69,6 +69,7 @@ describe('rehearse', () => {
     bed.service.settle = async () => ({ ...bed.service.outcome, blocked });
     const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
     expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('res_nginx was not taken over')]);
+    expect(bed.service.commands.at(-1)).toMatchObject({ failure: expect.stringContaining('was not taken over') });
   });
 
   it('does not move back what has come along with another service', async () => {
@@ -82,7 +83,10 @@ describe('rehearse', () => {
       const activeOn = [type === 'move' ? 'nyx-primary' : 'nyx-secondary'];
       bed.service.show({ resources: resources.map((each) => ({ ...each, activeOn })) });
     };
-    expect(await bed.ask('rehearse', '--yes', '--both', '--ask', url)).toMatchObject({ code: 0 });
+    expect(await bed.ask('rehearse', '--yes', '--both', '--ask', url)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('The other way round was not tried'),
+    });
     expect(bed.service.commands.map(({ type }) => type)).toEqual(['rehearse', 'report-rehearsal', 'move']);
   });
 

@@ -174,6 +174,10 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'never-rehearsed': (cluster) => {
     cluster.lastRehearsal = null;
   },
+  'rehearsal-failed': (cluster) => {
+    const failure = 'alpha could not be switched off: insufficient privilege level';
+    cluster.lastRehearsal = { node: 'alpha', at: '2026-11-21T12:00:00.000Z', awayMs: null, isBack: false, failure };
+  },
   'name-unknown': ({ alpha }) => {
     of(alpha.names).addresses = [];
   },

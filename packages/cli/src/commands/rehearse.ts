@@ -148,6 +148,15 @@ async function awaitReturn(context: CommandContext, node: string, deadlineMs: nu
 const failure = (message: string, remedy?: string): NyxError =>
   new NyxError('NYX_CLI_REHEARSAL_FAILED', message, remedy === undefined ? {} : { remedy });
 
+const REPORTED_CHARACTERS_MAX = 200;
+
+/** Has the cluster remember why a rehearsal has failed, and returns that error: also where the cluster takes no report, since it matters more. */
+async function remembered(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
+  const report = { awayMs: null, slowest: '', isBack: false, failure: error.message.slice(0, REPORTED_CHARACTERS_MAX) };
+  await api.reportRehearsal(node, report).catch(() => {});
+  return error;
+}
+
 const answersBy = (watch: ServiceWatch, deadlineMs: number): Promise<boolean> =>
   Promise.race([
     watch.nextAnswer().then(() => true),
@@ -163,14 +172,23 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
   try {
     const { acceptance, outcome } = await api.rehearse(node, { timeoutMs });
     if (outcome?.settled !== true)
-      throw new NyxError('NYX_API_TIMED_OUT', `Nobody has taken over from ${node} in time.`);
+      throw await remembered(
+        api,
+        node,
+        new NyxError('NYX_API_TIMED_OUT', `Nobody has taken over from ${node} in time.`),
+      );
     const { events } = await api.events(acceptance.seq);
     const givenUp = events.find(({ data }) => data.endsRehearsal === true);
-    if (givenUp) throw failure(givenUp.message, 'A real takeover would fail too. Mend the device, and rehearse again.');
+    if (givenUp)
+      throw failure(
+        givenUp.message,
+        'A real takeover would fail too. Mend the device, type nyxctl cleanup, and rehearse again.',
+      );
     const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
-    if (blocked) throw failure(`${blocked.resource} was not taken over from ${node}: ${blocked.why}`);
+    if (blocked)
+      throw await remembered(api, node, failure(`${blocked.resource} was not taken over from ${node}: ${blocked.why}`));
     if (watch !== null && !(await answersBy(watch, deadlineMs)))
-      throw failure(`${url} does not answer since ${node} was switched off`);
+      throw await remembered(api, node, failure(`${url} does not answer since ${node} was switched off`));
     slowest = slowestPart(events);
   } finally {
     awayMs = watch?.end() ?? null;
@@ -180,7 +198,7 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
   return { node, awayMs, isMeasured: watch !== null, slowest, isBack };
 }
 
-function tell({ terminal, program }: CommandContext, findings: RehearsalFindings, goesOn: boolean): void {
+function tell({ terminal, program }: CommandContext, findings: RehearsalFindings): void {
   const { node, awayMs, slowest, isBack } = findings;
   const { good, bad, dim } = terminal.styles;
   terminal.print(
@@ -192,10 +210,15 @@ function tell({ terminal, program }: CommandContext, findings: RehearsalFindings
   terminal.print(
     isBack
       ? `${node} is back and could take over again.`
-      : bad(`${node} is not back. Switch it on by hand; it takes part again by itself if nyxd starts with it.`),
+      : bad(`${node} is not back, or could not take over yet. If it is off, switch it on by hand.`),
   );
-  if (isBack && goesOn) return;
-  terminal.print(dim(isBack ? `To try the other way round, on ${node}: nyxctl rehearse` : `Next: ${program} status`));
+  terminal.print(
+    dim(
+      isBack
+        ? `The other way round was not tried. For that, while another node serves, on ${node}: nyxctl rehearse`
+        : `Next: ${program} status`,
+    ),
+  );
 }
 
 export const rehearseFailover: Command = {
@@ -205,7 +228,7 @@ export const rehearseFailover: Command = {
   options: {
     yes: { help: 'Do not ask' },
     ask: { value: 'URL', help: 'What clients use: http://…, https://… or tcp://ADDRESS:PORT' },
-    both: { help: 'Move the services back at the end, so that both nodes have served' },
+    both: { help: 'Move the services back at the end; no second node is switched off' },
     timeout: { value: 'DURATION', help: 'Wait at most this long for the node to come back (10min)' },
     json: { help: 'Print the findings as JSON' },
   },
@@ -232,7 +255,7 @@ export const rehearseFailover: Command = {
       await progress?.end();
     }
     if (options.has('json')) context.terminal.print(JSON.stringify(findings, null, 2));
-    else tell(context, findings, options.has('both'));
+    else tell(context, findings);
     if (!findings.isBack) return EXIT.timedOut;
     return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
   },
@@ -249,6 +272,7 @@ async function serveAgain(context: CommandContext, { node, services }: Plan, opt
     if (!isThereAgain)
       throw refusal(`${service} did not come back to ${node}`, `See why: ${context.program} why ${service}`);
   }
-  if (!options.has('json')) context.terminal.print(`${listed(services)} on ${node} again: both nodes have served now.`);
+  if (!options.has('json'))
+    context.terminal.print(`${listed(services)} on ${node} again, by an orderly move: that was no second failover.`);
   return EXIT.done;
 }

@@ -114,6 +114,7 @@ export const ClusterCommand = Type.Union(
         }),
         slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
         isBack: Type.Boolean({ description: 'Whether the node takes part again.' }),
+        failure: Type.Optional(Type.String({ maxLength: 200, description: 'Why it has failed, if it has.' })),
       },
       { description: 'Remember what came of a rehearsal.' },
     ),

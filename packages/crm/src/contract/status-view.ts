@@ -228,6 +228,7 @@ export const RehearsalResult = Type.Object(
     at: Type.String({ format: 'date-time' }),
     awayMs: Nullable(Type.Integer({ description: 'For how long clients were without the services.' })),
     isBack: Type.Boolean({ description: 'Whether the node came back by itself.' }),
+    failure: Type.Optional(Type.String({ description: 'Why it has failed, if it has.' })),
   },
   { $id: 'RehearsalResult', additionalProperties: false },
 );

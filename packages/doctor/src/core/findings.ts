@@ -49,7 +49,7 @@ function fine(examined: Examined): readonly string[] {
           `${node} can ask ${device} for the power of ${target}, which took ${seconds(durationMs)}`,
       ),
   );
-  return [...links, ...devices, ...(lastRehearsal ? [rehearsalWords(lastRehearsal)] : [])];
+  return [...links, ...devices, ...(lastRehearsal && !lastRehearsal.failure ? [rehearsalWords(lastRehearsal)] : [])];
 }
 
 function rehearsalWords({ node, at, awayMs }: RehearsalResult): string {

@@ -156,12 +156,29 @@ const neverRehearsed: FindingKind = {
         ],
 };
 
+const rehearsalFailed: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: ({ lastRehearsal }) =>
+    lastRehearsal?.failure
+      ? [
+          {
+            nodes: [lastRehearsal.node],
+            message: `the last rehearsal, on ${lastRehearsal.at.slice(0, 10)}, has failed: ${lastRehearsal.failure}`,
+            remedy: 'Mend the cause, type nyxctl cleanup, and try again: nyxctl rehearse',
+            commands: [],
+          },
+        ]
+      : [],
+};
+
 export const GUARDING = {
   'fencing-fails': fencingFails,
   'not-fenced': notFenced,
   'secret-differs': secretDiffers,
   'watchdog-unusable': watchdogUnusable,
   'disk-nearly-full': diskNearlyFull,
+  'rehearsal-failed': rehearsalFailed,
   'fencing-slow': fencingSlow,
   'watchdog-unused': watchdogUnused,
   'never-rehearsed': neverRehearsed,

@@ -63,3 +63,40 @@ describe('a rehearsal', () => {
     expect(cluster.ask('node-1', { type: 'rehearse', node: 'node-2' }).refusal?.message).toContain('too few');
   });
 });
+
+describe('a device that passes its checks and does not switch', () => {
+  /** What the device of node-1 counts as after a good check. */
+  function afterCheck(cluster: Scene): string | undefined {
+    cluster
+      .host('node-2')
+      .manager?.take({ type: 'device-checked', device: 'power-1', working: true, reason: '', durationMs: 100 });
+    cluster.runFor(100);
+    return cluster.core('node-2').state.devices['power-1']?.state;
+  }
+
+  it('counts as failing from a rehearsal until a cleanup, and the rehearsal is remembered', () => {
+    let works = true;
+    const cluster = Scene.started({ deviceWorks: () => works });
+    cluster.runFor(5000);
+    works = false;
+    cluster.ask('node-2', rehearse);
+    cluster.settle();
+    expect(afterCheck(cluster)).toBe('failing');
+    expect(cluster.core('node-1').status().lastRehearsal?.failure).toContain('could not be switched off');
+    cluster.ask('node-2', { type: 'cleanup', resource: null, node: null });
+    expect(afterCheck(cluster)).toBe('working');
+  });
+
+  it('is still tried on a lost node, and counts as failing until it has isolated that', () => {
+    let works = false;
+    const cluster = Scene.started({ deviceWorks: () => works, devicesTell: false });
+    cluster.kill('node-1');
+    cluster.runFor(30_000);
+    afterCheck(cluster);
+    cluster.runFor(70_000);
+    expect(afterCheck(cluster)).toBe('failing');
+    works = true;
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+    expect(afterCheck(cluster)).toBe('working');
+  });
+});

@@ -46,17 +46,19 @@ export function decideRehearsal(
 }
 
 export function noteRehearsal({ state, writer }: ApplyContext, report: Report): RequestOutcome {
-  const { node, awayMs, slowest, isBack } = report;
+  const { node, awayMs, slowest, isBack, failure } = report;
   const away =
     awayMs === null
       ? 'how long clients were without the services is not known'
       : `clients were without for ${formatDuration(awayMs)}`;
   return {
-    summary: `the rehearsal with ${node}: ${away}${slowest === '' ? '' : `; slowest was ${slowest}`}${isBack ? '' : `; ${node} is not back yet`}`,
+    summary: failure
+      ? `the rehearsal with ${node} has failed: ${failure}`
+      : `the rehearsal with ${node}: ${away}${slowest === '' ? '' : `; slowest was ${slowest}`}${isBack ? '' : `; ${node} is not back yet`}`,
     node,
     durable: true,
     then() {
-      state.lastRehearsal = { node, at: isoTime(writer.epochMs), awayMs, isBack };
+      state.lastRehearsal = { node, at: isoTime(writer.epochMs), awayMs, isBack, ...(failure ? { failure } : {}) };
     },
   };
 }

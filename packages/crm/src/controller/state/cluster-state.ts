@@ -225,6 +225,8 @@ export interface DeviceRecord {
   checkDurationsMs?: readonly number[];
   /** What showed that it calls a node isolated that runs on. It isolates nobody from then on, until a cleanup. */
   disproof: string | null;
+  /** It has passed its check and failed to isolate all the same: no check clears its trouble, only an isolation or a cleanup. */
+  failsDespiteChecks?: boolean;
 }
 export const OFF_DURATIONS_MAX = 10;
 export const CHECK_DURATIONS_MAX = 9;

@@ -106,7 +106,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
     );
   }
   for (const device of configuration?.fencing.devices ?? []) {
-    const { trouble = null, disproof = null } = state.devices[device.id] ?? {};
+    const { trouble = null, disproof = null, failsDespiteChecks } = state.devices[device.id] ?? {};
     if (disproof !== null) {
       warnings.push(
         warning(
@@ -122,7 +122,9 @@ function fencingWarnings(input: StatusInput): Warning[] {
       warning(
         'NYX_CLUSTER_FENCING_FAILS',
         `fence device ${device.id} does not work at present: ${trouble}`,
-        'Repair the fence device; it is checked again every minute.',
+        failsDespiteChecks
+          ? 'Its checks do not show this. See whether its user may switch the power, mend it, then: nyxctl cleanup'
+          : 'Repair the fence device; it is checked again every minute.',
       ),
     );
   }
