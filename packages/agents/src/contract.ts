@@ -378,3 +378,5 @@ export interface AlertSender {
   /** One attempt. Never rejects; whether to try again is the caller's decision. */
   send(delivery: AlertDelivery): Promise<Delivery>;
 }
+
+export { describeOcfExit } from './core/ocf-exit-code.ts';

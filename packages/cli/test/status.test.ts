@@ -7,6 +7,7 @@ import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing, type RingStatus } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { statusScreen } from '../src/screens/status-screen.ts';
+import { plainStyles } from '../src/terminal.ts';
 import { type NyxctlBed, nyxctlBed, timeless } from './nyxctl-bed.ts';
 
 let bed: NyxctlBed;
@@ -45,6 +46,22 @@ const aloneRing = async (
 };
 
 describe('the status screen', () => {
+  it('says what an exit code means', () => {
+    const status = statuses.failedResourceStatus();
+    status.failures = status.failures.map((failure) => ({ ...failure, exitCode: 5 }));
+    expect(statusScreen(status, { columns: 200, styles: plainStyles }).join()).toContain('exit code 5 (not installed)');
+  });
+
+  it('says once why this node waits', () => {
+    const status = statuses.healthyStatus();
+    const reason = 'a peer may know more';
+    status.manager = { state: 'joining', reason };
+    status.nodes = status.nodes.map((node) => (node.name === status.seenBy ? { ...node, awaiting: reason } : node));
+    status.warnings = [{ code: 'NYX_CLUSTER_PEERS_AWAITED', message: `${status.seenBy} waits: ${reason}`, remedy: '' }];
+    const lines = statusScreen(status, { columns: 200, styles: plainStyles });
+    expect(lines.filter((line) => line.includes(reason))).toHaveLength(1);
+  });
+
   it.each(Object.entries(statuses))('%s', async (name, make) => {
     bed.service.show({ ...make(), lastEvent: 0 });
     await bed.startApi();

@@ -35,6 +35,8 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     // Looking at a host where nothing of Nyx runs.
     '@nyx/agents',
     '@nyx/doctor',
+    // What exit codes mean.
+    '@nyx/agents/contract',
   ],
   daemon: [
     '@nyx/foundation',

@@ -70,9 +70,10 @@ function managerFacts(status: StatusView, columns: number, styles: Styles): stri
   const { state, reason } = status.manager;
   if (state === 'in-charge' || state === 'member') return [];
   if (isStarting(status)) return fact('Manager', reason, columns, styles, styles.warn);
+  const isWarnedOf = status.warnings.some(({ message }) => message.endsWith(`waits: ${reason}`));
   return fact(
     'Manager',
-    `${state}: ${printable(reason)}`,
+    `${state}: ${isWarnedOf ? 'it waits, see the warnings' : printable(reason)}`,
     columns,
     styles,
     state === 'joining' ? styles.warn : styles.bad,

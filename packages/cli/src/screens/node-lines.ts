@@ -53,7 +53,11 @@ function nodeLines(
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;
-  const awaited = node.awaiting === null ? [] : hangingText('      awaited: ', printable(node.awaiting), columns);
+  // Why this node itself waits stands with its manager.
+  const awaited =
+    node.awaiting === null || node.awaiting === status.manager.reason
+      ? []
+      : hangingText('      awaited: ', printable(node.awaiting), columns);
   return [
     head.trimEnd(),
     ...(short === null ? node.links.map((link) => linkLine(link, styles)) : []),

@@ -3,6 +3,7 @@
  * what is not gets the room to say why and what to do.
  */
 
+import { describeOcfExit } from '@nyx/agents/contract';
 import type { FailureStatus, StatusView, Warning } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
@@ -35,10 +36,17 @@ const MINUTE_MS = 60_000;
 const logTime = (at: string): string =>
   `${new Date(Date.parse(at) - MINUTE_MS).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 
+/** The exit code and its meaning, as far as the reason does not say them. 0 and 1 mean nothing in particular. */
+function exitWords(exitCode: number, reason: string): string {
+  const [code, meaning] = [`exit code ${exitCode}`, describeOcfExit(exitCode)];
+  if (exitCode > 1 && !meaning.includes(code) && !reason.includes(meaning)) return `, ${code} (${meaning})`;
+  return reason.startsWith(code) ? '' : `, ${code}`;
+}
+
 function failureLines(failures: readonly FailureStatus[], now: string, { columns, styles }: ScreenOptions): string[] {
   if (failures.length === 0) return [];
   const lines = failures.flatMap(({ resource, node, operation, exitCode, reason, at }) => {
-    const code = exitCode === null || reason.startsWith(`exit code ${exitCode}`) ? '' : `, exit code ${exitCode}`;
+    const code = exitCode === null ? '' : exitWords(exitCode, reason);
     return [
       `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${code}`,
       ...hangingText('      ', printable(reason), columns).map(styles.dim),
