@@ -223,6 +223,10 @@ async function failedDiskIsLeft(holder: VirtualMachine, other: VirtualMachine): 
         ({ code, message }) => code === 'NYX_CLUSTER_DATA_DISK_LOST' && message.startsWith(holder.name),
       ) === true,
   );
+  await eventually(
+    'and that the latest data are on the other one',
+    async () => (await statusOf(other))?.holds.some(({ node }) => node === other.name) === true,
+  );
   await setDisk(holder, 'linear /dev/vdc 0');
   await holder.must('drbdadm attach data');
   await eventually('a disk that works again catches up', () => isComplete(holder));

@@ -9,6 +9,7 @@ import type { Log } from '@nyx/foundation';
 import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
+import { hasLostDisk } from '../controller/replica/observations.ts';
 import type { ReplicatedCopy, ReplicationPort } from '../ports.ts';
 
 export interface LatestDataParts {
@@ -21,6 +22,8 @@ export interface LatestDataParts {
 
 const REVIEW_EVERY_MS = 1000;
 
+const isUpToDate = (disk: string): boolean => disk === 'UpToDate';
+
 export class LatestData {
   readonly #parts: LatestDataParts;
   readonly #stopListening: () => void;
@@ -31,6 +34,8 @@ export class LatestData {
   /** Settles when the review that is under way is over. */
   #review: Promise<void> | null = null;
   #handlers = 0;
+  /** Why the last review of a resource has failed: the same reason is logged once. */
+  readonly #failures = new Map<string, string>();
 
   constructor(parts: LatestDataParts) {
     this.#parts = parts;
@@ -58,11 +63,12 @@ export class LatestData {
   }
 
   #beginReview(): void {
-    const { core, log } = this.#parts;
+    const { core } = this.#parts;
     if (this.#review !== null || this.#handlers > 0 || core.configuration === null) return;
     const reviews = replicatedDisks(core.configuration).map((disk) =>
-      this.#reviewDisk(disk).catch((error: unknown) =>
-        log.log('debug', 'the claim to the latest data is reviewed again', { ...disk, reason: String(error) }),
+      this.#reviewDisk(disk).then(
+        () => void this.#failures.delete(disk.resource),
+        (error: unknown) => this.#noteFailure(disk, String(error)),
       ),
     );
     this.#frozenBefore = this.#copies.filter(({ frozen }) => frozen).map(({ name }) => name);
@@ -77,20 +83,32 @@ export class LatestData {
     const isClaimed = core.state.holds.some(
       (hold) => hold.kind === 'promotion' && hold.resource === resource && hold.node === self,
     );
-    if (copy?.frozen && this.#frozenBefore.includes(name)) {
-      if (!(await this.#peerDisks(name)).includes('DUnknown')) return;
+    const isStuck = copy?.frozen === true && this.#frozenBefore.includes(name);
+    // DRBD calls no handler for a peer that has lost its disk and stays connected.
+    const isDiskLost = Object.values(core.state.copies)
+      .flat()
+      .some((each) => each.name === name && hasLostDisk(each));
+    if (!isStuck && !(copy?.connection === 'Connected' && (isClaimed || isDiskLost))) return;
+    // What DRBD has told may be older than a claim.
+    const volumes = (await replication.volumes()).filter((volume) => volume.resource === name);
+    const peers = volumes.flatMap(({ copies }) =>
+      copies.length === 0 ? ['DUnknown'] : copies.map(({ disk }) => disk),
+    );
+    if (peers.length === 0) return;
+    if (peers.every(isUpToDate)) {
+      if (isClaimed) await submit({ type: 'release-promotion', resource });
+    } else if (
+      volumes.every(({ disk }) => isUpToDate(disk)) &&
+      (isStuck || (!isClaimed && peers.includes('Diskless')))
+    ) {
       await submit({ type: 'claim-promotion', resource, node: self });
-      await replication.thaw(name);
-    } else if (isClaimed && copy?.connection === 'Connected' && copy.differingKib === 0) {
-      const disks = await this.#peerDisks(name);
-      if (disks.length > 0 && disks.every((disk) => disk === 'UpToDate'))
-        await submit({ type: 'release-promotion', resource });
+      if (isStuck) await replication.thaw(name);
     }
   }
 
-  /** As DRBD says now: what it has told may be older than a claim. None where it does not answer. */
-  async #peerDisks(name: string): Promise<readonly string[]> {
-    const volumes = (await this.#parts.replication.volumes()).filter(({ resource }) => resource === name);
-    return volumes.flatMap(({ copies }) => (copies.length === 0 ? ['DUnknown'] : copies.map(({ disk }) => disk)));
+  #noteFailure({ resource }: ReplicatedDisk, reason: string): void {
+    if (this.#failures.get(resource) === reason) return;
+    this.#failures.set(resource, reason);
+    this.#parts.log.log('warn', 'where the latest data are could not be recorded yet', { resource, reason });
   }
 }

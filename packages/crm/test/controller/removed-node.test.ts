@@ -2,6 +2,7 @@
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { applyChange } from '../../src/controller/replica/changes.ts';
+import { lostClaimRefusal } from '../../src/controller/replica/holds.ts';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
 import { rememberingEnvironment } from '../../src/io/environment.ts';
@@ -34,4 +35,11 @@ it.each([
   expect(context.consequences.flatMap((each) => (each.type === 'refused' ? [each.refusal.code] : []))).toEqual(
     refusals,
   );
+});
+
+it('a resource does not shed the claim to its latest data with its name', () => {
+  const reading = rememberingEnvironment().readDocument(BEFORE.replace('  data:', '  mirror:'), 'nyx.yaml');
+  assert(reading.ok, 'the document is without a mistake');
+  const claim = { kind: 'promotion', node: 'beta', resource: 'data', by: 'beta', reason: '', at: '' } as const;
+  expect(lostClaimRefusal(reading.configuration, [claim])?.message).toContain('data cannot be taken out');
 });

@@ -20,6 +20,7 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
     state.holds = node === null ? [] : [{ kind: 'promotion', resource: 'data', node, by: node, reason: '', at: '' }];
   };
   claim(claimant);
+  state.copies = { beta: [{ ...WHOLE, disk: peerDisk ?? 'UpToDate' }] };
   const node = { done: [] as string[], mayDecide: true, answer: Promise.resolve() };
   const submit = async (command: ClusterCommand): Promise<void> => {
     if (!node.mayDecide) throw new Error('beta is not isolated');
@@ -36,7 +37,7 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
       },
       volumes: async () => {
         await node.answer;
-        const own = { resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: null, counters: {} };
+        const own = { resource: 'r0', volume: '0', role: 'Primary', disk: copy.disk, quorate: null, counters: {} };
         return peerDisk === null ? [] : [{ ...own, copies: [{ nodeId: '', role: '', disk: peerDisk, counters: {} }] }];
       },
       thaw: async () => {
@@ -71,9 +72,16 @@ test('a claim ends once the peer has all data', async () => {
   expect(node.done).toEqual(['release-promotion']);
 });
 
+test('a copy whose peer has lost its disk claims, though no handler is called', async () => {
+  const node = nodeWith(WHOLE, 'Diskless');
+  await minutePasses();
+  expect(node.done).toEqual(['claim-promotion']);
+});
+
 test.each([
   ['the peer was lost since DRBD last told', WHOLE, 'DUnknown', 'alpha'],
   ['the peer has no disk', WHOLE, 'Diskless', 'alpha'],
+  ['a frozen copy lacks data itself', { ...FROZEN, disk: 'Inconsistent' }, 'DUnknown', null],
   ['DRBD does not answer', WHOLE, null, 'alpha'],
   ['the claim is of another node', WHOLE, 'UpToDate', 'beta'],
   ['the peer of a frozen copy is back', FROZEN, 'UpToDate', null],

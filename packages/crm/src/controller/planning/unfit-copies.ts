@@ -58,7 +58,7 @@ export function frozenCopy(
       why: `${resource} is frozen on ${node} until ${awaited}`,
       remedy: lost
         ? `If ${lost} is off: nyxctl recover`
-        : `To go on at the risk of losing writes, on ${node}: drbdadm resume-io ${copy.name}`,
+        : `See why that fails, such as for a full disk, on ${node}: journalctl -u nyxd -n 20`,
     };
   }
   return null;

@@ -152,15 +152,16 @@ export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds
       (resource === null || primitivesNamed(configuration, resource).length > 0),
   );
 
-/** Why a node may not be taken out, or `null`: its claim would go with it, and older data would be promoted though nobody has said so. */
+/** Why a node or a resource may not be taken out or renamed, or `null`: a claim would go with it, and older data would be promoted though nobody has said so. */
 export function lostClaimRefusal(after: ClusterConfiguration, holds: Holds): Refusal | null {
   for (const { kind, node, resource } of holds) {
-    if (kind !== 'promotion' || resource === null || !isPromotable(after, resource)) continue;
-    if (after.nodes.some(({ name }) => name === node)) continue;
+    if (kind !== 'promotion' || resource === null) continue;
+    const isKept = isPromotable(after, resource);
+    if (isKept && after.nodes.some(({ name }) => name === node)) continue;
     return {
       code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
-      message: `${node} cannot be taken out of the configuration: it alone has the latest data of ${resource}`,
-      remedy: `Bring it back until the others have caught up. To give those data up: /run/nyx/programs/drbd-unfence-peer ${resource}`,
+      message: `${isKept ? node : resource} cannot be taken out of the configuration: ${node} alone has the latest data of ${resource}`,
+      remedy: `Let the others catch up with ${node} first. To give those data up: /run/nyx/programs/drbd-unfence-peer ${resource}`,
     };
   }
   return null;
