@@ -19,6 +19,24 @@ describe('people are told', () => {
     expect(cluster.told.slice(2)).toEqual(['Another node could take over again.']);
   });
 
+  it('once that a chain of services is back, though its last link takes long', () => {
+    let [works, durationMs] = [false, 10];
+    const shop =
+      '  shop: { agent: "ocf:heartbeat:Dummy" }\nconstraints: [{ colocate: shop, with: service }, { order: [service, shop] }]\n';
+    const cluster = Scene.started({
+      document: document(shop),
+      deviceWorks: () => works,
+      agent: ({ resource, operation }) => (resource === 'shop' && operation === 'start' ? { durationMs } : null),
+    });
+    cluster.kill('node-1');
+    cluster.runFor(ROW_MS);
+    [works, durationMs] = [true, 18_000];
+    cluster.runFor(2 * ROW_MS);
+    expect(cluster.told.filter((text) => text.includes(' back on '))).toEqual([
+      expect.stringContaining('service and shop are back'),
+    ]);
+  });
+
   it('nothing of a move, of a manager that begins anew, or of a ring that does', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });

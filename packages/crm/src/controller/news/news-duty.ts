@@ -107,6 +107,7 @@ export class NewsDuty {
     this.#forgetAllBut(state.troubles);
     const review = reviewTroubles(state.troubles, sights, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
       togetherMs: view.nowMs - this.#firstLookMs,
+      isBusy: !state.settled,
       isLastLook: isEverybodyLeaving(state) && !hasStopsLeft(state, plan),
     });
     if (review.againMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });

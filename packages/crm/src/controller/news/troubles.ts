@@ -20,6 +20,8 @@ export const PATIENCE_MS = {
 } as const;
 /** How long all is well again before that is told. */
 export const STEADY_MS = 10_000;
+/** How much longer that news waits for other services that are on their way back. */
+const CHAIN_MS = 120_000;
 
 /** What has changed, and what is told now. */
 export interface TroubleReview {
@@ -44,6 +46,8 @@ interface Members {
   readonly togetherMs: number;
   /** All of them are leaving: a service that is away is told of now or never. */
   readonly isLastLook: boolean;
+  /** They have work in hand, which may bring back what is still away. */
+  readonly isBusy: boolean;
 }
 
 /**
@@ -55,7 +59,7 @@ export function reviewTroubles(
   sights: ReadonlyMap<Subject, Sight>,
   epochMs: number,
   ageOf: (notedMs: number) => number,
-  members: Members = { togetherMs: Number.POSITIVE_INFINITY, isLastLook: false },
+  members: Members = { togetherMs: Number.POSITIVE_INFINITY, isLastLook: false, isBusy: false },
 ): TroubleReview {
   const ended: Subject[] = known.filter(({ subject }) => !sights.has(subject)).map(({ subject }) => subject);
   const open: Open[] = [];
@@ -75,11 +79,18 @@ export function reviewTroubles(
   const over = open.filter((each) => each.isOver && isDue(each));
   const isNearEnd = ({ trouble, dueMs, isOver }: Open): boolean =>
     trouble.subject !== null && dueMs !== null && dueMs > 0 && (isOver || trouble.isSudden);
-  const awaitsOthers = open.some(isNearEnd);
+  // Of a chain, such as a disk and what runs on it, the last link may come back long after the first.
+  const awaitsChain =
+    members.isBusy &&
+    open.some(({ trouble, isOver }) => trouble.subject !== null && trouble.isTold && !isOver) &&
+    over.some(({ trouble }) => trouble.subject !== null) &&
+    over.every(({ dueMs }) => (dueMs ?? 0) > -CHAIN_MS);
+  const awaitsOthers = awaitsChain || open.some(isNearEnd);
   const settled = over.filter(({ trouble }) => trouble.subject === null || !awaitsOthers);
   const told = (each: Open): Trouble => (begun.includes(each) ? { ...each.trouble, isTold: true } : each.trouble);
   const rest = open.filter((each) => !settled.includes(each));
   const waits = rest.flatMap(({ dueMs }) => (dueMs === null || dueMs <= 0 ? [] : [dueMs]));
+  if (awaitsChain) waits.push(STEADY_MS);
   return {
     troubles: rest.map(told).filter((trouble) => !known.includes(trouble)),
     ended: [...ended, ...settled.map(({ trouble }) => trouble.subject)],
