@@ -88,7 +88,9 @@ export class VirtualMachine {
     });
     closeSync(console);
     // However this process ends, no machine outlives it.
-    process.once('exit', () => child.kill('SIGKILL'));
+    const end = (): boolean => child.kill('SIGKILL');
+    process.once('exit', end);
+    child.once('exit', () => process.off('exit', end));
     const options = [
       'BatchMode=yes',
       'ConnectTimeout=300',
