@@ -1,0 +1,116 @@
+/**
+ * Tries fencing by a hypervisor, typed from `docs/first-hour.md`: the real `fence_virsh`, over ssh, to a real `libvirtd`.
+ * Prints a line for each thing that must hold, and exits with 1 where one does not.
+ *
+ *   node test/machines/hypervisor.ts
+ *
+ * Needs root, some minutes, and the packages that it names.
+ */
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { findProgram } from '../lab/packages.ts';
+import { WEBHOOK_URL } from '../lab/topology.ts';
+import { BOARD_USER, HostSite } from '../namespaces/host-site.ts';
+import { reasonAgainstHosts, untilServed, untilStatus, watchAddresses } from '../namespaces/installed-hosts.ts';
+import { currentPackage } from '../namespaces/nyx-package.ts';
+import type { SystemdHost } from '../namespaces/systemd-host.ts';
+import { firstHourLines, typeFirstHour } from './documented-setup.ts';
+import { failureCount, report } from './findings.ts';
+import { beginHypervisor } from './libvirt-host.ts';
+
+const TOOLS = {
+  libvirtd: 'libvirt-daemon',
+  virsh: 'libvirt-clients',
+  sshd: 'openssh-server',
+  'qemu-system-x86_64': 'qemu-system-x86',
+  nginx: 'nginx',
+  curl: 'curl',
+};
+const SECRETS = { bmc: BOARD_USER.password, mattermost: WEBHOOK_URL };
+
+/** The package lies elsewhere than on the page, and the hosts reach no mirror with newer versions of what they have. */
+const asHere = (line: string): string =>
+  line
+    .replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx')
+    .replace('apt install', 'apt install --no-upgrade');
+
+const type = (host: SystemdHost, title: string): Promise<string> => typeFirstHour(host, title, SECRETS, asHere);
+
+async function formCluster({ first, second }: HostSite): Promise<void> {
+  for (const host of [first, second]) {
+    await host.until('systemctl is-system-running');
+    await type(host, 'on both hosts');
+    await host.must('echo "served by $(hostname)" >/var/www/html/index.html');
+  }
+  const [invitation] = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary')) ?? [];
+  await second.must(`echo '${invitation}' | ${firstHourLines('on nyx-secondary').join()}`);
+  for (const host of [first, second]) await type(host, 'on both hosts, secrets');
+}
+
+async function addFenceDevice({ first, second }: HostSite, hypervisor: SystemdHost): Promise<void> {
+  for (const host of [first, second]) {
+    const [key] = /^ssh-ed25519 .*$/m.exec(await type(host, 'on both virtual machines')) ?? [];
+    await hypervisor.must(`mkdir -p /root/.ssh && echo '${key}' >>/root/.ssh/authorized_keys`);
+  }
+  const [add = '', doctor = ''] = firstHourLines('on either virtual machine');
+  await first.must(add);
+  await first.until(doctor);
+  report('the hypervisor is the fence device, and the doctor finds no fault', true);
+}
+
+const untilRedundant = (host: SystemdHost): Promise<unknown> =>
+  untilStatus(host, 'a node could take over', ({ settled, takeoverGaps }) => settled && takeoverGaps?.length === 0);
+
+async function scenario(site: HostSite): Promise<void> {
+  const { first, second } = site;
+  const hypervisor = site.hosts[2] as SystemdHost;
+  const guests = new Map([
+    [first, 'web1'],
+    [second, 'web2'],
+  ]);
+  const virsh = (command: string, host: SystemdHost): Promise<string> =>
+    hypervisor.must(`virsh ${command} ${guests.get(host)}`);
+  await beginHypervisor(hypervisor, guests);
+  for (const host of guests.keys()) await virsh('start --paused', host);
+  await formCluster(site);
+  await addFenceDevice(site, hypervisor);
+  await type(second, 'on either host, the service');
+  const holder = await untilServed(site);
+  const other = holder === first ? second : first;
+  await untilRedundant(other);
+
+  const addresses = await watchAddresses(site);
+  await holder.freeze();
+  await untilServed(site, other);
+  report('the active host is frozen: it has no power once the other one serves', !holder.isRunning);
+  report('libvirt says that its guest was destroyed', (await virsh('domstate --reason', holder)).includes('destroyed'));
+
+  await virsh('start --paused', holder);
+  await untilRedundant(holder);
+  report('started again, it joins and takes nothing back', (await untilServed(site)) === other);
+  report('the address was never on both hosts', (await addresses.overlaps()).length === 0);
+}
+
+async function main(): Promise<number> {
+  const missing = Object.entries(TOOLS).flatMap(([program, name]) => (findProgram(program) === null ? [name] : []));
+  const reason =
+    missing.length > 0
+      ? `install first: apt-get install --no-install-recommends ${missing.join(' ')}`
+      : reasonAgainstHosts();
+  if (reason !== null) {
+    process.stderr.write(`${reason}\n`);
+    return 3;
+  }
+  const built = currentPackage();
+  const site = await HostSite.begin(3);
+  try {
+    copyFileSync(built, join(site.shared, 'nyx.deb'));
+    await scenario(site);
+  } catch (error) {
+    report('the run came to its end', false, String(error));
+  }
+  await site.end();
+  return failureCount() > 0 ? 1 : 0;
+}
+
+process.exit(await main());

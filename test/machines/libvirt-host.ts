@@ -1,0 +1,52 @@
+/**
+ * Makes a host of a site the hypervisor of the others, with the real `sshd` and `libvirtd`. Each guest is a QEMU without a disk, and stands for
+ * a host: that has power while the guest runs, and has lost it before libvirt says that the guest is off.
+ */
+import type { SystemdHost } from '../namespaces/systemd-host.ts';
+
+/** A host made of namespaces has no devices or controllers to give to a guest. */
+const DRIVER_SETTINGS = `user = "root"
+group = "root"
+security_driver = "none"
+stdio_handler = "file"
+cgroup_controllers = []
+namespaces = []
+remember_owner = 0`;
+
+/** libvirt waits for its hook, and gives it the description of the guest, whose title is the name of the host. */
+const POWER_HOOK = `#!/bin/sh
+host=$(sed -n 's|.*<title>\\(.*\\)</title>.*|\\1|p')
+case $2 in
+started) action=on ;;
+stopped) action=off ;;
+*) exit 0 ;;
+esac
+exec curl --silent --fail --unix-socket /mnt/shared/power "http://power/machines/$host/$action"`;
+
+const description = (guest: string, host: SystemdHost): string => `<domain type="qemu">
+  <name>${guest}</name>
+  <title>${host.name}</title>
+  <memory unit="MiB">8</memory>
+  <os><type arch="x86_64">hvm</type></os>
+</domain>`;
+
+/** Boots the hypervisor and defines its guests, by their names there. None of them is started. */
+export async function beginHypervisor(
+  hypervisor: SystemdHost,
+  guests: ReadonlyMap<SystemdHost, string>,
+): Promise<void> {
+  const write = (path: string, mode: string, text: string): Promise<string> =>
+    hypervisor.must(`install -D -m ${mode} /dev/stdin ${path} <<'END'\n${text}\nEND`);
+  hypervisor.powerOn();
+  await hypervisor.until('systemctl is-system-running');
+  // Its disk is a copy of this machine's, whose own guests must not start a second time.
+  await hypervisor.must('rm -rf /etc/libvirt /var/lib/libvirt');
+  await write('/etc/libvirt/qemu.conf', '644', DRIVER_SETTINGS);
+  await write('/etc/libvirt/hooks/qemu', '755', POWER_HOOK);
+  await hypervisor.must('getent passwd libvirt-qemu || useradd --system --user-group libvirt-qemu');
+  await hypervisor.must('systemd-run --unit hypervisor --service-type notify libvirtd && systemctl start ssh');
+  for (const [host, guest] of guests) {
+    await write('/run/guest.xml', '644', description(guest, host));
+    await hypervisor.must('virsh define /run/guest.xml');
+  }
+}
