@@ -84,6 +84,8 @@ async function scenario(site: HostSite): Promise<void> {
   await untilServed(site, other);
   report('the active host is frozen: it has no power once the other one serves', !holder.isRunning);
   report('libvirt says that its guest was destroyed', (await virsh('domstate --reason', holder)).includes('destroyed'));
+  // A host that is still frozen would never answer.
+  if (holder.isRunning) return;
 
   await virsh('start --paused', holder);
   await untilRedundant(holder);
