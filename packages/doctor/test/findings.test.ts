@@ -152,6 +152,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'fencing-fails': ({ alpha }) => {
     of(alpha.devices).trouble = 'Unable to obtain correct plug status or plug is not available';
   },
+  'fencing-lies': ({ alpha }) => {
+    of(alpha.devices).power = 'off';
+  },
   'not-fenced': (cluster) => {
     cluster.document = DOCUMENT.replace(/fencing:.*/s, 'fencing: unfenced\n');
   },

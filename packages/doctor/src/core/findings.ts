@@ -43,7 +43,10 @@ function fine(examined: Examined): readonly string[] {
   });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
-      .filter(({ trouble }) => trouble === '')
+      .filter(
+        ({ trouble, power, target }) =>
+          trouble === '' && !(power === 'off' && hosts.some((host) => host.node === target)),
+      )
       .map(
         ({ device, target, durationMs }) =>
           `${node} can ask ${device} for the power of ${target}, which took ${seconds(durationMs)}`,

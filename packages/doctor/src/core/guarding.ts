@@ -9,6 +9,11 @@ import { seconds } from './finding-kind.ts';
 const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
+const USUAL_CAUSES: Readonly<Record<string, string>> = {
+  fence_ipmilan: ' A board that is slow to answer may need cipher=3 or cipher=17, and then ipmitool_timeout=10.',
+  fence_virsh: ' Guests that the hypervisor knows by other names need plugs.',
+};
+
 const fencingFails: FindingKind = {
   severity: 'fault',
   commands: 'none',
@@ -19,7 +24,24 @@ const fencingFails: FindingKind = {
         .map(({ device, agent, target, trouble }) => ({
           nodes: [node],
           message: `${node} could not isolate ${target} through ${device} (${agent}): ${trouble}`,
-          remedy: `Settle what ${agent} says; until then nothing of ${target} is taken over when it dies.`,
+          remedy: `Settle what ${agent} says; until then nothing of ${target} is taken over when it dies.${USUAL_CAUSES[agent] ?? ''}`,
+          commands: [],
+        })),
+    ),
+};
+
+const fencingLies: FindingKind = {
+  severity: 'fault',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      facts.devices
+        .filter(({ power, target }) => power === 'off' && hosts.some((host) => host.node === target))
+        .map(({ device, agent, target }) => ({
+          nodes: [node],
+          message: `${device} (${agent}) tells ${node} that ${target} is off, although ${target} answers: if it falls silent, what it runs may run twice`,
+          remedy:
+            'See whether the address or plug is that of another machine, and whether the agent understands the answers of the device.',
           commands: [],
         })),
     ),
@@ -174,6 +196,7 @@ const rehearsalFailed: FindingKind = {
 
 export const GUARDING = {
   'fencing-fails': fencingFails,
+  'fencing-lies': fencingLies,
   'not-fenced': notFenced,
   'secret-differs': secretDiffers,
   'watchdog-unusable': watchdogUnusable,
