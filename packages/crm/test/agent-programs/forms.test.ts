@@ -222,6 +222,7 @@ describe('what agents call', () => {
       () => bed.describe(),
     );
     bed.layOut();
+    await bed.loadAdvisor('alpha');
     await bed.listen('alpha');
   }, 60_000);
 

@@ -40,6 +40,11 @@ export class ProgramBed extends ManagerBed {
     this.#sockets.set(name, socket);
   }
 
+  /** Has the thread for plans loaded. From sources, on a busy machine, that takes longer than a program waits. */
+  async loadAdvisor(name: string): Promise<void> {
+    await this.manager(name).why('web', 'test');
+  }
+
   async silence(name: string): Promise<void> {
     await this.#sockets.get(name)?.close();
     this.#sockets.delete(name);

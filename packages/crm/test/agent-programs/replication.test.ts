@@ -23,6 +23,7 @@ describe('a replicated disk that has lost its peer', () => {
     await Promise.all([bed.boot('alpha'), bed.boot('beta')]);
     await settled();
     bed.layOut();
+    await bed.loadAdvisor('beta');
     await Promise.all([bed.listen('alpha'), bed.listen('beta')]);
   }, 60_000);
 
