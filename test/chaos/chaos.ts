@@ -68,7 +68,7 @@ async function untilWell(cluster: ContainerCluster): Promise<string | null> {
 }
 
 async function run(nodeCount: number, faultCount: number, seed: number): Promise<Outcome> {
-  const random = new SeededNumbers(seed);
+  const random = new SeededNumbers(seed * 10 + nodeCount);
   const cluster = await ContainerCluster.begin(nodeCount, join(DIRECTORY, 'cluster'));
   const outagesMs: Record<string, number[]> = {};
   const violations: string[] = [];
