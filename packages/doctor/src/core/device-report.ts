@@ -7,15 +7,17 @@ interface AskingHost {
   readonly facts: Pick<HostFacts, 'devices'>;
 }
 
-/** `isRunning`: the target has answered the same question, so a device that calls it off tells of something else. */
-function attemptOf(
-  node: string,
-  { target, trouble, power, durationMs }: HostFacts['devices'][number],
-  isRunning: boolean,
-): TestReport['attempts'][number] {
+type DeviceAnswer = HostFacts['devices'][number];
+
+/** Whether the device calls a target off that is among the `hosts` that have answered: then it tells of something else. */
+export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly AskingHost[]): boolean =>
+  power === 'off' && hosts.some(({ node }) => node === target);
+
+function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHost[]): TestReport['attempts'][number] {
+  const { target, trouble, power, durationMs } = answer;
   if (trouble !== '') return { works: false, message: `${node} was not told the power of ${target}: ${trouble}` };
   const told = `${node} was told the power of ${target} in ${Math.round(durationMs)} ms`;
-  if (power === 'off' && isRunning) {
+  if (isFalselyOff(answer, hosts)) {
     return {
       works: false,
       message: `${told}: it is off, although ${target} answers. Is the address or plug that of another machine?`,
@@ -29,13 +31,7 @@ export function deviceReport(device: string, targets: readonly string[], hosts: 
     const made = hosts.flatMap(({ node, facts }) =>
       facts.devices
         .filter((answer) => answer.device === device && answer.target === target)
-        .map((answer) =>
-          attemptOf(
-            node,
-            answer,
-            hosts.some((host) => host.node === target),
-          ),
-        ),
+        .map((answer) => attemptOf(node, answer, hosts)),
     );
     return made.length > 0 ? made : [{ works: false, message: `no other node could ask for the power of ${target}` }];
   });

@@ -6,6 +6,7 @@
 
 import type { Examination, RehearsalResult } from '@nyx/crm/contract';
 import { listed } from '@nyx/foundation';
+import { isFalselyOff } from './device-report.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
 import { pairs, seconds } from './finding-kind.ts';
 import { GUARDING } from './guarding.ts';
@@ -43,10 +44,7 @@ function fine(examined: Examined): readonly string[] {
   });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
-      .filter(
-        ({ trouble, power, target }) =>
-          trouble === '' && !(power === 'off' && hosts.some((host) => host.node === target)),
-      )
+      .filter((answer) => answer.trouble === '' && !isFalselyOff(answer, hosts))
       .map(
         ({ device, target, durationMs }) =>
           `${node} can ask ${device} for the power of ${target}, which took ${seconds(durationMs)}`,

@@ -2,6 +2,7 @@
 
 import { writeSecret } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
+import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
 
@@ -36,7 +37,7 @@ const fencingLies: FindingKind = {
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
-        .filter(({ power, target }) => power === 'off' && hosts.some((host) => host.node === target))
+        .filter((answer) => isFalselyOff(answer, hosts))
         .map(({ device, agent, target }) => ({
           nodes: [node],
           message: `${device} (${agent}) tells ${node} that ${target} is off, although ${target} answers: if it falls silent, what it runs may run twice`,
