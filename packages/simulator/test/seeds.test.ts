@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { runSeed } from '../src/index.ts';
 
 const SEED_COUNT = 25;
-/** Seeds that have found a fault in the cores. */
-const FINDERS = [181, 845, 40129, 40193, 71308];
+/** Seeds that have found a fault in the cores, or in a checker. */
+const FINDERS = [181, 845, 40129, 40193, 71308, 1798203052];
 /** For a machine that has much else to do: nothing here waits for time to pass. */
 const DEADLINE_MS = 600_000;
 

@@ -29,7 +29,9 @@ export class QuorumFollowsTheRule implements Checker {
   onStep({ node }: SimulatedProcess, { input, effects }: CoreStep): void {
     if (input.type === 'end-wait-for-all') this.#completes(node);
     for (const trace of effects.trace) {
-      if (trace.type === 'installed' && this.#isComplete(node)) this.#knowing.add(ringName(trace.ring));
+      // The end of an old ring's synchronisation can come with the step that installs the next one, which is then told too.
+      const knows = this.#isComplete(node) || this.#turning.has(node);
+      if (trace.type === 'installed' && knows) this.#knowing.add(ringName(trace.ring));
       if (trace.type !== 'synchronised' || this.#isComplete(node)) continue;
       if (this.#knowing.has(ringName(trace.ring))) this.#turning.set(node, null);
     }
