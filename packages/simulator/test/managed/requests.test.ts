@@ -42,6 +42,23 @@ describe('commands', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
+  it.each([
+    ['standby', 'standby'],
+    ['standby', 'leave'],
+    ['leave', 'standby'],
+    ['leave', 'leave'],
+  ] as const)('so is one of a %s and a %s that both nodes are given at the same moment', (...types) => {
+    const cluster = Scene.started();
+    const requests = types.map((type, index) => {
+      const node = `node-${index + 1}`;
+      return cluster.submit(node, { ...(type === 'leave' ? { type } : { type, nodes: [node] }), stopServices: false });
+    });
+    cluster.runFor(10_000);
+    const refusals = requests.flatMap(({ answer }) => (answer && 'refusal' in answer ? [answer.refusal.code] : []));
+    expect(refusals).toEqual(['NYX_CLUSTER_SERVICE_STOPS']);
+    expect(cluster.placeOf('web')).not.toBeNull();
+  });
+
   it('so is a leave of a node that runs nothing, where the others need its vote', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     const leave = { type: 'leave', stopServices: false } as const;

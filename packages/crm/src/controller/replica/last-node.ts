@@ -1,0 +1,31 @@
+/**
+ * Keeps two commands that were given at the same moment, on two nodes, from emptying the cluster: each was weighed before it was sent
+ * (`submissions.ts`), and knew nothing of the other. No plan is made here, so it only sees that no node at all would be left.
+ */
+import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { activityOf } from '../planning/activity.ts';
+import { counts } from '../state/cluster-state.ts';
+import type { ApplyContext, Refusal } from './context.ts';
+
+/** Why the nodes `names` may not be emptied unasked, or `null`; `how` says by what. A standby that is not in force yet counts. */
+export function lastNodeRefusal(
+  { state, writer, standing }: ApplyContext,
+  configuration: ClusterConfiguration,
+  names: readonly string[],
+  how: string,
+): Refusal | null {
+  const { attributes } = state.proposals.at(-1) ?? state;
+  const isAnyLeft = state.nodes.some(
+    ({ name, condition, leaving }) =>
+      condition === 'member' && !leaving && !attributes[name]?.standby && !names.includes(name),
+  );
+  if (isAnyLeft || standing !== 'primary') return null;
+  const present = state.nodes.filter(counts).map(({ name }) => name);
+  const ended = [...activityOf(state, configuration, writer.epochMs).values()]
+    .filter(({ instances }) =>
+      instances.some(({ managed, activeOn }) => managed && activeOn.some((name) => present.includes(name))),
+    )
+    .map(({ id }) => id);
+  if (ended.length === 0) return null;
+  return { code: 'NYX_CLUSTER_SERVICE_STOPS', message: `${ended.join(', ')} would run nowhere ${how}` };
+}
