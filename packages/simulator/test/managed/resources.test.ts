@@ -54,6 +54,20 @@ describe('resources', () => {
     expect(cluster.log).toContain('stop web node-2');
   });
 
+  it('that a probe finds on a second node are said to run twice, and not to have moved', () => {
+    const cluster = Scene.started();
+    cluster.host('node-2').agents?.active.add('web');
+    cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
+    cluster.settle();
+    cluster.expectService('node-1');
+    const { journal } = cluster.core('node-1').state;
+    expect(journal.filter(({ kind }) => kind === 'failover')).toEqual([]);
+    const plan = journal.findLast(({ kind }) => kind === 'transition-started');
+    expect(journal.find(({ seq }) => seq === plan?.cause)?.message).toBe(
+      'probe of web on node-2 done: it runs there, and on node-1 too',
+    );
+  });
+
   it('go on undisturbed while the manager of their node is away and comes back', () => {
     const cluster = Scene.started();
     const before = cluster.log.length;
