@@ -94,6 +94,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await host.must('dpkg-query --show nyx')).toBe('nyx\t99');
   });
 
+  it('is upgraded on a node in standby all the same, which ends replication', async () => {
+    await host.must(`nyxctl standby ${host.name} --yes || true`);
+    await host.must(`PATH=/mnt/shared:$PATH ${install('later')}`);
+    await host.until(`nyxctl unstandby ${host.name}`);
+    await host.until('systemctl is-active web.service');
+  });
+
   it('is left as it is while nyxd could not start with its file', async () => {
     const { stderr } = await host.run(`echo 'nonsense: [' >>/etc/nyx/nyx.yaml; ${install('now')}`);
     expect(stderr).toContain('/etc/nyx/nyx.yaml has a mistake');
