@@ -112,6 +112,12 @@ describe('rehearse', () => {
     expect(bed.service.commands).toEqual([]);
   });
 
+  it('is refused for a node without a service, whose loss would pass for a quick failover', async () => {
+    const { code, stderr } = await bed.ask('rehearse', 'nyx-3', '--yes', '--ask', url);
+    expect([code, stderr]).toEqual([4, expect.stringContaining('no service runs on nyx-3')]);
+    expect(bed.service.commands).toEqual([]);
+  });
+
   it('is refused where what clients use does not answer before', async () => {
     const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', 'tcp://127.0.0.1:1');
     expect([code, stderr]).toEqual([4, expect.stringContaining('does not answer now')]);

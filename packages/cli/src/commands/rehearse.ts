@@ -54,7 +54,14 @@ const servicesOn = ({ resources }: StatusView, node: string): readonly string[] 
 function chosenNode(status: StatusView, given: string | undefined): string {
   const holders = status.nodes.map(({ name }) => name).filter((name) => servicesOn(status, name).length > 0);
   const [only, ...others] = holders;
-  if (given !== undefined) return given;
+  if (given !== undefined) {
+    const isPromoted = status.resources.some(({ instances }) =>
+      instances?.some(({ node, role }) => node === given && role === 'Promoted'),
+    );
+    // Where there are only clones, each node is as good as another.
+    if (only === undefined || isPromoted || holders.includes(given)) return given;
+    throw refusal(`no service runs on ${given}, so there is nothing to take over`, `Name ${holders.join(' or ')}.`);
+  }
   if (only === undefined) throw refusal('no service runs, so there is nothing to take over');
   if (others.length > 0) throw new UsageError(`Services run on ${listed(holders)}.`, 'Name the node to switch off.');
   return only;
