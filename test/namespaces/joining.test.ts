@@ -105,4 +105,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     expect(await on('nyx-primary').must(FILES)).toBe(before);
     await on('nyx-primary').until(`nyxctl status --json | grep -q '"state": "started"'`);
   });
+
+  it('tells a host that is restored from before the last key to get a new backup', async () => {
+    const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
+    await alpha.must('nyxctl backup /mnt/shared/old && nyxctl key rotate && nyxctl backup /mnt/shared/new');
+    await gamma.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
+    const { status, stderr } = await gamma.run('nyxctl restore /mnt/shared/old');
+    expect([status, stderr]).toEqual([1, expect.stringContaining('the backup does not fit')]);
+    await gamma.must(`${/on this host: (.*)$/m.exec(stderr)?.[1]}; nyxctl restore /mnt/shared/new`);
+    await untilOnline(3);
+  });
 });

@@ -9,13 +9,21 @@ import {
   secretsNamed,
 } from '@nyx/crm/configuration';
 import type { StatusView } from '@nyx/crm/contract';
-import { isNyxError, listed, NyxError, printable } from '@nyx/foundation';
+import { isNyxError, listed, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
-import { CONFIGURATION_FILE, layFiles, ownDocument, readOwn, refuseFormerNode, secretFiles } from '../node-files.ts';
+import {
+  CONFIGURATION_FILE,
+  FORGET_COMMAND,
+  layFiles,
+  ownDocument,
+  readOwn,
+  refuseFormerNode,
+  secretFiles,
+} from '../node-files.ts';
 import { startService, untilStatus } from '../node-service.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -141,6 +149,17 @@ const isAlone = ({ nodes }: StatusView): boolean =>
     ({ links }) => links.length > 0 && links.every((link) => link.state === 'down' && link.sinceMs > SILENCE_MS),
   );
 
+/** Throws where this host cannot begin because another node runs with another key or other settings: that one must not be restored too. */
+function refuseOutdated({ configuration, warnings }: StatusView): void {
+  const difference = warnings.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode));
+  if (configuration.version > 0 || !difference) return;
+  throw new NyxError(
+    'NYX_CLUSTER_SETTINGS_DIFFER',
+    `Another node runs, and the backup does not fit it: ${printable(difference.message)}.`,
+    { remedy: `Make a new backup there, and restore that one after this, on this host: ${FORGET_COMMAND}` },
+  );
+}
+
 export const restore: Command = {
   summary: 'Make this host a node again, from a backup',
   argumentsUsage: 'FILE',
@@ -199,6 +218,7 @@ export const restore: Command = {
           remedy: 'See why with: journalctl -u nyxd -n 20',
         }),
     );
+    refuseOutdated(status);
     const { terminal, program } = context;
     terminal.print(`This host is ${status.seenBy} of the cluster ${cluster} again.`);
     if (status.configuration.version === 0) {
