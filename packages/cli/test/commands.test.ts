@@ -229,6 +229,13 @@ describe('leave', () => {
     expect(stdout).toMatch(/res_ip +nyx-primary → nyx-secondary\n.*This node has left; its service has ended\.\n$/s);
   });
 
+  it('does not say that what others are about to start runs nowhere', async () => {
+    bed.service.outcome = { ...NOTHING, settled: false, moved: MOVES.map((move) => ({ ...move, to: null })) };
+    const { code, stdout } = await bed.ask('leave');
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/^Stopped here: .*res_ip/)]);
+    expect(stdout).not.toContain('nowhere');
+  });
+
   it('ends with 3 where nothing runs', async () => {
     expect(await runHere('--socket', '/nonexistent', 'leave')).toMatchObject({ code: 3 });
   });

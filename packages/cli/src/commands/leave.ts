@@ -1,7 +1,7 @@
 /** `leave`: this node takes leave in order. The service unit calls it to stop. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
-import { isNyxError, NyxError } from '@nyx/foundation';
+import { isNyxError, listed, NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, STOP_SERVICES, TIMEOUT_DEFAULT_MS, tellMoves, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -45,6 +45,15 @@ async function waitForEnd(context: CommandContext, deadlineMs: number): Promise<
   }
 }
 
+/** A node is gone as soon as all has stopped there: it does not see what the others start then, so that is not said to run nowhere. */
+function tellHandover(context: CommandContext, outcome: NonNullable<CommandAnswer['outcome']>): void {
+  const unseen = outcome.moved.filter(({ to }) => to === null && !outcome.settled);
+  tellMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
+  if (unseen.length === 0) return;
+  context.terminal.print(`Stopped here: ${listed(unseen.map(({ resource }) => resource))}.`);
+  context.terminal.print('Whether another node has taken over, that one says: nyxctl status');
+}
+
 export const leave: Command = {
   summary: 'Move everything off this node and leave the cluster',
   argumentsUsage: '',
@@ -68,7 +77,7 @@ export const leave: Command = {
       terminal.print(JSON.stringify(answer, null, 2));
       return EXIT.done;
     }
-    if (answer?.outcome) tellMoves(context, answer.outcome);
+    if (answer?.outcome) tellHandover(context, answer.outcome);
     terminal.print(wait === null ? 'This node is leaving.' : 'This node has left; its service has ended.');
     return EXIT.done;
   },
