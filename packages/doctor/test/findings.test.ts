@@ -231,7 +231,7 @@ it('a problem of the configuration is told once for all hosts that have it', () 
     rendered: '',
   } as const;
   const { findings } = judge(
-    examined(({ alpha, beta }) => [alpha, beta].map(({ problems }) => problems.push(problem))),
+    examined(({ alpha, beta }) => [alpha, beta, beta].map(({ problems }) => problems.push(problem))),
   );
   expect(findings).toEqual([
     {

@@ -141,9 +141,10 @@ export function configurationFindings({ hosts }: Examined) {
     if (!first) return [];
     const { severity, code, message, remedy } = first.problem;
     const nodes = [...new Set(alike.map(({ node }) => node))];
-    const commands = alike.flatMap(({ node, problem }) =>
-      problem.command === null ? [] : [{ node, command: problem.command }],
-    );
+    const commands = nodes.flatMap((node) => {
+      const own = alike.flatMap((each) => (each.node === node ? (each.problem.command ?? []) : []));
+      return [...new Set(own)].map((command) => ({ node, command }));
+    });
     return [
       {
         kind: code,
