@@ -242,6 +242,10 @@ describe('the removal of a silent node', () => {
     expect(stderr.includes('Nothing was changed')).toBe(commands.length === 0);
   });
 
+  it('warns that the machine may start the services again', async () => {
+    expect((await bed.ask(...words)).stdout).toContain('gamma does not know this, and may start the services again');
+  });
+
   it('is refused where the last fence device would go with it', async () => {
     const document = DOCUMENT.replace(/ {2}power: .*\n/, '');
     bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
