@@ -98,6 +98,7 @@ export type {
 } from './plan/schedule.ts';
 export { parseIntervalMs } from './rules/calendar.ts';
 export { type ConditionReading, conditionText, readCondition } from './rules/condition-text.ts';
+export { holds } from './rules/evaluate.ts';
 export { schedule } from './schedule.ts';
 export { type Applied, type ApplyOptions, applyPlan, type Execution } from './simulate/apply-plan.ts';
 export { inject } from './simulate/inject.ts';

@@ -14,9 +14,10 @@ import {
 } from '../../configuration/index.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
+import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { frozenCopy } from '../planning/unfit-copies.ts';
-import { makesRun, mayRunAt, recordsOf } from '../replica/records.ts';
+import { makesRun, mayRunAt } from '../replica/records.ts';
 import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
@@ -136,7 +137,7 @@ function seeAbsence(
   if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
   const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
   const isUnprobed = state.nodes.some(
-    (node) => counts(node) && names.every((name) => recordsOf(state, name, node.name).length === 0),
+    (node) => counts(node) && names.every((name) => awaitsProbe(state, configuration, name, node.name)),
   );
   if (!lost && !isFailed && (isUnprobed || state.nodes.some(isCatchingUpUncertain))) return { is: 'unknown' };
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;

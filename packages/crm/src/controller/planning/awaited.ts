@@ -15,6 +15,7 @@ import {
 import { recordsOf } from '../replica/records.ts';
 import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
 import { isKeptStopped } from '../state/holds.ts';
+import { awaitsProbe, isUnsought } from './discovery.ts';
 import { isCatchingUpUncertain, mayBeGivenMore } from './safety.ts';
 
 /** What one must wait for before anything of a resource may be done, or `null`. */
@@ -41,7 +42,7 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   if (!state.nodes.some((node) => counts(node) && mayBeGivenMore(state, configuration, node.name)))
     return 'too few nodes can write to their disks who takes part';
   const unprobed = state.nodes.filter(
-    (node) => counts(node) && names.some((name) => recordsOf(state, name, node.name).length === 0),
+    (node) => counts(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
   if (unprobed.length > 0) return `it is being probed on ${unprobed.map((node) => node.name).join(', ')}`;
   return null;
@@ -56,6 +57,7 @@ function claimOn(
 ): 'run' | 'be promoted' | null {
   const isFew = (places: number): boolean => places === 1 || places < configuration.nodes.length;
   for (const name of names) {
+    if (isUnsought(state, configuration, name, node)) continue;
     const { running, promoted } = placesOf(configuration, name);
     const records = recordsOf(state, name, node);
     if (isFew(running) && !hasSurelyStopped(records)) return 'run';

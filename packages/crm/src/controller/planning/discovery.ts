@@ -1,0 +1,67 @@
+/**
+ * Where nobody looks whether a resource runs, because a location says so (`discovery`): there nothing is ever on record of it, and nothing may
+ * wait for a probe. Which probes are made is the scheduler's to decide.
+ */
+import { type Condition, holds } from '@nyx/scheduler';
+import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
+import { recordsOf } from '../replica/records.ts';
+import { startOf } from '../replica/starts.ts';
+import { plannedValues } from '../state/agent-attributes.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+
+/** Whether a resource counts as stopped on a node without the word of its agent: nobody looks for it there, and nobody has started it there. */
+export function isUnsought(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  resource: string,
+  node: string,
+): boolean {
+  const placed = primitiveOf(configuration, resource);
+  const ids = [placed?.primitive.id, placed?.group, placed?.clone?.id];
+  const locations = configuration.constraints
+    .filter((constraint) => constraint.kind === 'location')
+    .filter((location) => location.discovery !== 'always' && ids.includes(location.resource));
+  if (locations.length === 0) return false;
+  if (recordsOf(state, resource, node).length > 0 || startOf(state, resource, node) !== undefined) return false;
+  const attributes = attributesOf(state, configuration, node);
+  // What cannot be told here is left to the plan, which has starts wait for the probes that it makes.
+  const isMeant = (nodes: string | Condition): boolean | null => {
+    if (typeof nodes === 'string') return nodes === node;
+    if (!isOfAttributesAlone(nodes)) return null;
+    return holds(nodes, { nowMs: 0, nodeAttribute: (name) => attributes.get(name) ?? null });
+  };
+  const exclusive = locations.filter(({ discovery }) => discovery === 'exclusive');
+  if (exclusive.length > 0) return !exclusive.some(({ nodes }) => isMeant(nodes) === true);
+  return locations.some(({ nodes }) => isMeant(nodes) !== false);
+}
+
+/** Whether a probe has yet to tell what a resource does on a node. */
+export const awaitsProbe = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  resource: string,
+  node: string,
+): boolean => recordsOf(state, resource, node).length === 0 && !isUnsought(state, configuration, resource, node);
+
+const NODE_NAME = '#uname';
+
+const attributesOf = (
+  { agentAttributes }: ClusterState,
+  { nodes }: ClusterConfiguration,
+  node: string,
+): ReadonlyMap<string, string> =>
+  new Map(
+    Object.entries({
+      ...nodes.find(({ name }) => name === node)?.attributes,
+      ...plannedValues(agentAttributes, 'permanent', node),
+      ...plannedValues(agentAttributes, 'transient', node),
+      [NODE_NAME]: node,
+    }),
+  );
+
+/** Whether a condition asks for nothing but a node's name and what is noted about it: not for the time, a parameter, or who is the DC. */
+function isOfAttributesAlone(condition: Condition): boolean {
+  if (condition.kind === 'and' || condition.kind === 'or') return condition.parts.every(isOfAttributesAlone);
+  if (condition.kind !== 'attribute' || (condition.valueSource ?? 'literal') !== 'literal') return false;
+  return condition.attribute === NODE_NAME || !condition.attribute.startsWith('#');
+}

@@ -1,0 +1,45 @@
+/** Nothing waits for a probe that nobody makes. */
+import { describe, expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const constrained = (constraint: string, resources = ''): Scene =>
+  Scene.started({ nodeCount: 3, document: document(`${resources}constraints:\n  - { ${constraint} }\n`, 3) });
+
+describe.each([
+  'locate: service, avoid: node-3, score: must, discovery: never',
+  'locate: service, avoid: node = node-3 or defined arbiter, score: must, discovery: never',
+  'locate: service, avoid: node = node-3 and from 2000-01-01, score: must, discovery: never',
+  'locate: service, prefer: node != node-3, discovery: exclusive',
+])('with { %s }', (constraint) => {
+  it('the service starts and is taken over, and nobody looks for it on the third node', () => {
+    const cluster = constrained(constraint);
+    cluster.expectService('node-1');
+    cluster.lose('node-1');
+    cluster.expectService('node-2');
+    expect(cluster.core('node-2').state.history.filter(({ node }) => node === 'node-3')).toEqual([]);
+  });
+
+  it('the third node can take leave', () => {
+    const cluster = constrained(constraint);
+    cluster.ask('node-3', { type: 'leave', stopServices: true });
+    cluster.runUntil(() => cluster.host('node-3').hasLeft, 10_000, 'node-3 gone');
+    expect(cluster.fenced).toEqual([]);
+  });
+});
+
+describe('a promotable resource that is not looked for on a node', () => {
+  it('is promoted on another one after a failure', () => {
+    const cluster = constrained(
+      [
+        'locate: data, avoid: node-3, score: must, discovery: never',
+        'locate: promoted data, prefer: node-1',
+        'locate: promoted data, prefer: node-2, score: 100',
+      ].join(' }\n  - { '),
+      '  data: { promotable: {}, primitive: { agent: "ocf:pacemaker:Stateful" } }\n',
+    );
+    expect(cluster.log).toContain('promote data node-2');
+    cluster.lose('node-2');
+    expect(cluster.log).toContain('promote data node-1');
+  });
+});
