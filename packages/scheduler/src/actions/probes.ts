@@ -4,7 +4,16 @@
 
 import { compareNumbers } from '../assign/instance-order.ts';
 import { order, orderOperations } from '../constraints/order.ts';
-import { type Cluster, isGuest, isRemoteOrGuest, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
+import {
+  type Cluster,
+  isGuest,
+  isRemoteOrGuest,
+  type Node,
+  primitivesOf,
+  type Resource,
+  ROLE,
+  topOf,
+} from '../state/cluster.ts';
 import { fenceNode } from '../state/fencing-need.ts';
 import { metaFlag } from '../state/meta.ts';
 import { locationsOf } from '../state/place.ts';
@@ -54,7 +63,18 @@ function probeClone(cluster: Cluster, clone: Resource, node: Node): boolean {
     clone.children.find(isKnown) ??
     clone.children.find((child) => locationsOf(child, false).includes(node)) ??
     clone.children[0];
+  if (instance?.removed && instance.kind === 'group') return probeOtherMembers(cluster, clone, node);
   return instance ? probe(cluster, instance, node) : false;
+}
+
+/**
+ * Where all instances are active elsewhere, what is known of a node belongs to a surplus one, which is never probed. A member that is new in
+ * the group is looked for there in the name of the first instance.
+ */
+function probeOtherMembers(cluster: Cluster, clone: Resource, node: Node): boolean {
+  const known = new Set(primitivesOf(clone).flatMap((each) => (each.known.has(node) ? [each.baseId] : [])));
+  const unknown = (clone.children[0]?.children ?? []).filter(({ baseId }) => !known.has(baseId));
+  return unknown.map((member) => probe(cluster, member, node)).some(Boolean);
 }
 
 function probeBundle(cluster: Cluster, bundle: Resource, node: Node): boolean {

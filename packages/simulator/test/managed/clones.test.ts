@@ -35,6 +35,16 @@ describe('a clone', () => {
     }
   });
 
+  it('of a group that does not run on every node gets a new member', () => {
+    const pair = (members: string): string => `pair: { clone: { instances: 1 }, group: { ${members} } }`;
+    const cluster = withClone(pair(`cache: ${DUMMY}`), { isUnjudged: true });
+    const longer = document(`  ${pair(`cache: ${DUMMY}, front: ${DUMMY}`)}\n`, 3);
+    cluster.ask('node-1', { type: 'configure', document: longer, origin: 'new.yaml' });
+    cluster.settle();
+    expect(nodesOf(cluster, 'cache')).toHaveLength(1);
+    expect(nodesOf(cluster, 'front')).toEqual(nodesOf(cluster, 'cache'));
+  });
+
   it('runs on as many nodes as it has instances, and on another one once a node is isolated', () => {
     const cluster = withClone(cache('instances: 2'));
     const nodes = nodesOf(cluster, 'cache');
