@@ -3,8 +3,8 @@
  * them in its replicated state, and in a simulated one.
  *
  * Kept is the latest record of each operation and interval. An operation that changes the resource ends its recurring
- * monitors, so their records go with it; that of a failed one outlives a demotion. A failed start or stop counts so much
- * that the node may not run the resource again before the failure is forgotten.
+ * monitors, so their records go with it; that of a failed one outlives a demotion, and a stop too where its `on-fail` asks for more
+ * than a recovery. A failed start or stop counts so much that the node may not run the resource again before the failure is forgotten.
  */
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
 import type { ResourceAgent } from '../model/resource.ts';
@@ -34,6 +34,8 @@ export interface RecordingRules {
   readonly startFailureIsFatal: boolean;
   /** Whether the resource is managed. Nobody was asked to keep an unmanaged one alive, so its failures do not count. */
   readonly managed: boolean;
+  /** The intervals of the monitors whose failure no stop makes good: it stays on record until it is forgotten. */
+  readonly lastingIntervalsMs?: readonly number[];
 }
 
 /** `known` with the operation's result as the latest of its resource there, and its failure counted. */
@@ -69,7 +71,7 @@ const isOf = (
 function withRecord(
   history: readonly ResourceHistory[],
   ended: EndedOperation,
-  { callId, nowMs }: RecordingRules,
+  { callId, nowMs, lastingIntervalsMs = [] }: RecordingRules,
 ): readonly ResourceHistory[] {
   const { id, node, resource, agent, ...outcome } = ended;
   const record: OperationRecord = {
@@ -81,12 +83,19 @@ function withRecord(
   const index = history.findIndex((entry) => isOf(entry, ended));
   const entry = history[index];
   if (!entry) return [...history, { node, resource, ...(agent === null ? {} : { agent }), operations: [record] }];
-  const operations = [...entry.operations.filter((each) => !isReplaced(each, ended)), record];
+  const isLasting = (each: OperationRecord): boolean =>
+    ended.operation === 'stop' && lastingIntervalsMs.includes(each.intervalMs) && judgeResult(each) === 'failed';
+  const before = entry.operations.map((each) =>
+    isLasting(each) ? { ...each, id: `${resource}${KEPT_FAILURE}` } : each,
+  );
+  const operations = [...before.filter((each) => !isReplaced(each, ended)), record];
   return history.with(index, { ...entry, operations });
 }
 
+const KEPT_FAILURE = '_last_failure_0';
+
 /** Whether the record is Pacemaker's duplicate of the last failure, which outlives what is run once afterwards. */
-const isKeptFailure = (record: OperationRecord): boolean => record.id.endsWith('_last_failure_0');
+const isKeptFailure = (record: OperationRecord): boolean => record.id.endsWith(KEPT_FAILURE);
 
 /** Whether the record is Pacemaker's single place for the latest one-off operation. */
 const isLatestOneOff = (record: OperationRecord): boolean => record.id.endsWith('_last_0');

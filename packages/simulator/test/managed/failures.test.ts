@@ -34,6 +34,33 @@ describe('a failure', () => {
     expect(countOf(cluster, 'web')).toBe(1);
   });
 
+  it('with on-fail: stop leaves the resource stopped until a cleanup', () => {
+    const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: stop } }') });
+    cluster.crash('web');
+    cluster.runUntil(hasFailed(cluster, 'web'), 30_000, 'a failure');
+    cluster.runFor(60_000);
+    expect(cluster.placeOf('web')).toBeNull();
+    expect(cluster.core('node-1').state.settled).toBe(true);
+    cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
+    cluster.settle();
+    cluster.expectService('node-1');
+  });
+
+  it('with on-fail: standby keeps everything off the node until it expires', () => {
+    const cluster = Scene.started({
+      document: withWeb(
+        'failure-timeout: 5min, operations: { monitor: { interval: 10s, on-fail: standby } }',
+        'defaults: { stickiness: 0 }\nconstraints:\n  - { locate: service, prefer: node-1 }\n',
+      ),
+    });
+    cluster.crash('web');
+    cluster.runUntil(hasFailed(cluster, 'web'), 30_000, 'a failure');
+    cluster.runFor(60_000);
+    cluster.expectService('node-2');
+    cluster.runFor(300_000);
+    cluster.expectService('node-1');
+  });
+
   it('counts once, however often the monitor finds it before the resource is stopped', () => {
     const cluster = Scene.started({
       document: document('defaults: { migration-threshold: 3 }\n'),

@@ -29,10 +29,15 @@ function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string
     return { words: node === undefined ? 'has no connection' : 'is not in the cluster', remedy: back };
   }
   if (node?.shutdownRequested) return { words: 'is leaving the cluster', remedy: wait };
+  if (verdict?.standby && !node?.standby) {
+    const forget = (): Remedy =>
+      remedy({ words: 'mend what has failed there, then have the failure forgotten', command: 'cleanup' });
+    return { words: 'is treated as in standby after a failure', remedy: forget };
+  }
   if (verdict?.standby) {
     const assumption = (each: string): string => `node ${each} unstandby`;
     return {
-      words: node?.standby ? 'is in standby' : 'is treated as in standby after a failure',
+      words: 'is in standby',
       remedy: (each) => remedy({ command: `unstandby ${each}`, assumption: assumption(each) }),
     };
   }
