@@ -3,7 +3,7 @@
  * decided.
  */
 import type { Schedule } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../configuration/index.ts';
+import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
 import type { Effects } from './effects.ts';
 import type { Summary } from './messages.ts';
@@ -13,7 +13,8 @@ import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
 import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
-import { othersRestart } from './replica/requests.ts';
+import { primitivesNamed } from './replica/names.ts';
+import { decideMove, othersRestart } from './replica/requests.ts';
 import { olderMemberRefusal } from './replica/users.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
@@ -56,8 +57,37 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   }
   if (command.type === 'leave' && !command.stopServices)
     return othersRestart(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
+  if (command.type === 'move') return moveRefusal(view, configuration, command.resource, command.node);
   if (command.type === 'rehearse') return rehearsalRefusal(view, configuration, command.node);
   return olderMemberRefusal(view.summaries, command);
+}
+
+/** Refuses a move that would end the resource, or not bring it to the node that is named. */
+function moveRefusal(
+  view: SubmissionView,
+  configuration: ClusterConfiguration,
+  resource: string,
+  to: string | null,
+): Refusal | null {
+  const { epochMs, quorate } = view;
+  const assumed = { ...view.state };
+  const outcome = decideMove(assumed, epochMs, configuration, resource, to);
+  // The agreed order tells of that.
+  if ('code' in outcome) return null;
+  outcome.then(assumed.lastSeq);
+  const plan = view.schedule(clusterModel({ state: assumed, configuration, epochMs, quorate }));
+  const [placed] = primitivesNamed(configuration, resource);
+  const isPromotable = placed?.clone?.promotion != null;
+  const places = plan.assignment.resources
+    .filter((each) => primitiveOf(configuration, each.resource) === placed)
+    .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
+  const code = 'NYX_CLUSTER_MOVE_REFUSED';
+  if (to === null) {
+    const message = `${resource} cannot move: it would ${isPromotable ? 'be promoted' : 'run'} nowhere`;
+    return places.length > 0 ? null : { code, message, remedy: `See why with: nyxctl why ${resource}` };
+  }
+  const remedy = `See why with: nyxctl why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`;
+  return places.includes(to) ? null : { code, message: `${resource} cannot move to ${to}`, remedy };
 }
 
 /** A node that leaves takes its vote with it, which one in standby does not. */

@@ -59,6 +59,19 @@ describe('commands', () => {
     expect(cluster.placeOf('web')).not.toBeNull();
   });
 
+  it.each([
+    [null, 'service cannot move: it would run nowhere'],
+    ['node-2', 'service cannot move to node-2'],
+  ])('so is a move to %s where the other node may not run the service, which goes on', (node, message) => {
+    const cluster = Scene.started({
+      document: document('constraints:\n  - { locate: service, avoid: node-2, score: must }\n'),
+    });
+    const before = cluster.log.length;
+    expect(cluster.ask('node-1', { type: 'move', resource: 'service', node }).refusal?.message).toBe(message);
+    cluster.settle();
+    expect(cluster.log.slice(before)).toEqual([]);
+  });
+
   it('so is a leave of a node that runs nothing, where the others need its vote', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     const leave = { type: 'leave', stopServices: false } as const;

@@ -70,7 +70,7 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
   if (!configuration) return NOT_FOUNDED;
   switch (command.type) {
     case 'move':
-      return decideMove(context, configuration, command.resource, command.node);
+      return decideMove(context.state, context.writer.epochMs, configuration, command.resource, command.node);
     case 'restart':
       return decideRestart(context, configuration, command.resource);
     case 'ticket':
@@ -94,8 +94,10 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
   }
 }
 
-function decideMove(
-  { state, writer }: ApplyContext,
+/** What a move comes to as far as the state alone tells. Its effect is on `state.moves`, which it replaces. */
+export function decideMove(
+  state: ClusterState,
+  epochMs: number,
   configuration: ClusterConfiguration,
   resource: string,
   to: string | null,
@@ -106,7 +108,7 @@ function decideMove(
   const first = placed.primitive.id as string;
   const known = configuration.nodes.map((node) => node.name as string);
   if (to !== null && !known.includes(to)) return unknownNode(to, known);
-  const activity = activityOf(state, configuration, writer.epochMs).get(first);
+  const activity = activityOf(state, configuration, epochMs).get(first);
   // Of what can be promoted the promotion moves: instances are wherever they can be.
   const isPromotable = placed.clone?.promotion != null;
   const places = (isPromotable ? activity?.promotedOn : activity?.activeOn) ?? [];
