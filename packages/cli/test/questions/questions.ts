@@ -267,6 +267,39 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'beta'],
     ],
   },
+  'looked for on one node alone': {
+    cluster: {
+      nodes: TWO,
+      resources: web,
+      runs: { web: ['alpha'] },
+      constraints: '<rsc_location id="installed" rsc="web" node="alpha" score="0" resource-discovery="exclusive"/>',
+    },
+    asked: [
+      ['why', 'web'],
+      ['why-not', 'web', 'beta'],
+    ],
+  },
+  'too little of what comes first': {
+    cluster: {
+      nodes: { alpha: {}, beta: { state: 'left' } },
+      resources: [
+        clone('db-clone', primitive('db'), { 'clone-min': 2 }),
+        ...['dns-a', 'dns-b'].map((id) => primitive(id, meta(id, { 'target-role': 'Stopped' }))),
+        primitive('mail'),
+        web,
+      ].join(''),
+      runs: { db: ['alpha'] },
+      constraints: `<rsc_order id="db-first" first="db-clone" then="web"/>
+        <rsc_order id="dns-first">
+          <resource_set id="dns" sequential="false" require-all="false"><resource_ref id="dns-a"/><resource_ref id="dns-b"/></resource_set>
+          <resource_set id="after-dns"><resource_ref id="mail"/></resource_set>
+        </rsc_order>`,
+    },
+    asked: [
+      ['why', 'web'],
+      ['why', 'mail'],
+    ],
+  },
   'kept apart': {
     cluster: {
       nodes: { alpha: {}, beta: { state: 'left' } },

@@ -113,6 +113,8 @@ function whyStopped(survey: Survey, member: ResourceAssignment, node: string): r
 function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): readonly Cause[] {
   const [, how, named = '', task] = /^(required|unrunnable) (\S+) (\S+)$/.exec(reason) ?? [];
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(survey, named)];
+  const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
+  if (gate !== undefined) return tooFewBefore(survey, member, gate, isClone !== undefined);
   // That its own stop asks for its start says nothing: something else has made it stop.
   const other = survey.isMeant(named, member.resource) ? forerunner(survey, member) : named || undefined;
   if (other !== undefined) {
@@ -124,6 +126,25 @@ function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): 
   if (reason === 'resource definition change') return [changedParameters(member)];
   if (reason === 'no quorum' || reason === 'quorum freeze') return [withoutQuorum(survey)];
   return reason === '' || reason === 'node availability' || named !== '' ? [] : [plainCause(reasonWords(reason))];
+}
+
+/** That an order asks for some of what comes first, and fewer can run. `id` is that of the order for a clone's instances, else that of a set. */
+function tooFewBefore(survey: Survey, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
+  const name = stripInstance(member.resource);
+  return survey.model.constraints.orders.flatMap((order) => {
+    if (isClone) {
+      if (order.id !== id || 'sets' in order) return [];
+      const wanted = survey.cloneOf(order.first)?.meta['clone-min'] ?? '1';
+      const enough =
+        wanted === '1' ? `an instance of ${order.first} runs` : `${wanted} instances of ${order.first} run`;
+      return [plainCause(`${name} starts only once ${enough} (constraint ${id}), and fewer can`)];
+    }
+    const set = 'sets' in order ? order.sets.find((each) => each.id === id) : undefined;
+    if (!set) return [];
+    const behind = set.resources.flatMap((each) => whyNowhere(survey, each));
+    const words = `${name} starts only after one of ${listed(set.resources)} (constraint ${order.id}), and none of them can start`;
+    return [plainCause(words, { behind })];
+  });
 }
 
 /** That nobody can look yet whether the resource runs somewhere, so that it is not started a second time. */

@@ -1,4 +1,5 @@
 /** What a location constraint has to say about a node, for or against it. */
+import { listed } from '@nyx/foundation';
 import type { LocationConstraint } from '../../model/constraint.ts';
 import type { Condition } from '../../model/rule.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
@@ -24,6 +25,7 @@ const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; a move or 
 
 /** Why the constraint forbids the resource the node. */
 export function forbiddingLocation(survey: Survey, id: string, resource: string, node: string): readonly Cause[] {
+  if (id === 'resource-discovery=exclusive') return notLookedFor(survey, resource, node);
   return constraintsOf(survey, id, resource).flatMap((constraint) => {
     if (!constraint.rules) return constraint.node === node ? [banCause(constraint, node, '')] : [];
     return constraint.rules
@@ -35,6 +37,18 @@ export function forbiddingLocation(survey: Survey, id: string, resource: string,
           : banCause(constraint, node, ` until ${momentWords(end)}`);
       });
   });
+}
+
+/** Where nobody looks for a resource, it may not run. */
+function notLookedFor(survey: Survey, resource: string, node: string): readonly Cause[] {
+  return survey.model.constraints.locations
+    .filter((each) => each.discovery === 'exclusive' && survey.isMeant(each.resource, resource))
+    .map(({ id, resource: named }) => ({
+      ...plainCause(`constraint ${id} allows no other node`),
+      nodes: [node],
+      say: (nodes) =>
+        `constraint ${id} has ${named} looked for on its own nodes alone (discovery is exclusive), so it may not run on ${listed(nodes)}`,
+    }));
 }
 
 /** When a ban with a lifetime ends: its rule names one node and a moment, and nothing else. */
