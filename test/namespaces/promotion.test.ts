@@ -30,7 +30,7 @@ describe.skipIf(!canMakeNodes)('a promotable resource on real nodes', () => {
     const active = await session.activeNode();
     const other = otherThan(session, active);
     expect([await roleOn(session, active), await roleOn(session, other)]).toEqual(['master', 'slave']);
-    expect((await session.nyxctl(other, 'status')).stdout).toContain(`promoted on ${active}, also on ${other}`);
+    expect((await session.nyxctl(other, 'status')).stdout).toContain(`promoted on ${active}, unpromoted on ${other}`);
     const before = (await session.status())?.lastEvent ?? 0;
     const { takeover } = await session.measureTakeover(active);
     expect(takeover).toMatchObject({ ok: true, from: active, to: other });

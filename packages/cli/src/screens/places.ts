@@ -7,7 +7,7 @@ import { listed } from '@nyx/foundation';
 export const isActiveTwice = ({ instances, activeOn }: ResourceStatus): boolean =>
   instances === null && activeOn.length > 1;
 
-/** `on alpha`, `on alpha and beta`, `promoted on alpha, also on beta`; `null` where nothing is known of a place. */
+/** `on alpha`, `on alpha and beta`, `promoted on alpha, unpromoted on beta`; `null` where nothing is known of a place. */
 export function placeWords({ node, instances }: ResourceStatus): string | null {
   if (instances === null || instances.length === 0) return node === null ? null : `on ${node}`;
   const nodesIn = (isPromoted: boolean): readonly string[] => [
@@ -16,5 +16,5 @@ export function placeWords({ node, instances }: ResourceStatus): string | null {
   const promoted = nodesIn(true);
   const others = nodesIn(false).filter((name) => !promoted.includes(name));
   if (promoted.length === 0) return `on ${listed(others)}`;
-  return `promoted on ${listed(promoted)}${others.length === 0 ? '' : `, also on ${listed(others)}`}`;
+  return `promoted on ${listed(promoted)}${others.length === 0 ? '' : `, unpromoted on ${listed(others)}`}`;
 }
