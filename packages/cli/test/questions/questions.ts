@@ -84,6 +84,19 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'beta'],
     ],
   },
+  'failure stops': {
+    cluster: {
+      nodes: TWO,
+      defaults: { 'migration-threshold': '3' },
+      resources: primitive('web', '', 'Dummy', 'on-fail="stop"'),
+      runs: { web: ['alpha'] },
+      failures: [failedAt('alpha')],
+    },
+    asked: [
+      ['why', 'web'],
+      ['why-not', 'web', 'beta'],
+    ],
+  },
   'not managed': {
     cluster: {
       nodes: TWO,

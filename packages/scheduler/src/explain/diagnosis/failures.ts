@@ -78,8 +78,28 @@ export function tooManyFailures(survey: Survey, failure: NodeFailure): Cause {
   };
 }
 
+/** A failure on any node after which the primitive is to stay stopped: that bans it from all of them. */
+function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
+  const [own] = survey.lineage(resource);
+  const stopping = own?.kind === 'primitive' ? own.operations.filter(({ onFail }) => onFail === 'stop') : [];
+  return stopping.flatMap(({ name, intervalMs }) =>
+    survey.model.history
+      .filter((entry) => stripInstance(entry.resource) === own?.id)
+      .filter(({ operations }) =>
+        operations.some((each) => each.operation === name && each.intervalMs === intervalMs && isBad(each)),
+      )
+      .flatMap(({ node }) => failureOn(survey, resource, node) ?? [])
+      .map((failure) => ({
+        ...failureCause(failure),
+        say: () => `${failureWords(failure)}, and on-fail of its ${name} is stop`,
+      })),
+  );
+}
+
 /** The failures that ban the resource: its own, or those of another part of the clone that is banned as a whole. */
 export function failuresBehind(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
+  const stopped = stoppedByFailure(survey, member.resource);
+  if (stopped.length > 0) return together(stopped);
   const own = failureOn(survey, member.resource, node);
   const all = own ? [own] : survey.members(member.top).map(({ resource }) => failureOn(survey, resource, node));
   return together(all.flatMap((failure) => (failure && failure.count > 0 ? [tooManyFailures(survey, failure)] : [])));
