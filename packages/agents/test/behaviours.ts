@@ -185,6 +185,16 @@ const SITE = { configfile: '$BED/nginx.conf' };
 
 const SERVER_ROWS: readonly Behaviour[] = [
   server('a web server', { parameters: SITE, ...WHOLE_LIFE, isShared: true }),
+  server('a file with the process id that an included file names', {
+    parameters: { configfile: '$BED/including.conf' },
+    ...LIFE,
+  }),
+  server('a server from before the cluster that has lost the file with its process id', {
+    parameters: SITE,
+    steps: [sh('/usr/sbin/nginx -c $BED/nginx.conf; until rm $BED/nginx.pid; do sleep 0.02; done'), 'stop'],
+    exitCodes: [0],
+    look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
+  }),
   server('a broken configuration', {
     parameters: { configfile: '$BED/broken.conf' },
     steps: NEVER_THERE,

@@ -34,6 +34,7 @@ events {}\nhttp { access_log off; server { listen 127.0.0.1:8099; } }\n`,
   );
 configuration('nginx');
 configuration('rival');
+writeFileSync(join(directory, 'including.conf'), `include ${directory}/ngin*.conf;\n`);
 configuration('broken', 'nonsense on;');
 mkdirSync(join(directory, 'source'));
 mkdirSync(join(directory, 'target'));
