@@ -18,7 +18,7 @@ it('stand side by side: who takes whom for lost, and where each sees the service
   const there = picture({ seenBy: 'alpha', nodes: nodesWith('beta', 'lost'), resources: [resource('web')] });
   expect(differingBeliefs(here, viewOf(there)).map(({ subject, by }) => [subject, Object.fromEntries(by)])).toEqual([
     ['alpha', { beta: 'lost' }],
-    ['shop', { beta: null, alpha: 'alpha' }],
+    ['shop', { beta: 'unknown', alpha: 'alpha' }],
     ['beta', { alpha: 'lost' }],
   ]);
 });

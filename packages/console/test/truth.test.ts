@@ -26,7 +26,7 @@ it.each<[string, Partial<StatusView>, string, string]>([
   ],
   ['a takeover that is not known yet', { takeoverGaps: null }, 'runs', 'warn'],
   ['a warning', { warnings: [{ code: '', message: '', remedy: '' }] }, 'runs', 'warn'],
-  ['a resource that runs nowhere', { resources: AWAY }, 'down', 'bad'],
+  ['a resource of which nothing is known', { resources: AWAY }, 'down', 'bad'],
   ['a resource that is being started', { resources: [resource('web', { state: 'starting' })] }, 'down', 'busy'],
   ['what people have stopped', { resources: STOPPED, holds: [hold('stop', 'shop')] }, 'stopped', 'warn'],
   ['what stopped by itself', { resources: STOPPED }, 'down', 'bad'],
@@ -37,6 +37,15 @@ it.each<[string, Partial<StatusView>, string, string]>([
   ['no resources', { resources: [] }, 'empty', 'good'],
 ])('%s', (_, change, type, tone) => {
   expect(truthOf(picture(change), [])).toMatchObject({ type, tone });
+});
+
+it('does not say of a service on a silent node that it does not run: the node may be cut off, and serve on', () => {
+  expect(truthOf(picture({ resources: AWAY }), [])).toMatchObject({ type: 'down', isCertain: false });
+  const failed = resource('mail', { group: null, state: 'failed' });
+  expect(truthOf(picture({ resources: [...AWAY, failed] }), [])).toMatchObject({
+    isCertain: true,
+    services: [{ id: 'mail' }],
+  });
 });
 
 it('counts an outage from the last sign of life, and not from an earlier one', () => {

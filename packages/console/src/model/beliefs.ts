@@ -4,14 +4,15 @@ import type { StatusView } from '@nyx/crm/contract';
 
 export interface Belief {
   readonly subject: string;
-  /** By the node that believes it: the state of a node, or where a service runs; `null` for nowhere. */
+  /** By the node that believes it: the state of a node, or where a service runs; `null` for nowhere, `unknown` where it cannot tell. */
   readonly by: ReadonlyMap<string, string | null>;
 }
 
 function beliefsOf({ seenBy, nodes, resources }: StatusView): ReadonlyMap<string, string | null> {
   const states = nodes.filter(({ name }) => name !== seenBy).map(({ name, state }) => [name, state] as const);
   const places = resources.map(
-    ({ id, group, state, node }) => [group ?? id, state === 'started' ? node : null] as const,
+    ({ id, group, state, node }) =>
+      [group ?? id, state === 'started' ? node : state === 'unknown' ? state : null] as const,
   );
   return new Map([...states, ...places]);
 }

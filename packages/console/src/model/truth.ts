@@ -10,6 +10,8 @@ export type Truth =
       readonly tone: 'bad' | 'busy';
       readonly services: readonly Service[];
       readonly sinceMs: number | null;
+      /** False where nothing is known of them: a node that is silent may be cut off, and serve on. */
+      readonly isCertain: boolean;
     }
   | { readonly type: 'apart'; readonly tone: 'warn' | 'bad'; readonly reason: string }
   | { readonly type: 'stopped' | 'unwatched'; readonly tone: 'warn'; readonly services: readonly Service[] }
@@ -40,6 +42,10 @@ export function awaySinceMs(journal: readonly JournalEntry[], services: readonly
 export const isClusterLeftAlone = ({ holds }: StatusView): boolean =>
   holds.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null);
 
+const mayRun = ({ members }: Service): boolean =>
+  members.some(({ state }) => state === 'unknown') &&
+  members.every(({ state }) => state === 'unknown' || state === 'started');
+
 export function truthOf(status: StatusView, journal: readonly JournalEntry[]): Truth {
   const { manager, quorum, nodes } = status;
   const services = servicesOf(status);
@@ -50,7 +56,10 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
   const missing = services.filter(({ state }) => state === 'down' || state === 'changing');
   if (missing.length > 0) {
     const tone = missing.every(({ state }) => state === 'changing') ? 'busy' : 'bad';
-    return { type: 'down', tone, services: missing, sinceMs: awaySinceMs(journal, missing) };
+    const away = missing.filter((service) => !mayRun(service));
+    const isCertain = away.length > 0;
+    const named = isCertain ? away : missing;
+    return { type: 'down', tone, services: named, sinceMs: awaySinceMs(journal, named), isCertain };
   }
   if (isClusterLeftAlone(status)) {
     return { type: 'left-alone', tone: 'warn' };

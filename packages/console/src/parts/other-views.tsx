@@ -35,6 +35,7 @@ export function OtherViews({ status }: { readonly status: StatusView }) {
   const words = (belief: string | null | undefined): string => {
     if (belief === undefined) return '';
     if (belief === null) return t.node.nowhere;
+    if (belief === 'unknown') return t.resourceStates.unknown;
     return (t.nodeStates as Readonly<Record<string, string>>)[belief] ?? belief;
   };
   return (

@@ -16,6 +16,12 @@ import { moment, stopwatch } from '../texts/times.ts';
 
 const LATEST = 3;
 
+function moodOf(truth: Truth): string {
+  const t = texts().truth;
+  if (truth.type === 'down' && !truth.isCertain) return t.uncertain;
+  return ['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? t.held : t[truth.tone];
+}
+
 function Headline({ truth }: { readonly truth: Truth }) {
   const t = texts().truth;
   switch (truth.type) {
@@ -30,6 +36,7 @@ function Headline({ truth }: { readonly truth: Truth }) {
       return <h1>{t.empty}</h1>;
     case 'down': {
       const names = truth.services.map(({ id }) => id);
+      if (!truth.isCertain) return <h1>{t.mayBeDown(names)}</h1>;
       return <h1>{truth.tone === 'busy' ? t.moving(names) : t.down(names)}</h1>;
     }
     case 'runs': {
@@ -68,7 +75,7 @@ function takeoverWords(status: StatusView, services: readonly Service[]): readon
 const CLOCK_TICK_MS = 100;
 
 /** For how long clients have been without the service. */
-function Clock({ sinceMs }: { readonly sinceMs: number }) {
+function Clock({ sinceMs, words }: { readonly sinceMs: number; readonly words: string }) {
   const [begun] = useState(() => ({ awayMs: nodeMs.peek() - sinceMs, atMs: performance.now() }));
   const [, draw] = useState(0);
   useEffect(() => {
@@ -77,7 +84,7 @@ function Clock({ sinceMs }: { readonly sinceMs: number }) {
   }, []);
   return (
     <p class="clock" role="timer">
-      <b>{stopwatch(begun.awayMs + performance.now() - begun.atMs)}</b> {texts().truth.away}
+      <b>{stopwatch(begun.awayMs + performance.now() - begun.atMs)}</b> {words}
     </p>
   );
 }
@@ -93,7 +100,7 @@ function Detail({ status, truth }: { readonly status: StatusView; readonly truth
     );
     return (
       <>
-        {truth.sinceMs === null ? null : <Clock sinceMs={truth.sinceMs} />}
+        {truth.sinceMs === null ? null : <Clock sinceMs={truth.sinceMs} words={truth.isCertain ? t.away : t.unheard} />}
         {(awaited.length > 0 ? awaited : [...reasons].slice(0, 2)).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
@@ -143,7 +150,7 @@ export function ClusterScreen({ status }: { readonly status: StatusView }) {
   return (
     <>
       <section class="verdict" data-tone={truth.tone} aria-live="polite">
-        <p class="mood">{t.truth[['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? 'held' : truth.tone]}</p>
+        <p class="mood">{moodOf(truth)}</p>
         <Headline truth={truth} />
         <Detail status={status} truth={truth} />
         {truth.type === 'apart' || (truth.type === 'down' && !isAlone) ? null : (
