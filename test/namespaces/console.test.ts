@@ -172,6 +172,23 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await isWell(page);
   });
 
+  it('ends the maintenance of one member of a group, and keeps the reasons in its panel up to date', async () => {
+    const session = cluster();
+    const active = await session.activeNode();
+    const page = await visitor.enter(active);
+    await session.nyxctl(active, 'maintenance', 'on', 'res_nginx');
+    await says(page, 'nyx-service is in maintenance');
+    await ask(page, 'resource/res_nginx', 'Look after it again');
+    await confirm(page, 'Look after it again');
+    await isWell(page);
+    const reason = page.getByRole('complementary').getByText('could take it over');
+    await reason.waitFor();
+    await session.nyxctl(active, 'standby', otherThan(session, active));
+    await reason.waitFor({ state: 'detached' });
+    await session.nyxctl(active, 'unstandby', otherThan(session, active));
+    await reason.waitFor();
+  });
+
   it('shows what a change of the configuration would do, makes it, and takes it back', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');

@@ -120,20 +120,22 @@ function ResourceFacts({ status, resource }: ResourceProperties) {
 function ResourceActs({ status, resource }: ResourceProperties) {
   const { id, group, state, node } = resource;
   const service = group ?? id;
-  const isHeldBy = (kind: 'stop' | 'maintenance'): boolean =>
-    status.holds.some((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
+  const holdOf = (kind: 'stop' | 'maintenance') =>
+    status.holds.find((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
+  // A maintenance is ended by the name that it was begun with.
+  const leftAlone = holdOf('maintenance')?.resource ?? null;
   const elsewhere = status.nodes.filter((each) => each.state === 'online' && each.name !== node);
   const hasFailed = status.failures.some((failure) => failure.resource === id);
   return (
     <div class="acts">
-      {isHeldBy('stop') ? <ActButton act={ACTS.start(service)} /> : null}
+      {holdOf('stop') ? <ActButton act={ACTS.start(service)} /> : null}
       {state === 'started'
         ? elsewhere.map(({ name }) => <ActButton key={name} act={ACTS.move(service, name)} />)
         : null}
       {state === 'started' ? <ActButton act={ACTS.restart(id)} /> : null}
       {hasFailed ? <ActButton act={ACTS.cleanup(id)} /> : null}
-      <ActButton act={ACTS.maintenance(!isHeldBy('maintenance'), service, 'resources')} />
-      {isHeldBy('stop') ? null : <ActButton act={ACTS.stop(service)} />}
+      <ActButton act={ACTS.maintenance(leftAlone === null, leftAlone ?? service, 'resources')} />
+      {holdOf('stop') ? null : <ActButton act={ACTS.stop(service)} />}
     </div>
   );
 }
@@ -143,12 +145,15 @@ function ResourcePanel({ status, name }: { readonly status: StatusView; readonly
   const resource = status.resources.find(({ id }) => id === name);
   if (!resource) return null;
   const words = [t.resourceStates[resource.state], resource.node].filter((word) => word !== null);
+  // With each of these the reasons may be others, and are asked for anew.
+  const { configuration, nodes, failures } = status;
+  const circumstances = [...words, configuration.version, failures.length, ...nodes.map(({ state }) => state)];
   return (
     <>
       <p class="muted">{words.join(', ')}</p>
       <section>
         <h3>{t.resource.why}</h3>
-        <Why key={`${resource.id} ${resource.node}`} resource={resource.id} />
+        <Why key={circumstances.join()} resource={resource.id} />
       </section>
       <ResourceFacts status={status} resource={resource} />
       <ResourceActs status={status} resource={resource} />
