@@ -189,6 +189,22 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await reason.waitFor();
   });
 
+  it('promises no takeover from a node that nothing can isolate', async () => {
+    const session = cluster();
+    const active = await session.activeNode();
+    const undo = await change(session, (document) =>
+      document.replace(new RegExp(`(power-${active}: .* ip: )\\S+`), '$1/run/nobody'),
+    );
+    const page = await visitor.enter(active);
+    await page.locator('.verdict').getByText('nobody takes over').waitFor();
+    await goTo(page, '#/try');
+    await page.getByRole('row', { name: `${active} dies nyx-service stops` }).waitFor();
+    await page.getByRole('button', { name: `${active} dies` }).click();
+    await page.locator('.trial').getByText(`cannot switch ${active} off`).waitFor();
+    await undo();
+    await page.getByRole('row', { name: `${active} dies back after a break` }).waitFor();
+  });
+
   it('shows what a change of the configuration would do, makes it, and takes it back', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');

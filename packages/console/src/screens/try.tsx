@@ -38,6 +38,18 @@ const lostBy = ({ differences }: WhatIfAnswer): readonly string[] =>
     .filter(({ before, after }) => before.startsWith('on ') && !after.startsWith('on '))
     .map(({ resource }) => resource);
 
+type Gap = NonNullable<StatusView['takeoverGaps']>[number];
+
+/** Why nobody would take over although the plan has it so: a plan takes for granted that fence devices work. */
+function gapOf({ takeoverGaps }: StatusView, assume: string, answers: Answers): Gap | undefined {
+  const answer = answers.get(assume);
+  if (answer === undefined || answer instanceof ApiRefusal) return undefined;
+  const lost = lostBy(answer);
+  return takeoverGaps?.find(
+    ({ node, resources }) => deathOf(node) === assume && resources.some((resource) => !lost.includes(resource)),
+  );
+}
+
 type Answers = ReadonlyMap<string, WhatIfAnswer | ApiRefusal>;
 
 /** The answers as they come, one question after the other: planning costs the cluster time. */
@@ -65,13 +77,14 @@ function useAnswers(questions: readonly Question[], version: number): Answers {
 interface RowProperties {
   readonly title: string;
   readonly answer: WhatIfAnswer | ApiRefusal | undefined;
+  readonly gap: Gap | undefined;
   readonly isChosen: boolean;
   readonly choose: () => void;
 }
 
-function Row({ title, answer, isChosen, choose }: RowProperties) {
+function Row({ title, answer, gap, isChosen, choose }: RowProperties) {
   const t = texts().try;
-  const lost = answer === undefined || answer instanceof ApiRefusal ? [] : lostBy(answer);
+  const lost = answer === undefined || answer instanceof ApiRefusal ? [] : (gap?.resources ?? lostBy(answer));
   const words = (): string => {
     if (answer === undefined) return '';
     if (answer instanceof ApiRefusal) return answer.message;
@@ -134,7 +147,8 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
   const answers = useAnswers(questions, status.configuration.version);
   const [chosen, setChosen] = useState('');
   const answer = answers.get(chosen);
-  const drawn = answer === undefined || answer instanceof ApiRefusal ? null : answer;
+  const gap = gapOf(status, chosen, answers);
+  const drawn = gap || answer === undefined || answer instanceof ApiRefusal ? null : answer;
   const toggle = (assume: string): void => setChosen(chosen === assume ? '' : assume);
   const footOf = (node: string) =>
     questions.some(({ assume }) => assume === deathOf(node)) ? (
@@ -163,6 +177,7 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
                   key={assume}
                   title={title}
                   answer={answers.get(assume)}
+                  gap={gapOf(status, assume, answers)}
                   isChosen={chosen === assume}
                   choose={() => toggle(assume)}
                 />
@@ -170,7 +185,15 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
             </tbody>
           </table>
         </section>
-        {drawn === null ? <p class="muted">{t.choose}</p> : <Answer answer={drawn} />}
+        {drawn !== null ? (
+          <Answer answer={drawn} />
+        ) : gap ? (
+          <p class="refusal" role="status">
+            {texts().truth.nobodyTakesOver(gap.node, `${gap.why}.`)}
+          </p>
+        ) : (
+          <p class="muted">{t.choose}</p>
+        )}
       </div>
     </>
   );
