@@ -2,6 +2,7 @@
  * `pnpm gen:pictures`: runs a cluster in the lab, lets its active node die, and takes the pictures of the console that the documentation shows: each
  * screen in both colours, on a desk and on a phone beside it.
  */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
@@ -9,6 +10,7 @@ import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { withOwnLab } from '../lab/ownership.ts';
+import { findProgram } from '../lab/packages.ts';
 import { goTo, untilWhole, Visitor } from './visitor.ts';
 
 const DIRECTORY = fileURLToPath(new URL('../../docs/console/', import.meta.url));
@@ -125,6 +127,9 @@ async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void>
   await take(easel, japanese, 'japanese', at('#/health', '.curve'));
   for (const page of japanese) await page.close();
   const orphans = await enter(active);
+  const knowsAddresses = "performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/addresses'))";
+  for (const page of orphans)
+    await waitFor('the addresses of the other node', DEADLINE_MS, () => page.evaluate<boolean>(knowsAddresses));
   // Without power control the outage lasts, and can be looked at.
   await session.lab.request({ command: 'fencing', works: false });
   await session.lab.kill(active);
@@ -137,6 +142,10 @@ async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void>
   });
 }
 
+// The browser would draw empty boxes, and say nothing.
+const fontList = findProgram('fc-list');
+if (fontList === null || execFileSync(fontList, [':lang=ja']).length === 0)
+  throw new Error('there is no Japanese font: apt install fonts-ipafont-gothic');
 await buildConsole();
 mkdirSync(DIRECTORY, { recursive: true });
 await withOwnLab('pictures', async (directory) => {
