@@ -189,6 +189,15 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await reason.waitFor();
   });
 
+  it('draws the death of the active node, also where the first questions get lost', async () => {
+    const active = await cluster().activeNode();
+    const page = await visitor.enter(active);
+    await page.route(/\/api\/v1\/what-if$/, (route) => route.abort(), { times: 2 });
+    await goTo(page, '#/try');
+    await page.getByRole('button', { name: `${active} dies` }).click();
+    await page.locator('.answer').getByText(`move res_nginx from ${active}`).waitFor();
+  });
+
   it('promises no takeover from a node that nothing can isolate', async () => {
     const session = cluster();
     const active = await session.activeNode();

@@ -12,8 +12,19 @@ interface Question {
   readonly assume: string;
 }
 
-const ask = (assume: string, signal: AbortSignal): Promise<WhatIfAnswer> =>
-  post('what-if', { assume: [assume] }, signal);
+const RETRY_MS = 1000;
+
+/** Asks until the node answers: a phone that changes its network loses what is under way. */
+async function ask(assume: string, signal: AbortSignal): Promise<WhatIfAnswer> {
+  for (;;) {
+    try {
+      return await post<WhatIfAnswer>('what-if', { assume: [assume] }, signal);
+    } catch (error) {
+      if (!(error instanceof ApiRefusal) || error.status !== 0) throw error;
+    }
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  }
+}
 
 const deathOf = (node: string): string => `node ${node} lost`;
 
