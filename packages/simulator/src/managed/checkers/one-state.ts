@@ -56,11 +56,12 @@ export class ARingHasOneState implements ManagedChecker {
   }
 
   /** Messages on their way make a difference for a moment: it counts where nobody has moved since the last look. */
-  #judge(hosts: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
-    if (hosts.some(({ name }) => this.#before.get(name) !== marks.get(name))) return;
-    // Without a majority, managers that have begun anew wait, each with what its disk has.
-    if (!hosts.some(({ manager }) => ['member', 'in-charge'].includes(manager?.core.status().manager.state ?? '')))
-      return;
+  #judge(all: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
+    if (all.some(({ name }) => this.#before.get(name) !== marks.get(name))) return;
+    // Without a majority, managers that have begun anew wait, each with what its disk has: beside live ones too, if that is later.
+    const live = all.filter(takesPart);
+    if (live.length === 0) return;
+    const hosts = live.some(({ manager }) => manager?.core.status().quorum.quorate) ? all : live;
     this.evaluations++;
     if (new Set(hosts.map(({ name }) => marks.get(name))).size === 1) return this.#compare(hosts);
     const words = hosts.map((host) => `${host.name} has ${marks.get(host.name)}`);
@@ -81,6 +82,9 @@ export class ARingHasOneState implements ManagedChecker {
     }
   }
 }
+
+const takesPart = ({ manager }: ManagedHost): boolean =>
+  ['member', 'in-charge'].includes(manager?.core.status().manager.state ?? '');
 
 function differingPart(one: Readonly<ClusterState>, other: Readonly<ClusterState>): string | null {
   const parts = Object.keys(one) as (keyof ClusterState)[];
