@@ -81,6 +81,15 @@ describe('commands', () => {
     expect(cluster.ask('node-2', leave).refusal?.message).toContain('would run nowhere without the vote of node-2');
   });
 
+  it('so is one of two leaves at the same moment, of which each alone leaves votes enough', () => {
+    const cluster = Scene.started({ nodeCount: 3 });
+    const requests = ['node-2', 'node-3'].map((node) => cluster.submit(node, { type: 'leave', stopServices: false }));
+    cluster.runFor(10_000);
+    const refusals = requests.flatMap(({ answer }) => (answer && 'refusal' in answer ? [answer.refusal.message] : []));
+    expect(refusals).toEqual([expect.stringContaining('would run nowhere without the vote of')]);
+    expect(cluster.placeOf('web')).not.toBeNull();
+  });
+
   it('move ends and leaves nothing behind', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });

@@ -1,25 +1,46 @@
 /**
  * Keeps two commands that were given at the same moment, on two nodes, from emptying the cluster: each was weighed before it was sent
- * (`submissions.ts`), and knew nothing of the other. No plan is made here, so it only sees that no node at all would be left.
+ * (`submissions.ts`), and knew nothing of the other. No plan is made here, so it only sees that no node at all would be left, or too few votes.
  */
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { activityOf } from '../planning/activity.ts';
 import { counts } from '../state/cluster-state.ts';
+import { isMajority, votersOf } from '../sync/primary-component.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
 /** Why the nodes `names` may not be emptied unasked, or `null`; `how` says by what. A standby that is not in force yet counts. */
 export function lastNodeRefusal(
-  { state, writer, standing }: ApplyContext,
+  context: ApplyContext,
   configuration: ClusterConfiguration,
   names: readonly string[],
   how: string,
 ): Refusal | null {
+  const { state } = context;
   const { attributes } = state.proposals.at(-1) ?? state;
   const isAnyLeft = state.nodes.some(
     ({ name, condition, leaving }) =>
       condition === 'member' && !leaving && !attributes[name]?.standby && !names.includes(name),
   );
-  if (isAnyLeft || standing !== 'primary') return null;
+  return isAnyLeft ? null : endOfServices(context, configuration, how);
+}
+
+/** Why the sender may not take its vote away unasked while others are leaving, or `null`. */
+export function lastVoteRefusal(context: ApplyContext, configuration: ClusterConfiguration): Refusal | null {
+  const { state, sender } = context;
+  if (configuration.quorum.twoNode || configuration.defaults.withoutQuorum !== 'stop') return null;
+  const others = state.nodes.filter((node) => counts(node) && node.name !== sender);
+  const staying = others.filter(({ leaving }) => !leaving).map(({ name }) => name);
+  if (staying.length === others.length || isMajority(votersOf(configuration), staying)) return null;
+  return endOfServices(context, configuration, `without the vote of ${sender}`);
+}
+
+/** The refusal that names everything that is managed and runs, or `null` where there is no such thing. */
+function endOfServices(
+  { state, writer, standing }: ApplyContext,
+  configuration: ClusterConfiguration,
+  how: string,
+): Refusal | null {
+  if (standing !== 'primary') return null;
   const present = state.nodes.filter(counts).map(({ name }) => name);
   const ended = [...activityOf(state, configuration, writer.epochMs).values()]
     .filter(({ instances }) =>

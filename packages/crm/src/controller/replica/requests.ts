@@ -16,7 +16,7 @@ import { isMajority, votersOf } from '../sync/primary-component.ts';
 import { NOT_FOUNDED, standingRefusal } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';
-import { lastNodeRefusal } from './last-node.ts';
+import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
 import { lookAnew } from './operations.ts';
 import { awaitedNodes, isolatedByWord } from './presence.ts';
@@ -278,7 +278,8 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
 /** Why the sender may not leave unless it is told to stop the services, or `null`. */
 const whyStay = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
   othersRestart(context.state, context.sender, context.writer.epochMs) ??
-  lastNodeRefusal(context, configuration, [context.sender], `without ${context.sender}`);
+  lastNodeRefusal(context, configuration, [context.sender], `without ${context.sender}`) ??
+  lastVoteRefusal(context, configuration);
 
 function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutcome {
   const node = findNode(state, sender);
