@@ -51,6 +51,14 @@ describe('fencing', () => {
     expect(cluster.warnings('node-2')).toContain('NYX_CLUSTER_NO_FENCE_DEVICE');
   });
 
+  it('is warned of beforehand where a node has no device, also one that runs nothing', () => {
+    const cluster = Scene.started({ document: document().replace(/ {2}power-2: .*\n/, '') });
+    cluster.expectService('node-1');
+    expect(cluster.core('node-1').status().warnings).toMatchObject([
+      { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: expect.stringContaining('nothing can switch node-2 off') },
+    ]);
+  });
+
   it('waits as long as its device is told to, and the peer reckons with that', () => {
     const patient = document().replaceAll('action: off }', 'action: off, delay: 10s }');
     const cluster = Scene.started({ document: patient, devicesTell: false });

@@ -1,7 +1,7 @@
 /** What people should settle, each with the command that settles it. */
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import { primitiveOf, unfencingDevices } from '../../configuration/index.ts';
+import { devicesFor, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
 import { awaitedNodes } from '../replica/presence.ts';
@@ -23,6 +23,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...networkWarnings(input),
     ...alertWarnings(input),
     ...fencingWarnings(input),
+    ...missingDeviceWarnings(input),
     ...unfencingWarnings(input),
     ...configurationWarnings(input),
     ...linkWarnings(input, (message) => warning('NYX_CLUSTER_LINKS_DIFFER', message)),
@@ -148,6 +149,22 @@ function fencingWarnings(input: StatusInput): Warning[] {
     }
   }
   return warnings;
+}
+
+/** Also of a node that runs nothing: its death would hold up a replicated disk, and every start. Of one that is lost, its isolation tells. */
+function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[] {
+  if (!configuration?.fencing.enabled || configuration.watchdog?.selfFencing || configuration.nodes.length < 2)
+    return [];
+  return state.nodes
+    .filter(({ name }) => !state.fencing.some(({ target }) => target === name))
+    .filter((node) => counts(node) && devicesFor(configuration, node.name).length === 0)
+    .map(({ name }) =>
+      warning(
+        'NYX_CLUSTER_NO_FENCE_DEVICE',
+        `nothing can switch ${name} off: if it dies, the others wait for a person`,
+        `Add a device, such as: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+      ),
+    );
 }
 
 /** A device often dies with its host: then no repair of it helps, and a person must say what it cannot. */
