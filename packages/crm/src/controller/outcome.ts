@@ -19,7 +19,10 @@ export function outcomeSince(
   now: Whereabouts,
 ): Omit<CommandOutcome, 'settled'> {
   const moved = [
-    ...[...now.of].flatMap(([resource, place]) => moveOf(resource, before.of.get(resource), place) ?? []),
+    ...[...now.of].flatMap(([resource, place]) => {
+      const isPromotable = primitiveOf(now.configuration, resource)?.clone?.promotion != null;
+      return moveOf(resource, before.of.get(resource), place, isPromotable) ?? [];
+    }),
     ...removedFrom(before.configuration, now.configuration).flatMap((placed) => {
       const { id } = placed.primitive;
       const from = before.of.get(id)?.running ?? [];
@@ -42,11 +45,11 @@ export function outcomeSince(
 }
 
 /**
- * Of what is promoted before or now the promotion is what moves: its instances are wherever they can be. What ran on a node that was out of
+ * Of what can be promoted, and is before or now, the promotion is what moves: its instances are wherever they can be. What ran on a node that was out of
  * reach has moved once it runs elsewhere.
  */
-function moveOf(resource: string, before: Whereabout | undefined, now: Whereabout): Move | null {
-  const isPromotion = (before?.promoted.length ?? 0) + now.promoted.length > 0;
+function moveOf(resource: string, before: Whereabout | undefined, now: Whereabout, isPromotable: boolean): Move | null {
+  const isPromotion = isPromotable && (before?.promoted.length ?? 0) + now.promoted.length > 0;
   const of = (place: Whereabout | undefined): string | null =>
     place ? (inWords(isPromotion ? place.promoted : place.running) ?? inWords(place.outOfReach)) : null;
   const [from, to] = [of(before), of(now)];

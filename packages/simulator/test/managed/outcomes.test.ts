@@ -48,6 +48,15 @@ describe('the outcome of a command', () => {
     });
   });
 
+  it('does not miss the promotion of what is a plain clone from now on', () => {
+    const promotable = withMore(
+      [CACHE.replace('clone:', 'promotable:')],
+      ['{ locate: promoted cache, prefer: node-1 }'],
+    );
+    const cluster = Scene.started({ document: promotable });
+    expect(outcomeOf(cluster, configure(withMore([CACHE]))).moved).toEqual([]);
+  });
+
   it.each<[string, readonly ClusterCommand[]]>([
     ['is cleaned up', [CLEANUP]],
     ['is cleaned up twice, before it was probed', [CLEANUP, CLEANUP]],
