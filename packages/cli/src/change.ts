@@ -118,17 +118,32 @@ function tellOutcome(
   terminal.print(dim(`Next: ${program} ${next}`));
 }
 
+/** The resource of that name, or the members of the group. */
+const resourcesNamed = async (context: CommandContext, name: string) =>
+  (await context.api().status()).resources.filter(({ id, group }) => id === name || group === name);
+
 /** Where the resource and whatever is in it are now, as far as the outcome does not tell. */
 async function stateLines(context: CommandContext, about: string, outcome: Outcome): Promise<readonly string[]> {
-  const { resources } = await context.api().status();
   const told = toldIn(outcome);
-  const named = resources.filter(({ id, group }) => (id === about || group === about) && !told.has(id));
+  const named = (await resourcesNamed(context, about)).filter(({ id }) => !told.has(id));
   const width = widest(named.map(({ id }) => id));
   return named.flatMap((resource) => {
     const isWell = resource.state === 'started';
     const words = isWell ? `runs ${placeWords(resource)}` : `${resource.state}: ${printable(resource.why)}`;
     return hangingText(`  ${resource.id.padEnd(width)}  `, words, context.terminal.columns);
   });
+}
+
+/** A command that is to have `about` run answers for all of it, also for what was blocked before. */
+async function withOwnBlocked(
+  context: CommandContext,
+  about: string,
+  outcome: Outcome | null,
+): Promise<Outcome | null> {
+  if (!outcome?.blocked.some(({ wasBefore }) => wasBefore)) return outcome;
+  const own = (await resourcesNamed(context, about)).map(({ id }) => id);
+  const blocked = outcome.blocked.map((each) => (own.includes(each.resource) ? { ...each, wasBefore: false } : each));
+  return { ...outcome, blocked };
 }
 
 /** Carries a change out and tells what came of it. */
@@ -146,14 +161,15 @@ export async function carryOutChange(
   } finally {
     await progress?.end();
   }
-  const code = exitCodeOfOutcome(answer.outcome, change.stopsOnPurpose ?? false);
-  const { about } = change;
-  const { outcome } = answer;
+  const { about, stopsOnPurpose = false } = change;
+  const outcome =
+    about === undefined || stopsOnPurpose ? answer.outcome : await withOwnBlocked(context, about, answer.outcome);
+  const code = exitCodeOfOutcome(outcome, stopsOnPurpose);
   const next = code === EXIT.done ? change.next : 'status';
   if (options.has('json')) context.terminal.print(JSON.stringify(answer, null, 2));
   else {
     const state = about !== undefined && outcome?.settled ? await stateLines(context, about, outcome) : [];
-    tellOutcome(context, answer, { next, state }, performance.now() - startMs);
+    tellOutcome(context, { ...answer, outcome }, { next, state }, performance.now() - startMs);
   }
   return code;
 }

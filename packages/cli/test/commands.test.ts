@@ -120,6 +120,14 @@ describe('a change', () => {
     expect(await bed.ask('cleanup', 'res_ip')).toMatchObject({ code: 1 });
   });
 
+  it('fails where what it was to start is blocked as before', async () => {
+    const blocked = { resource: 'res_ip', why: 'It has failed too often.', wasBefore: true };
+    bed.service.outcome = { ...NOTHING, blocked: [blocked] };
+    expect(await bed.ask('start', 'res_ip')).toMatchObject({ code: 1, stdout: expect.stringContaining(blocked.why) });
+    expect(await bed.ask('start', 'res_filesystem')).toMatchObject({ code: 0 });
+    expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 0 });
+  });
+
   it('names what it has stopped for good, promoted and restarted', async () => {
     const [here, there] = ['nyx-primary', 'nyx-secondary'];
     const move = { from: here, to: there, isPromotion: false, isRemoved: false };
