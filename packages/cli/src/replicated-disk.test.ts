@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRunByCluster, replicationAddresses } from './commands/replicate.ts';
+import { isRunByCluster, replicationAddresses, requireService } from './commands/replicate.ts';
 import { type DiskHost, prepareCopy } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
@@ -208,6 +208,8 @@ resources:
   expect(isRunByCluster(document, 'new')).toBe(false);
   expect(() => isRunByCluster(document, 'store')).toThrow('another resource store');
   expect(() => isRunByCluster(document, 'mail')).toThrow('another resource mail-files');
+  expect(() => requireService(document, 'store')).not.toThrow();
+  expect(() => requireService(document, 'stroe')).toThrow('has no resource stroe');
 });
 
 test('settings that a person has changed stay, and the command may be repeated', async () => {

@@ -4,7 +4,13 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { type DocumentEdit, editDocument, readConfiguration, replicatedDisks } from '@nyx/crm/configuration';
+import {
+  type DocumentEdit,
+  editDocument,
+  placedPrimitives,
+  readConfiguration,
+  replicatedDisks,
+} from '@nyx/crm/configuration';
 import { assert, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
@@ -74,6 +80,19 @@ export function isRunByCluster(document: string, name: string): boolean {
   return false;
 }
 
+/** Throws where the cluster has nothing of that name: better now than after the disk was written to. */
+export function requireService(document: string, service: string): void {
+  const read = readConfiguration(document, 'the configuration in force');
+  assert(read.ok, 'the configuration in force is without a mistake');
+  const names = placedPrimitives(read.configuration).flatMap(({ primitive, group, clone }) => [
+    primitive.id,
+    group,
+    clone?.id,
+  ]);
+  if (!names.some((name) => name === service))
+    throw new UsageError(`The cluster has no resource ${service}.`, 'See their names with: nyxctl status');
+}
+
 /** The disk as a resource that is promoted on one node, and its file system there. `service` runs where that is mounted. */
 function entriesFor(name: string, device: string, directory: string, service: string | null): readonly DocumentEdit[] {
   const files = `${name}-files`;
@@ -123,6 +142,8 @@ export const replicate: Command = {
     const { seenBy } = await context.api().status();
     const addresses = replicationAddresses(document, options.value('link') ?? '0');
     const isInUse = isRunByCluster(document, name);
+    const service = options.value('for');
+    if (service !== null) requireService(document, service);
     const host = hostOf(context);
     await mkdir(directory, { recursive: true });
     // Where there is no such unit, nothing else brings the disk up.
@@ -140,7 +161,7 @@ export const replicate: Command = {
       terminal.print(`Both hosts have their copies, and ${name} is in the configuration.`);
       return EXIT.done;
     }
-    const edits = entriesFor(name, copy.device, directory, options.value('for'));
+    const edits = entriesFor(name, copy.device, directory, service);
     return submitDraft(context, options, {
       document: editDocument(document, edits),
       origin: 'nyxctl replicate',
