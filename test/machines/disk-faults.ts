@@ -350,6 +350,53 @@ async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMa
   await eventually('the other disk catches up', () => isComplete(other));
 }
 
+/** The round of `docs/installation.md`: a host in standby takes the package, though its copy rests. */
+async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  await ask(holder, `standby ${other.name}`);
+  await eventually('a disk on standby gets nothing any more', () => isDisk(holder, 'ro:Primary/Unknown'));
+  const upgrade = 'apt-get install --yes --reinstall ./nyx_*.deb';
+  const refused = await holder.run(upgrade);
+  report('the machine with the only current copy is not upgraded', refused.stderr.includes('not fully replicated'));
+  const { status, stderr } = await other.run(upgrade);
+  report('the one in standby is', status === 0, status === 0 ? '' : stderr);
+  await ask(other, `unstandby ${other.name}`);
+  await catchesUp(other, holder);
+}
+
+/** A person writes to the other copy while replication is cut, and DRBD is told not to choose between the two. */
+async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const parted = async () => (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
+  await cut(holder, ...REPLICATION);
+  await write(holder, 'while the copies were apart');
+  await eventually('the other copy misses its peer', () => isDisk(other, 'ro:Secondary/Unknown'));
+  await ask(holder, 'maintenance on data');
+  for (const machine of [holder, other]) await machine.must('drbdadm net-options --after-sb-1pri=disconnect data');
+  await other.must(`set -e
+    drbdsetup disk-options 0 --fencing=dont-care
+    drbdsetup primary 0 --force
+    dd if=/dev/urandom of=/dev/drbd0 bs=64K seek=1024 count=4 oflag=direct
+    drbdsetup secondary 0`);
+  await ask(holder, 'maintenance off data');
+  await mend(holder);
+  await eventually('the status says that the copies have parted, and what each would lose', async () => {
+    const { message = '' } = (await parted()) ?? {};
+    return (
+      message.includes(`${other.name} has changed 256 KiB alone`) &&
+      new RegExp(`${holder.name} has changed [1-9]\\d* KiB alone`).test(message)
+    );
+  });
+  await takesOver(holder, 'the service goes on');
+  const [, givingUp = '', keeping = ''] =
+    /: (drbdadm .+)\. On the other one: (.+)$/.exec((await parted())?.remedy ?? '') ?? [];
+  await other.must(givingUp);
+  // It fails where this side is connecting already.
+  await holder.run(keeping);
+  await eventually('the commands of the status bring the copies together', () => isComplete(other));
+  for (const machine of [holder, other]) await machine.must('drbdadm adjust data');
+  await agrees(holder, other);
+  await takesOver(holder, 'the service stayed where it was');
+}
+
 /** The end of `docs/first-hour.md`. Its `doctor` is typed on hosts in namespaces: these machines it takes for overloaded. */
 async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
   const { status, stdout, stderr } = await other.run(
@@ -364,6 +411,8 @@ export interface Fault {
   strike(holder: VirtualMachine, other: VirtualMachine): Promise<void>;
   /** Whether people are told of an outage; `null` where that depends on how long a move or a freeze takes. */
   readonly outage: boolean | null;
+  /** The fault itself promotes the second copy, by hand. */
+  readonly promotesBoth?: true;
 }
 
 /** By the names with which a run may choose some of them. */
@@ -383,5 +432,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   cut: { strike: cutIsDecided, outage: null },
   'half-copy': { strike: halfCopyIsNoRedundancy, outage: false },
   standby: { strike: standbyMoves, outage: null },
+  upgrade: { strike: standbyIsUpgraded, outage: false },
+  'split-brain': { strike: splitBrainIsMended, outage: false, promotesBoth: true },
   'older-data': { strike: olderDataWait, outage: true },
 };

@@ -112,12 +112,13 @@ async function isOver([machine]: Pair, told: number, outage: Fault['outage']): P
   );
 }
 
-async function undergo(machines: Pair, name: string, { strike, outage }: Fault): Promise<void> {
+async function undergo(machines: Pair, name: string, { strike, outage, promotesBoth }: Fault): Promise<void> {
   process.stdout.write(`--    ${name}\n`);
   const told = chat.length;
   const pair = await holderFirst(machines);
   const fault = name === 'idle-cut' ? strike(...pair) : whileWriting(pair, name, () => strike(...pair));
-  report('both were never seen active', !(await areBothActive(machines, fault)));
+  if (promotesBoth) await fault;
+  else report('both were never seen active', !(await areBothActive(machines, fault)));
   await isOver(machines, told, outage);
 }
 
