@@ -7,7 +7,7 @@
  * than a recovery. A failed start or stop counts so much that the node may not run the resource again before the failure is forgotten.
  */
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
-import type { ResourceAgent } from '../model/resource.ts';
+import type { OperationModel, ResourceAgent } from '../model/resource.ts';
 import { addScores, INFINITY } from '../model/score.ts';
 import { changesResource, judgeResult } from './result.ts';
 
@@ -34,8 +34,8 @@ export interface RecordingRules {
   readonly startFailureIsFatal: boolean;
   /** Whether the resource is managed. Nobody was asked to keep an unmanaged one alive, so its failures do not count. */
   readonly managed: boolean;
-  /** The intervals of the monitors whose failure no stop makes good: it stays on record until it is forgotten. */
-  readonly lastingIntervalsMs?: readonly number[];
+  /** The resource's operations. No stop makes good the failure of a monitor with `on-fail` stop or standby: it stays on record until it is forgotten. */
+  readonly operations?: readonly OperationModel[];
 }
 
 /** `known` with the operation's result as the latest of its resource there, and its failure counted. */
@@ -71,7 +71,7 @@ const isOf = (
 function withRecord(
   history: readonly ResourceHistory[],
   ended: EndedOperation,
-  { callId, nowMs, lastingIntervalsMs = [] }: RecordingRules,
+  { callId, nowMs, operations: configured = [] }: RecordingRules,
 ): readonly ResourceHistory[] {
   const { id, node, resource, agent, ...outcome } = ended;
   const record: OperationRecord = {
@@ -84,13 +84,17 @@ function withRecord(
   const entry = history[index];
   if (!entry) return [...history, { node, resource, ...(agent === null ? {} : { agent }), operations: [record] }];
   const isLasting = (each: OperationRecord): boolean =>
-    ended.operation === 'stop' && lastingIntervalsMs.includes(each.intervalMs) && judgeResult(each) === 'failed';
+    ended.operation === 'stop' && judgeResult(each) === 'failed' && outlivesStop(configured, each.intervalMs);
   const before = entry.operations.map((each) =>
     isLasting(each) ? { ...each, id: `${resource}${KEPT_FAILURE}` } : each,
   );
   const operations = [...before.filter((each) => !isReplaced(each, ended)), record];
   return history.with(index, { ...entry, operations });
 }
+
+const outlivesStop = (configured: readonly OperationModel[], intervalMs: number): boolean =>
+  intervalMs > 0 &&
+  configured.some((each) => each.intervalMs === intervalMs && (each.onFail === 'stop' || each.onFail === 'standby'));
 
 const KEPT_FAILURE = '_last_failure_0';
 

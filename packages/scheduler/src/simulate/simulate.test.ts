@@ -2,7 +2,7 @@
  * Injections and the application of plans, on a group of three on two nodes.
  */
 import { expect, it } from 'vitest';
-import { MEMBERS, serviceOn, twoNodes } from '../../test/models.ts';
+import { dummy, MEMBERS, serviceOn, twoNodes } from '../../test/models.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { schedule } from '../schedule.ts';
 import { applyPlan } from './apply-plan.ts';
@@ -69,4 +69,12 @@ it('counts an injected failure and plans the recovery', () => {
   ]);
   expect(failed.failCounts).toMatchObject([{ resource: 'res_nginx', count: 1 }]);
   expect(schedule(failed).summary).toMatchObject([{ verb: 'Recover', resource: 'res_nginx' }]);
+});
+
+it('keeps stopped what has failed where its monitor asks for that', () => {
+  const operations = [{ name: 'monitor', intervalMs: 2000, onFail: 'stop' }] as const;
+  const model = after(twoNodes({ resources: [{ ...dummy('web'), operations }] }));
+  const [node = ''] = activeOn(model);
+  const failure = { resource: 'web', operation: 'monitor', intervalMs: 2000, node, exitCode: 7 };
+  expect(activeOn(after(after(inject(model, [{ kind: 'operation', ...failure }]))))).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { type EndedOperation, type FailureSelection, forgetFailures, recordResul
 import { judgeResult } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
+import { findPrimitive } from './model-names.ts';
 
 /** The model with the operation's result as the latest of its resource there, and its failure counted. */
 export const endOperation = (model: ClusterModel, ended: EndedOperation): ClusterModel =>
@@ -13,6 +14,7 @@ export const endOperation = (model: ClusterModel, ended: EndedOperation): Cluste
     callId: nextCallId(model),
     startFailureIsFatal: model.options.startFailureIsFatal,
     managed: true,
+    operations: findPrimitive(model, ended.resource)?.primitive.operations ?? [],
   });
 
 /** One more than the latest call on any node, so that what is recorded now is later than all before. */

@@ -57,12 +57,6 @@ export function operationModels(
   return [...names.map((name) => single([name, singles[name]])), probe, ...monitors];
 }
 
-/** The intervals of the monitors whose `on-fail` holds beyond the stop that follows their failure. */
-export const lastingIntervalsMs = (configuration: ClusterConfiguration, placed: PlacedPrimitive): readonly number[] =>
-  operationModels(configuration, placed, null)
-    .filter(({ intervalMs, onFail }) => intervalMs > 0 && (onFail === 'stop' || onFail === 'standby'))
-    .map(({ intervalMs }) => intervalMs);
-
 /** The agent's plain monitors; deeper checks cost more and are run where they are asked for. */
 function advisedMonitors(advertised: AgentAdvice | null, hasRoles: boolean): readonly MonitorSettings[] {
   const plain = (advertised?.operations ?? []).filter(({ name, depth }) => name === 'monitor' && depth === 0);
