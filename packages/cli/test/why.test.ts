@@ -70,6 +70,14 @@ describe('a live cluster', () => {
     }
   });
 
+  it('promises no takeover from a node that cannot be isolated at present', async () => {
+    const why = 'power-primary cannot switch nyx-primary off at present';
+    bed.service.show({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why }] });
+    const { stdout } = await bed.ask('what-if', 'node', 'nyx-primary', 'lost');
+    bed.service.show({ takeoverGaps: [] });
+    expect(stdout.replace(/\s+/g, ' ')).toContain(`nyx-service would not be taken over: ${why}.`);
+  });
+
   it('tells since when a resource is where it is, and what began that', async () => {
     const lost = bed.service.append('node-lost', 'nyx-secondary stopped answering');
     const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was isolated', { cause: lost.seq });

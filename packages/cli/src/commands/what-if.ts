@@ -2,25 +2,26 @@
  * `what-if`: what would follow if something were different. A live cluster is asked through its API; a file is planned
  * from here, by the same code, and needs no daemon.
  */
-import type { WhatIfAnswer } from '@nyx/crm/contract';
-import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import { listed, printable } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
+import { hangingText } from '../screens/text.ts';
 
 /** Assumptions may be quoted one by one, or written in a row with `and` between. */
 const assumptionsIn = (given: readonly string[]): readonly string[] =>
   (given.some((word) => word.includes(' ')) ? given : [given.join(' ')]).flatMap((text) => text.split(/\s+and\s+/));
 
-async function ask(
-  context: CommandContext,
-  options: GivenOptions,
-  assumptions: readonly string[],
-): Promise<WhatIfAnswer> {
-  const model = await modelOfFile(options, context.terminal);
-  if (model === null) return context.api().whatIf(assumptions);
-  const { whatIf: whatIfHere } = await import('@nyx/scheduler');
-  return whatIfHere(model, assumptions);
+/** A plan takes it for granted that a lost node can be isolated. Where the live cluster knows better, that is said. */
+async function tellGap(context: CommandContext, assumptions: readonly string[]): Promise<void> {
+  const [, node] = /^node (\S+) lost$/.exec(assumptions.join(' and ')) ?? [];
+  if (node === undefined) return;
+  const gap = (await context.api().status()).takeoverGaps?.find((each) => each.node === node);
+  if (!gap) return;
+  const { terminal } = context;
+  const words = `As things are, ${listed(gap.resources)} would not be taken over: ${printable(gap.why)}.`;
+  for (const line of hangingText('', words, terminal.columns)) terminal.print(terminal.styles.warn(line));
 }
 
 export const whatIfCommand: Command = {
@@ -41,10 +42,19 @@ export const whatIfCommand: Command = {
     'nyxctl what-if "remove constraint prefer-a" --cib cib.xml',
   ],
   async run(context, given, options) {
-    const answer = await ask(context, options, assumptionsIn(given));
     const { terminal } = context;
-    if (options.has('json')) terminal.print(JSON.stringify(answer, null, 2));
-    else for (const line of whatIfLines(answer, terminal)) terminal.print(line);
+    const assumptions = assumptionsIn(given);
+    const model = await modelOfFile(options, terminal);
+    const answer =
+      model === null
+        ? await context.api().whatIf(assumptions)
+        : (await import('@nyx/scheduler')).whatIf(model, assumptions);
+    if (options.has('json')) {
+      terminal.print(JSON.stringify(answer, null, 2));
+      return EXIT.done;
+    }
+    for (const line of whatIfLines(answer, terminal)) terminal.print(line);
+    if (model === null) await tellGap(context, assumptions);
     return EXIT.done;
   },
 };
