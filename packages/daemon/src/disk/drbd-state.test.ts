@@ -27,6 +27,20 @@ test('a copy that is brought up to date, with the numbers of events that DRBD 8.
   ]);
 });
 
+test('a copy of DRBD 9 that lacks its quorum, with times and paths, is not one that fencing holds up', () => {
+  const lines = [
+    'resource name:r0 role:Secondary suspended:quorum force-io-failures:no may_promote:no promotion_score:0',
+    'connection name:r0 peer-node-id:1 conn-name:beta connection:Connecting role:Unknown',
+    'device name:r0 volume:0 minor:0 backing_dev:/dev/sdb disk:Outdated client:no open:no quorum:no',
+    'peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Off peer-disk:DUnknown peer-client:no out-of-sync:64',
+    'path name:r0 peer-node-id:1 conn-name:beta local:ipv4:10.77.1.1:7788 peer:ipv4:10.77.1.2:7788 established:no',
+  ];
+  const text = lines.map((line) => `2026-01-02T03:04:05.000006+00:00 exists ${line}`).join('\n');
+  expect(parseDrbdState(state(text))).toEqual([
+    { name: 'r0', disk: 'Outdated', connection: 'Connecting', donePercent: null, differingKib: 64 },
+  ]);
+});
+
 test('a resource is as good as the worst of its volumes and connections', () => {
   const [copy] = parseDrbdState(
     state(`exists resource name:r0 role:Primary
