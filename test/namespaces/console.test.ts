@@ -143,6 +143,21 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(visitor.complaints).toEqual([]);
   });
 
+  it.each(LOOKS)('has no barrier where people sign in, look closer and confirm: %s', async (_, options) => {
+    const [node = ''] = cluster().nodes;
+    const calm = { ...options, reducedMotion: 'reduce' } as const;
+    const door = await visitor.open(await visitor.browse(calm), node);
+    await door.getByLabel('Password').waitFor();
+    expect(await visitor.barriersOf(door)).toEqual([]);
+    const page = await visitor.enter(node, calm);
+    await goTo(page, '#/cluster/resource/res_nginx');
+    await page.getByRole('complementary').getByText('Agent').waitFor();
+    expect(await visitor.barriersOf(page)).toEqual([]);
+    await ask(page, 'resource/res_nginx', 'Stop');
+    await page.locator('dialog .consequences', { hasText: 'stop res_nginx' }).waitFor();
+    expect(await visitor.barriersOf(page)).toEqual([]);
+  });
+
   it('stops and starts a service, and moves it off a node and back', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
