@@ -356,7 +356,8 @@ async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine):
   await eventually('a disk on standby gets nothing any more', () => isDisk(holder, 'ro:Primary/Unknown'));
   const upgrade = 'apt-get install --yes --reinstall ./nyx_*.deb';
   const refused = await holder.run(upgrade);
-  report('the machine with the only current copy is not upgraded', refused.stderr.includes('not fully replicated'));
+  // apt runs the package's scripts on a terminal of its own, and passes on all that they say as output.
+  report('the machine with the only current copy is not upgraded', refused.stdout.includes('not fully replicated'));
   const { status, stderr } = await other.run(upgrade);
   report('the one in standby is', status === 0, status === 0 ? '' : stderr);
   await ask(other, `unstandby ${other.name}`);
