@@ -196,12 +196,13 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await ask(page, 'resource/res_nginx', 'Look after it again');
     await confirm(page, 'Look after it again');
     await isWell(page);
-    const reason = page.getByRole('complementary').getByText('could take it over');
-    await reason.waitFor();
-    await session.nyxctl(active, 'standby', otherThan(session, active));
-    await reason.waitFor({ state: 'detached' });
-    await session.nyxctl(active, 'unstandby', otherThan(session, active));
-    await reason.waitFor();
+    const idle = otherThan(session, active);
+    const heirIs = (heir: string) => page.getByRole('complementary').getByText(`${heir} could take it over`).waitFor();
+    await heirIs(idle);
+    await session.nyxctl(active, 'standby', idle);
+    await heirIs('no other node');
+    await session.nyxctl(active, 'unstandby', idle);
+    await heirIs(idle);
   });
 
   it('draws the death of the active node, also where the first questions get lost', async () => {
