@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, vi } from 'vitest';
 import type { BringUpOptions } from '../lab/bring-up.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { DEADLINE_MS } from '../lab/deadline.ts';
@@ -31,6 +31,10 @@ export function useCluster(
     const directory = new LabDirectory(join(parent, 'lab'));
     session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds, owned: true, ...options });
     await untilReady(session);
+  });
+  // A cut that a failed test has left would fail those after it, and hide which one found something.
+  afterEach(async ({ task }) => {
+    if (task.result?.state === 'fail') await session?.lab.heal();
   });
   afterAll(async () => {
     await session?.end();

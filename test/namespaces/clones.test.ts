@@ -59,7 +59,11 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
       oneWay: false,
     });
     const second = await untilAddressed(session, first);
-    expect([await attribute(session, first, 'pingd'), await attribute(session, second, 'pingd')]).toEqual(['0', '1']);
+    // The node may find by itself that nobody answers it, and give the address up before the agent has looked.
+    await waitFor('the attribute of each node', DEADLINE_MS, async () => {
+      const values = [await attribute(session, first, 'pingd'), await attribute(session, second, 'pingd')];
+      return values.join() === '0,1';
+    });
     expect(await page(SERVICE_ADDRESS)).toBe(second);
     await session.lab.heal();
     await waitFor(
