@@ -38,7 +38,12 @@ export async function buildConsole(directory = join(PACKAGE, 'dist'), metafilePa
   const [script = '', output] =
     Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint?.endsWith('main.tsx')) ?? [];
   const font = readdirSync(assets).find((name) => name.endsWith('.woff2')) ?? '';
+  // The browser would learn of them only from the script, and ask for them a round trip later.
+  const preloads = (output?.imports ?? [])
+    .filter(({ kind }) => kind === 'import-statement')
+    .map(({ path }) => `  <link rel="modulepreload" href="/assets/${basename(path)}" />\n  `);
   const page = readFileSync(join(PACKAGE, 'index.html'), 'utf8')
+    .replace('</head>', `${preloads.join('')}</head>`)
     .replace('main.js', `assets/${basename(script)}`)
     .replace('main.css', `assets/${basename(output?.cssBundle ?? '')}`)
     .replace('font.woff2', `assets/${font}`);

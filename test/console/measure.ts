@@ -13,15 +13,30 @@ import { withOwnLab } from '../lab/ownership.ts';
 import { untilWhole, Visitor } from './visitor.ts';
 
 const SLOWER = 4;
+const LOADS = 7;
+/** By then the page has loaded all that it loads unasked. */
+const LOADED_MS = 3000;
 const PAGES = 50;
 const WATCHED_S = 40;
 
-/** What the page loads, compressed as it travels, and when the sentence stands there. */
+/** Notes by the page's own clock when the frame with the sentence has been drawn. Asking from outside would take the time that is measured. */
+const STOPWATCH = `window.usable = new Promise((resolve) => {
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector('.verdict h1')) return;
+    observer.disconnect();
+    requestAnimationFrame(() => setTimeout(() => resolve(performance.now())));
+  }).observe(document, { childList: true, subtree: true });
+})`;
+
+/** What the page loads with nothing in the cache, compressed as it travels, and when the sentence stands there. */
 async function firstLoad(
   visitor: Visitor,
   node: string,
 ): Promise<{ readonly bytes: number; readonly usableMs: number }> {
   const page = await visitor.enter(node);
+  const url = page.url();
+  await page.goto('about:blank');
+  await page.addInitScript(STOPWATCH);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Network.enable');
   await devtools.send('Network.setCacheDisabled', { cacheDisabled: true });
@@ -30,13 +45,21 @@ async function firstLoad(
   devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
     bytes += encodedDataLength;
   });
-  const beganMs = performance.now();
-  await page.reload({ waitUntil: 'commit' });
-  await page.locator('.verdict h1').waitFor();
-  const usableMs = performance.now() - beganMs;
-  await page.waitForTimeout(1000);
+  await page.goto(url, { waitUntil: 'commit' });
+  await delay(LOADED_MS);
+  const usableMs = await page.evaluate<number>('usable');
   await page.context().close();
   return { bytes, usableMs };
+}
+
+/** The most bytes of some first loads, and their times from the shortest to the longest. */
+async function firstLoads(visitor: Visitor, node: string) {
+  const loads = [];
+  for (let turn = 0; turn < LOADS; turn++) loads.push(await firstLoad(visitor, node));
+  return {
+    bytes: Math.max(...loads.map(({ bytes }) => bytes)),
+    usableMs: loads.map(({ usableMs }) => Math.round(usableMs)).toSorted((a, b) => a - b),
+  };
 }
 
 const shows = (page: Page, node: string): Promise<number> =>
@@ -113,7 +136,7 @@ await withOwnLab('console', async (directory) => {
   const visitor = await Visitor.begin(session);
   try {
     await untilWhole(session);
-    const load = await firstLoad(visitor, session.nodes[0] ?? '');
+    const load = await firstLoads(visitor, session.nodes[0] ?? '');
     const active = await session.activeNode();
     const idle = session.nodes.find((name) => name !== active) ?? '';
     const percent = { alone: await processorUse(session, idle), withPages: await useWithPages(session, visitor, idle) };

@@ -258,6 +258,26 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(changed);
   });
 
+  it('keeps a draft while other screens are looked at, and says when somebody else has changed what it began from', async () => {
+    const session = cluster();
+    const page = await visitor.enter(session.nodes[0] ?? '');
+    await openScreen(page, 'configuration');
+    await page.locator('.cm-content').focus();
+    await page.keyboard.press('Control+Home');
+    await page.keyboard.insertText('# half a thought\n');
+    await openScreen(page, 'stories');
+    await openScreen(page, 'configuration');
+    await page.locator('.cm-line', { hasText: '# half a thought' }).waitFor();
+    await page.locator('.follows').getByText('Nothing that runs is touched').waitFor();
+
+    const undo = await change(session, (document) =>
+      document.replace('resources:\n', '$&  other: { agent: "ocf:heartbeat:Dummy" }\n'),
+    );
+    await page.locator('.follows').getByText('It lacks what has been changed since').waitFor();
+    await page.locator('.follows li', { hasText: 'stop other' }).waitFor();
+    await undo();
+  });
+
   it('offers the agents of the node in the editor, and then their parameters', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await goTo(page, '#/configuration');

@@ -21,9 +21,6 @@ import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 export interface Editor {
-  /** What is in force, against which the draft is shown. */
-  readonly original: string;
-  text(): string;
   replace(text: string): void;
   /** Shows mistakes where they are. */
   mark(problems: readonly ConfigurationProblem[]): void;
@@ -145,8 +142,6 @@ export function openEditor(parent: HTMLElement, original: string, text: string, 
   view.scrollDOM.tabIndex = 0;
   tell(text);
   return {
-    original,
-    text: () => view.state.doc.toString(),
     replace: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),
     mark: (problems) =>
       view.dispatch(

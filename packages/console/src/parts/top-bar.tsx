@@ -61,7 +61,7 @@ function Own() {
 
 const Seen = ({ node }: { readonly node: string }) => (
   <p class="seen">
-    {texts().page.seenBy(node)}, <time>{secondsOf(new Date(seenMs.value).toISOString())}</time>
+    {texts().page.seenBy(node)}, <time>{secondsOf(seenMs.value)}</time>
   </p>
 );
 

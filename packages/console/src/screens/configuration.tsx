@@ -4,6 +4,7 @@
  */
 import type { ConfigurationInForce } from '@nyx/api/client';
 import type { ConfigurationEdition, ConfigurationPlan, EditionWithDocument, StatusView } from '@nyx/crm/contract';
+import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { Card, CardRow } from '../parts/card.tsx';
@@ -15,6 +16,26 @@ import { moment } from '../texts/times.ts';
 /** So long after the last key the draft is looked at. */
 const PAUSE_MS = 500;
 const ORIGIN = 'the console';
+
+interface Draft {
+  readonly text: string;
+  /** The version from which it was begun. */
+  readonly base: number;
+  /** The user who writes it. */
+  readonly by: string | undefined;
+}
+
+/** What is written and not in force. It stays while other screens are looked at, and while its writer signs in anew. */
+const kept = signal<Draft | null>(null);
+const ownDraft = (): Draft | null => (kept.value?.by === session.value?.name ? kept.value : null);
+
+function keep(text: string, { document, version }: ConfigurationInForce): void {
+  kept.value = text === document ? null : { text, base: ownDraft()?.base ?? version, by: session.value?.name };
+}
+
+addEventListener('beforeunload', (event) => {
+  if (ownDraft() !== null) event.preventDefault();
+});
 
 function Consequences({ plan }: { readonly plan: ConfigurationPlan }) {
   const t = texts().configuration;
@@ -84,12 +105,15 @@ function Versions({ current, take }: { readonly current: number; readonly take: 
   );
 }
 
-/** What the cluster says of the draft, once nobody has typed for a moment; `null` until then. */
-function usePlan(draft: string, isChanged: boolean): ConfigurationPlan | ApiRefusal | null {
+/** What the cluster says of the draft, once nobody has typed for a moment; `null` until then. Asked anew after whatever happens in the cluster. */
+function usePlan(
+  draft: string | undefined,
+  { configuration, lastEvent }: StatusView,
+): ConfigurationPlan | ApiRefusal | null {
   const [plan, setPlan] = useState<ConfigurationPlan | ApiRefusal | null>(null);
+  useEffect(() => setPlan(null), [draft, configuration.version]);
   useEffect(() => {
-    setPlan(null);
-    if (!isChanged) return;
+    if (draft === undefined) return;
     const own = new AbortController();
     const timer = setTimeout(() => {
       post<ConfigurationPlan>('configuration/plan', { document: draft, origin: ORIGIN }, own.signal).then(
@@ -103,34 +127,41 @@ function usePlan(draft: string, isChanged: boolean): ConfigurationPlan | ApiRefu
       clearTimeout(timer);
       own.abort();
     };
-  }, [draft, isChanged]);
+  }, [draft, configuration.version, lastEvent]);
   return plan;
 }
 
 interface FollowsProperties {
-  readonly draft: string;
-  readonly isChanged: boolean;
+  readonly draft: Draft | null;
+  /** The version in force. */
+  readonly version: number | undefined;
   readonly plan: ConfigurationPlan | ApiRefusal | null;
   readonly revert: () => void;
 }
 
 /** What the draft would do, and the way to have it done. */
-function Follows({ draft, isChanged, plan, revert }: FollowsProperties) {
+function Follows({ draft, version, plan, revert }: FollowsProperties) {
   const t = texts().configuration;
   const [refused, setRefused] = useState<ApiRefusal | null>(null);
-  useEffect(() => setRefused(null), [draft]);
+  useEffect(() => setRefused(null), [draft?.text, version]);
+  const isChanged = draft !== null;
   const usable = plan !== null && !(plan instanceof ApiRefusal) && plan.check.valid && !plan.refusal ? plan : null;
   const apply = async (): Promise<void> => {
-    if (!usable) return;
-    await send('PUT', 'configuration', { document: draft, origin: ORIGIN, base: usable.version }).catch((error) => {
-      if (error instanceof ApiRefusal) setRefused(error);
-    });
+    if (!usable || !draft) return;
+    await send('PUT', 'configuration', { document: draft.text, origin: ORIGIN, base: usable.version }).catch(
+      (error) => {
+        if (error instanceof ApiRefusal) setRefused(error);
+      },
+    );
   };
   const said = refused ?? (plan instanceof ApiRefusal ? plan : null);
   return (
     <section class="follows" aria-live="polite">
       <h2>{t.consequences}</h2>
       {isChanged ? null : <p class="muted">{t.noChange}</p>}
+      {isChanged && version !== undefined && draft.base !== version ? (
+        <p class="refusal">{t.overtaken(draft.base)}</p>
+      ) : null}
       {isChanged && plan === null ? <p class="muted">{texts().page.loading}</p> : null}
       {said === null ? null : (
         <p class="refusal">
@@ -165,25 +196,23 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   const place = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | null>(null);
   const [inForce, setInForce] = useState<ConfigurationInForce | null>(null);
-  const [draft, setDraft] = useState('');
+  const draft = ownDraft();
   const { version, author } = status.configuration;
-  const isChanged = inForce !== null && draft !== inForce.document;
-  const plan = usePlan(draft, isChanged);
+  const plan = usePlan(draft?.text, status);
   useEffect(() => {
     get<ConfigurationInForce>('configuration').then(setInForce, () => {});
   }, [version]);
   useEffect(() => {
     if (!inForce || !place.current) return;
     // A draft stays while others bring another version into force; it is then shown against that one.
-    const text = editor.current?.text() ?? '';
-    const isTouched = editor.current !== null && text !== editor.current.original;
-    const own = openEditor(place.current, inForce.document, isTouched ? text : inForce.document, setDraft);
+    const text = ownDraft()?.text ?? inForce.document;
+    const own = openEditor(place.current, inForce.document, text, (written) => keep(written, inForce));
     editor.current = own;
     return () => own.close();
   }, [inForce]);
   useEffect(() => {
     editor.current?.mark(plan === null || plan instanceof ApiRefusal ? [] : plan.check.problems);
-  }, [plan]);
+  }, [plan, inForce]);
   return (
     <>
       <header class="screen-head">
@@ -197,7 +226,7 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
         </div>
         <Follows
           draft={draft}
-          isChanged={isChanged}
+          version={inForce?.version}
           plan={plan}
           revert={() => editor.current?.replace(inForce?.document ?? '')}
         />

@@ -4,6 +4,8 @@ import type { Act } from '../model/acts.ts';
 const list = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+
 export const english = {
   screens: { cluster: 'Cluster', stories: 'Stories', try: 'Try', configuration: 'Configuration', health: 'Health' },
   page: {
@@ -22,6 +24,8 @@ export const english = {
     failed: 'That did not work.',
   },
   units: { second: 's', minute: 'min', hour: 'h', day: 'd' },
+  date: (year: number | null, month: number, day: number) =>
+    `${MONTHS[month - 1]} ${day}${year === null ? '' : `, ${year}`}`,
   old: {
     title: (node: string, seconds: number) => `${node} has not answered for ${seconds} s.`,
     detail: 'This is how it was then. Ask another node:',
@@ -202,6 +206,8 @@ export const english = {
     noChange: 'This is what is in force.',
     nothing: 'Nothing that runs is touched.',
     apply: 'Put in force',
+    overtaken: (base: number) =>
+      `This draft was begun at version ${base}. It lacks what has been changed since, and would take that back.`,
     revert: 'Back to what is in force',
     versions: 'Versions',
     versionLine: (version: number) => `Version ${version}`,

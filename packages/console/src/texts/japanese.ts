@@ -22,6 +22,7 @@ export const japanese: Wording = {
     failed: '実行できませんでした。',
   },
   units: { second: '秒', minute: '分', hour: '時間', day: '日' },
+  date: (year, month, day) => `${year === null ? '' : `${year}年`}${month}月${day}日`,
   old: {
     title: (node, seconds) => `${node} から ${seconds} 秒間応答がありません。`,
     detail: '表示は最後に応答があった時点のものです。ほかのノードで確認してください:',
@@ -203,6 +204,8 @@ export const japanese: Wording = {
     noChange: '現在有効な設定です。',
     nothing: '稼働中のものには影響しません。',
     apply: '適用する',
+    overtaken: (base) =>
+      `この下書きはバージョン ${base} をもとにしています。その後の変更は含まれておらず、適用すると元に戻ります。`,
     revert: '現在の設定に戻す',
     versions: 'バージョン',
     versionLine: (version) => `バージョン ${version}`,

@@ -1,5 +1,9 @@
-/** Moments and durations as people read them. */
-import { language, texts } from './index.ts';
+/**
+ * Moments and durations as people read them, in the browser's time zone.
+ *
+ * Not by `Intl`: its first use loads tables for which a phone needs a tenth of a second, and the first screen would wait for that.
+ */
+import { texts } from './index.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -18,20 +22,29 @@ export function duration(ms: number): string {
 /** A stopwatch: `0:03.4`. */
 export function stopwatch(ms: number): string {
   const tenths = Math.max(0, Math.floor(ms / 100));
-  return `${Math.floor(tenths / 600)}:${String(Math.floor((tenths % 600) / 10)).padStart(2, '0')}.${tenths % 10}`;
+  return `${Math.floor(tenths / 600)}:${twoDigits(Math.floor((tenths % 600) / 10))}.${tenths % 10}`;
 }
+
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
+
+const minutesOf = (date: Date): string => `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`;
 
 /** The time of day, with the date where that is not today. */
 export function moment(at: string | number, nowMs: number): string {
   const date = new Date(at);
-  const time = date.toLocaleTimeString(language.value, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
-  if (date.toDateString() === new Date(nowMs).toDateString()) return time;
-  const isThisYear = date.getFullYear() === new Date(nowMs).getFullYear();
-  const year = isThisYear ? {} : ({ year: 'numeric' } as const);
-  return `${date.toLocaleDateString(language.value, { day: 'numeric', month: 'short', ...year })}, ${time}`;
+  const time = minutesOf(date);
+  const now = new Date(nowMs);
+  const [year, month, day] = [date.getFullYear(), date.getMonth() + 1, date.getDate()];
+  const isThisYear = year === now.getFullYear();
+  if (isThisYear && month === now.getMonth() + 1 && day === now.getDate()) return time;
+  return `${texts().date(isThisYear ? null : year, month, day)}, ${time}`;
 }
 
-export const secondsOf = (at: string): string => new Date(at).toLocaleTimeString(language.value, { hourCycle: 'h23' });
+/** The time of day to the second: `03:07:09`. */
+export function secondsOf(at: string | number): string {
+  const date = new Date(at);
+  return `${minutesOf(date)}:${twoDigits(date.getSeconds())}`;
+}
 
 /** `0.4 ms`; nothing where there is none. */
 export const roundTripWords = (us: number | null): string => (us === null ? '' : `${(us / 1000).toFixed(1)} ms`);
