@@ -51,7 +51,7 @@ describe('the metrics', () => {
     for (const family of body.trimEnd().split(/^(?=# HELP)/m)) {
       const [help = '', type = '', ...lines] = family.trimEnd().split('\n');
       const name = help.split(' ')[2] ?? '';
-      expect(type).toMatch(new RegExp(`^# TYPE ${name} (gauge|counter)$`));
+      expect(type).toMatch(new RegExp(`^# TYPE ${name} (gauge|counter|untyped)$`));
       for (const line of lines)
         expect(line).toMatch(
           new RegExp(`^${name}(\\{[a-z_]+="[^"]*"(,[a-z_]+="[^"]*")*\\})? (NaN|[+-]Inf|-?[0-9.e-]+)$`),
@@ -63,10 +63,7 @@ describe('the metrics', () => {
     for (const status of [healthyStatus(), failedResourceStatus(), failoverStatus(), managerDownStatus()]) {
       service.show(status);
       const { body } = await app.inject('/metrics');
-      // A name that others have given is kept as it is.
-      const given = /^(status 3|ha_cluster_pacemaker_fail_count .* "_count" suffix)$/;
-      const complaints = promtool(['check', 'metrics'], body).split('\n');
-      expect(complaints.filter((line) => line !== '' && !given.test(line))).toEqual([]);
+      expect(promtool(['check', 'metrics'], body)).toBe('');
     }
   });
 

@@ -113,7 +113,8 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
     gauge(name('config_last_change'), 'When the configuration last changed, in Unix time.', changedMs / 1000),
     family(
       name('fail_count'),
-      'gauge',
+      // The name is given, and Prometheus keeps `_count` from gauges. Queries do not know of types.
+      'untyped',
       'Remembered failures of a resource on a node.',
       perNode(({ failCounts }, node) => failCounts[node] ?? 0),
     ),

@@ -15,7 +15,12 @@ const formatValue = (value: number): string =>
   Math.abs(value) === Number.POSITIVE_INFINITY ? `${value > 0 ? '+' : '-'}Inf` : String(value);
 
 /** A family of samples, whose labels must differ. */
-export function family(name: string, type: 'gauge' | 'counter', help: string, samples: readonly Sample[]): string {
+export function family(
+  name: string,
+  type: 'gauge' | 'counter' | 'untyped',
+  help: string,
+  samples: readonly Sample[],
+): string {
   const lines = samples.map(([labels, value]) => `${name}${formatLabels(labels)} ${formatValue(value)}`);
   return [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines].join('\n');
 }
