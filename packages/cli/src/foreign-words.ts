@@ -19,7 +19,7 @@ const OWN_WORDS: ReadonlyMap<string, string> = new Map(
     'resource remove': ['resource delete'],
     'fence add': ['stonith create'],
     'alert add': ['alert create'],
-    recover: ['stonith confirm', 'node clearstate'],
+    recover: ['stonith confirm', 'node clearstate', 'quorum unblock', 'confirm-off'],
     edit: ['configure', 'config edit'],
     'config restore': ['undo'],
     setup: ['init', 'cluster setup', 'cluster init'],

@@ -105,6 +105,15 @@ describe('rehearse', () => {
     ],
     ['it is typed on the node itself', { seenBy: 'nyx-primary' }, 'On nyx-secondary: nyxctl'],
     ['nothing runs', { resources: [] }, 'no service runs'],
+    [
+      'the service is in maintenance',
+      {
+        resources: statuses
+          .healthyStatus()
+          .resources.map((resource) => ({ ...resource, state: 'maintenance' as const, activeOn: [] })),
+      },
+      'during the maintenance',
+    ],
   ])('is refused where %s', async (_, change, words) => {
     bed.service.show({ ...statuses.healthyStatus(), seenBy: 'nyx-secondary', ...change });
     const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);

@@ -54,6 +54,13 @@ const servicesOn = ({ resources }: StatusView, node: string): readonly string[] 
 function chosenNode(status: StatusView, given: string | undefined): string {
   const holders = status.nodes.map(({ name }) => name).filter((name) => servicesOn(status, name).length > 0);
   const [only, ...others] = holders;
+  const leftAlone = status.resources.filter(
+    ({ state, node }) => state === 'maintenance' && (given === undefined ? only === undefined : node === given),
+  );
+  if (leftAlone.length > 0) {
+    const services = listed([...new Set(leftAlone.map(({ id, group }) => group ?? id))]);
+    throw refusal(`nobody would take ${services} over during the maintenance`, 'End it first: nyxctl maintenance off');
+  }
   if (given !== undefined) {
     const isPromoted = status.resources.some(({ instances }) =>
       instances?.some(({ node, role }) => node === given && role === 'Promoted'),

@@ -153,9 +153,13 @@ const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
   donePercent === null || disk === 'UpToDate' ? node : `${node} (${donePercent} %)`;
 
 /** What a death would end now. Nothing is said where nothing is known. */
-function takeoverFact({ takeoverGaps }: StatusView, columns: number, styles: Styles): string[] {
+function takeoverFact({ takeoverGaps, resources: all }: StatusView, columns: number, styles: Styles): string[] {
   if (takeoverGaps === null) return [];
-  if (takeoverGaps.length === 0) return fact('Takeover', 'another node could take over now', columns, styles);
+  if (takeoverGaps.length === 0) {
+    // What runs nowhere would not end with any node, and no takeover would bring it back.
+    const isWhole = all.every(({ state }) => state !== 'blocked' && state !== 'failed');
+    return fact('Takeover', `another node could take over ${isWhole ? 'now' : 'what still runs'}`, columns, styles);
+  }
   return takeoverGaps.flatMap(({ node, resources, why }, index) => {
     const text = `if ${node} fails now, ${listed(resources)} ${resources.length === 1 ? 'stops' : 'stop'}: ${printable(why)}`;
     return fact(index === 0 ? 'Takeover' : '', text, columns, styles, styles.warn);
