@@ -115,13 +115,15 @@ function mayProbe(cluster: Cluster, resource: Resource, node: Node): boolean {
   }
   if (resource.container && !resource.remoteConnection) return false;
   if (resource.removed || resource.known.has(node)) return false;
-  const score = resource.scores.get(node);
-  if (resource.exclusiveDiscovery || topOf(resource).exclusiveDiscovery) {
-    if (score?.probe !== 'exclusive') return false;
-  }
   // On the guest node that a bundle makes only the bundle's own primitive can run.
-  if (score?.probe === 'never' || (node.ofBundle && score?.probe !== 'exclusive')) return false;
-  return true;
+  return isSought(resource, node) && (!node.ofBundle || resource.scores.get(node)?.probe === 'exclusive');
+}
+
+/** Whether the `discovery` of its locations lets anybody look for the resource on the node. */
+export function isSought(resource: Resource, node: Node): boolean {
+  const discovery = resource.scores.get(node)?.probe;
+  const isExclusive = resource.exclusiveDiscovery || topOf(resource).exclusiveDiscovery;
+  return isExclusive ? discovery === 'exclusive' : discovery !== 'never';
 }
 
 /** Whether the guest node does not exist now: its container is known to be stopped, also on the node where it will start. */

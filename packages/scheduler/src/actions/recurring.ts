@@ -8,6 +8,7 @@ import { rankOf } from '../state/meta.ts';
 import { actionsWithKey, clearFlag, has, operationKey } from './action.ts';
 import { ACTION, ORDER } from './flags.ts';
 import { obtainAction, startAction } from './obtain.ts';
+import { isSought } from './probes.ts';
 
 const NEVER_RECURRING = new Set([
   'start',
@@ -128,7 +129,7 @@ export function cancelAction(
   return action;
 }
 
-/** Monitors of role `Stopped` run wherever the resource is not. */
+/** Monitors of role `Stopped` run wherever the resource is not, and is looked for. */
 function addForInactive(cluster: Cluster, resource: Resource, place: Node | null, operation: OperationModel): void {
   if (!resource.unique) return;
   const key = operationKey(resource.id, operation.name, operation.intervalMs);
@@ -139,6 +140,7 @@ function addForInactive(cluster: Cluster, resource: Resource, place: Node | null
       if (optional) cancelForRole(cluster, resource, node, operation, ROLE.stopped);
       continue;
     }
+    if (!optional && !isSought(resource, node)) continue;
     const action = obtainAction(cluster, resource, key, operation.name, node, optional);
     action.expectedExitCode = 7;
     action.role = 'Stopped';

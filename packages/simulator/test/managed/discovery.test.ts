@@ -20,6 +20,17 @@ describe.each([
     expect(cluster.core('node-2').state.history.filter(({ node }) => node === 'node-3')).toEqual([]);
   });
 
+  it('a monitor of what is stopped watches the other nodes alone', () => {
+    const cluster = constrained(
+      `${constraint} }\n  - { ${constraint.replace('service', 'watched')}`,
+      '  watched: { agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 7s, role: Stopped } } }\n',
+    );
+    const { history, settled } = cluster.core('node-1').state;
+    const watching = history.filter(({ operations }) => operations.some(({ intervalMs }) => intervalMs === 7000));
+    expect([settled, watching.length]).toEqual([true, 1]);
+    expect(history.filter(({ node }) => node === 'node-3')).toEqual([]);
+  });
+
   it('the third node can take leave', () => {
     const cluster = constrained(constraint);
     cluster.ask('node-3', { type: 'leave', stopServices: true });
