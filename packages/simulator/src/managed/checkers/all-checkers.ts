@@ -7,6 +7,7 @@ import { LostNodesAreIsolatedFirst } from './isolated-first.ts';
 import { NothingIsLeftBehind } from './left-behind.ts';
 import { MembersStartInOrder } from './members-in-order.ts';
 import { OnlyTheUnreachableAreIsolated } from './needless-isolation.ts';
+import { NothingGoesInCircles } from './no-circles.ts';
 import { WhatIsAcknowledgedIsOnDisk } from './on-disk.ts';
 import { TheJournalOnlyGrows } from './one-journal.ts';
 import { ExclusiveResourcesRunOnce, ResourcesArePromotedOnce } from './one-place.ts';
@@ -21,6 +22,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new LostNodesAreIsolatedFirst(cluster),
   new MembersStartInOrder(cluster),
   new NodesAreIsolatedByOthers(),
+  new NothingGoesInCircles(cluster),
   new NothingIsLeftBehind(),
   new OnlyTheUnreachableAreIsolated(cluster),
   new PeopleAreToldTheTruth(cluster),

@@ -43,6 +43,8 @@ export interface ManagedChecker {
   readonly property: string;
   /** Whoever has nodes go on without others that know more gives this up, and is told so. */
   readonly needsOneHistory?: boolean;
+  /** Whoever has a node isolated for the failure of a resource gives this up. */
+  readonly needsLenience?: boolean;
   /** How often the property was put to the test with something to test. */
   evaluations: number;
   /** A resource has begun to run on a host, or ceased to. */

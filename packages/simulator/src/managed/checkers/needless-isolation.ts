@@ -24,6 +24,7 @@ const asksForIsolation = (
 
 export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   readonly property = 'no node is isolated that can be talked to and has stopped all that it should';
+  readonly needsLenience = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #wanted = new Set<string>();

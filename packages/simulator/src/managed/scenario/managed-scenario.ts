@@ -1,6 +1,7 @@
 /** One seed's managed cluster: its size, its configuration, how its agents and devices behave, and which faults strike it. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DATA, type DocumentTerms, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
+import { RARE_SETTINGS } from '../world/rare-settings.ts';
 
 /** How often each fault strikes, as a weight among the others. */
 export interface ManagedFaultWeights {
@@ -136,11 +137,14 @@ function drawManagedScenario(random: SeededRandom): ManagedScenario {
 }
 
 /** What a named scenario holds fast of what is otherwise drawn. */
-type Narrowed = (drawn: ManagedScenario) => ManagedScenario;
+type Narrowed = (drawn: ManagedScenario, random: SeededRandom) => ManagedScenario;
 
 const withFaults =
-  (...names: readonly (keyof ManagedFaultWeights)[]): Narrowed =>
-  (drawn) => ({ ...drawn, faults: weightsOf((name) => (names.includes(name) ? 3 : 0)) });
+  (...names: readonly (keyof ManagedFaultWeights)[]) =>
+  (drawn: ManagedScenario): ManagedScenario => ({
+    ...drawn,
+    faults: weightsOf((name) => (names.includes(name) ? 3 : 0)),
+  });
 
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
@@ -186,6 +190,14 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     faultPhaseMs: 150_000,
     hasRecoveries: true,
   }),
+  settings: (drawn, random) => ({
+    ...drawn,
+    terms: {
+      ...drawn.terms,
+      settings: RARE_SETTINGS.flatMap((choices) => (random.chance(0.3) ? [random.pick(choices)] : [])),
+    },
+    faults: { ...drawn.faults, crashResource: 6, standby: 0 },
+  }),
   operators: withFaults(
     'standby',
     'unstandby',
@@ -209,5 +221,5 @@ export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 /** Draws a scenario, within the bounds of a named one unless `name` is `null`. */
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
-  return name === null ? drawn : (NAMED[name]?.(drawn) ?? drawn);
+  return name === null ? drawn : (NAMED[name]?.(drawn, random.stream('named')) ?? drawn);
 }

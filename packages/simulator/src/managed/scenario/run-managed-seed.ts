@@ -5,6 +5,7 @@ import { managedCheckers } from '../checkers/all-checkers.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
+import { isolatesForFailures } from '../world/rare-settings.ts';
 import { DrawnBehaviour } from './drawn-behaviour.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
@@ -66,8 +67,10 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     random.stream('world'),
     say,
   );
-  const isWanted = ({ property, needsOneHistory }: ManagedChecker): boolean =>
-    !(needsOneHistory && scenario.hasRecoveries) && !except.some((word) => property.includes(word));
+  const isWanted = ({ property, needsOneHistory, needsLenience }: ManagedChecker): boolean =>
+    !(needsOneHistory && scenario.hasRecoveries) &&
+    !(needsLenience && isolatesForFailures(scenario.terms.settings)) &&
+    !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
   const checkers = [...managedCheckers(cluster), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);

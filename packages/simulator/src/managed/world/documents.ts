@@ -1,4 +1,5 @@
 /** The configuration documents of managed worlds: a service in a group, perhaps on a promotable disk, and a few resources beside it. */
+import type { RareSetting, SettingPlace } from './rare-settings.ts';
 
 /** What a document says, as far as operators change it here. */
 export interface DocumentTerms {
@@ -16,6 +17,7 @@ export interface DocumentTerms {
   readonly fencing: 'devices' | 'disk' | 'unfenced';
   /** What a device does with its node. */
   readonly fenceAction: 'off' | 'reboot';
+  readonly settings?: readonly RareSetting[];
 }
 
 /** The agent of the device that cuts hosts off from the disk which they share, and leaves them running. */
@@ -51,19 +53,34 @@ const isUnmanaged = ({ unmanaged }: DocumentTerms, resource: string): boolean =>
 export const parametersOf = ({ variants }: DocumentTerms, resource: string): Readonly<Record<string, string>> =>
   variants[resource] === undefined ? {} : { variant: String(variants[resource]) };
 
+const settingsAt = ({ settings = [] }: DocumentTerms, place: SettingPlace): readonly string[] =>
+  settings.flatMap((setting) => setting[place] ?? []);
+
+/** The same, to follow other entries of a mapping or a list. */
+const more = (terms: DocumentTerms, place: SettingPlace): string =>
+  settingsAt(terms, place)
+    .map((setting) => `, ${setting}`)
+    .join('');
+
+function operationsOf(terms: DocumentTerms, resource: string): string {
+  if (resource === DATA) return `monitor: { interval: 10s${more(terms, 'its monitor')} }`;
+  const monitor = `{ interval: 10s${more(terms, 'their monitor')} }`;
+  const others = more(terms, 'their other monitors');
+  return `monitor: ${others === '' ? monitor : `[${monitor}${others}]`}${more(terms, 'their operations')}`;
+}
+
 function resourceLine(terms: DocumentTerms, resource: string): string {
   const managed = isUnmanaged(terms, resource) ? ', is-managed: false' : '';
   const live = resource === MIGRATING ? ', live-migration: true' : '';
   const written = parametersOf(terms, resource);
   const parameters = Object.keys(written).length > 0 ? `, parameters: ${JSON.stringify(written)}` : '';
-  const primitive = `agent: "${agentOf(resource)}"${parameters}, operations: { monitor: { interval: 10s } }`;
-  if (resource !== DATA) return `${resource}: { ${primitive}${managed}${live} }`;
-  return `${resource}: { promotable: { notify: true }, primitive: { ${primitive} }${managed} }`;
+  const primitive = `agent: "${agentOf(resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
+  if (resource !== DATA) return `${resource}: { ${primitive}${managed}${live}${more(terms, 'primitives')} }`;
+  return `${resource}: { promotable: { notify: true${more(terms, 'promotable')} }, primitive: { ${primitive} }${managed} }`;
 }
 
 /** The service follows the promoted disk, which may be promoted on any node. */
 const dataConstraints = (nodes: readonly number[], hasService: boolean): readonly string[] => [
-  'constraints:',
   ...nodes.map((id) => `  - { locate: promoted ${DATA}, prefer: ${nameOfNode(id)} }`),
   ...(hasService
     ? [`  - { colocate: ${SERVICE}, with: promoted ${DATA} }`, `  - { order: [promote ${DATA}, ${SERVICE}] }`]
@@ -76,14 +93,19 @@ export function documentOf(terms: DocumentTerms): string {
   const members = SERVICE_MEMBERS.filter((resource) => resources.includes(resource));
   const singles = resources.filter((resource) => !SERVICE_MEMBERS.includes(resource));
   const switches = nodes.map(
-    (id) => `  ${deviceOf(id)}: { agent: fence_lab, targets: [${nameOfNode(id)}], action: ${fenceAction} }`,
+    (id) =>
+      `  ${deviceOf(id)}: { agent: fence_lab, targets: [${nameOfNode(id)}], action: ${fenceAction}${more(terms, 'devices')} }`,
   );
   const reservation = `  reservation: { agent: ${SHARED_DISK}, targets: [${nodes.map(nameOfNode).join(', ')}], unfence: true }`;
   const devices = fencing === 'disk' ? [reservation] : switches;
+  const constraints = [
+    ...(resources.includes(DATA) ? dataConstraints(nodes, members.length > 0) : []),
+    ...settingsAt(terms, 'constraints').map((constraint) => `  - ${constraint}`),
+  ];
   return [
     'cluster: simulated',
     'nodes:',
-    ...nodes.map((id) => `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}] }`),
+    ...nodes.map((id) => `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}]${more(terms, 'nodes')} }`),
     'key: /etc/nyx/cluster.key',
     ...(fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
     'alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" } }',
@@ -91,8 +113,9 @@ export function documentOf(terms: DocumentTerms): string {
     ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),
     ...singles.map((resource) => `  ${resourceLine(terms, resource)}`),
-    ...(resources.includes(DATA) ? dataConstraints(nodes, members.length > 0) : []),
-    `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'} }`,
+    ...(constraints.length > 0 ? ['constraints:', ...constraints] : []),
+    ...settingsAt(terms, 'document'),
+    `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${more(terms, 'defaults')} }`,
     '',
   ].join('\n');
 }

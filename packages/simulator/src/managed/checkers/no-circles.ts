@@ -1,0 +1,41 @@
+/** A plan that asks for what its own result undoes goes round for ever, as fast as the agents can. */
+import type { InputBody, OperationInFlight } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { ManagedChecker } from './checker.ts';
+
+/** Far more than faults and operators ever ask for within the time. */
+const TIMES_MAX = 100;
+const WITHIN_MS = 10_000;
+
+export class NothingGoesInCircles implements ManagedChecker {
+  readonly property = 'no operation is begun over and over';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  /** By what was done where: the ids of the operations since a moment. */
+  readonly #begun = new Map<string, { readonly sinceMs: number; readonly ids: Set<string> }>();
+
+  constructor(cluster: ManagedCluster) {
+    this.#cluster = cluster;
+  }
+
+  onOperation(host: ManagedHost, { operation, resource, operationId }: OperationInFlight): void {
+    this.#count(`${operation} of ${resource} on ${host.name}`, operationId);
+  }
+
+  onStep(host: ManagedHost, input: InputBody): void {
+    if (input.type !== 'recurring-report') return;
+    this.#count(`the recurring monitor of ${input.resource} on ${host.name}`, input.operationId);
+  }
+
+  #count(what: string, operationId: string): void {
+    this.evaluations++;
+    const { nowMs } = this.#cluster.queue;
+    const known = this.#begun.get(what);
+    const begun = known && nowMs - known.sinceMs < WITHIN_MS ? known : { sinceMs: nowMs, ids: new Set<string>() };
+    this.#begun.set(what, begun);
+    if (begun.ids.add(operationId).size > TIMES_MAX)
+      throw new Violation(this.property, `${what} was begun ${begun.ids.size} times within ${WITHIN_MS / 1000} s`);
+  }
+}
