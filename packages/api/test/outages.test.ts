@@ -21,7 +21,7 @@ it('an outage is told with its causes after the journal has dropped it and the m
   expect((await client.outages()).map(({ seq }) => seq)).toEqual([1, 3, 4]);
 });
 
-const back = (seq: number, day: number, awayMs: number): JournalEntry => ({
+const back = (seq: number, day: number, awayMs: number | null): JournalEntry => ({
   seq,
   at: new Date(Date.UTC(2026, 0, day)).toISOString(),
   by: 'beta',
@@ -40,4 +40,15 @@ it.each([
   const short = Array.from({ length: 100 }, (_each, index) => back(index + 2, day, 200));
   const kept = entriesOfOutages(outagesToKeep([[back(1, 1, 60_000)]], short));
   expect([kept.length, kept[0]?.seq === 1]).toEqual([OUTAGES_MAX, isKept]);
+});
+
+it('an outage of all nodes is kept with how the cluster began again, and outlasts those that somebody has timed', () => {
+  const journal: JournalEntry[] = [
+    { ...back(1, 1, 0), kind: 'quorum', data: { fromDisk: true } },
+    { ...back(2, 1, 0), kind: 'node-joined', cause: 1, data: {} },
+    back(3, 1, null),
+    ...Array.from({ length: 100 }, (_each, index) => back(index + 4, 2, 200)),
+  ];
+  const kept = entriesOfOutages(outagesToKeep([], journal));
+  expect(kept.slice(0, 3)).toEqual(journal.slice(0, 3));
 });

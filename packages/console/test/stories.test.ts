@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isPlain, storiesOf } from '../src/model/stories.ts';
+import { reportOf } from '../src/texts/stories.ts';
 import { entry, failover } from './pictures.ts';
 
 it('tell a failover whole, with what it consists of and how long clients were without', () => {
@@ -20,6 +21,32 @@ it('tell a failover whole, with what it consists of and how long clients were wi
 it('begin anew with what nothing led to, the newest first', () => {
   const later = entry(20, 90_000, 'command', { message: 'alpha may run resources again' });
   expect(storiesOf([...failover, later]).map(({ first }) => first.seq)).toEqual([20, 1]);
+});
+
+it('tell of an outage of all nodes by itself, although nobody knows how long it was', () => {
+  const back = entry(22, 31_000, 'service-back', { data: { awayMs: null } });
+  const again = [
+    entry(20, 20_000, 'quorum', { data: { fromDisk: true } }),
+    entry(21, 21_000, 'node-joined', { cause: 20 }),
+    back,
+  ];
+  expect(storiesOf([...failover, ...again])).toMatchObject([
+    { entries: again, isOutage: true, awayMs: null },
+    { entries: failover, isOutage: true, awayMs: 350 },
+  ]);
+  expect(storiesOf([back])).toMatchObject([{ isOutage: true }]);
+});
+
+it('are copied with how long the outage was and what that was spent on, before the steps', () => {
+  expect(storiesOf(failover).map(reportOf).join().split('\n').slice(0, 7)).toEqual([
+    'about 350 ms without the service',
+    '  noticed: 200 ms',
+    '  isolated: 50 ms',
+    '  disk: 30 ms',
+    '  web: 70 ms',
+    '',
+    '2026-12-21T03:00:00.000Z     +0 ms  node-lost 1',
+  ]);
 });
 
 it('hold every entry once, whatever led to what, but for lone notes that nothing is left to do', () => {

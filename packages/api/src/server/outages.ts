@@ -13,11 +13,16 @@ export const OUTAGES_MAX = 40;
 const END_ENTRIES = 40;
 const FORTNIGHT_MS = 14 * 24 * 3_600_000;
 
+const isOfUnknownLength = ({ kind, data }: JournalEntry): boolean => kind === 'service-back' && data.awayMs === null;
+
 /** The story of each outage that is over, the oldest first. */
 function outagesIn(journal: readonly JournalEntry[]): readonly OutageStory[] {
   const storyOf = new Map<number | null, OutageStory>();
+  let beginningSeq: number | null = null;
   return journal.flatMap((entry) => {
-    const story = storyOf.get(entry.cause) ?? [];
+    if (entry.kind === 'quorum' && entry.data.fromDisk === true) beginningSeq = entry.seq;
+    // Where all nodes were gone nobody has written a cause down. The story is how the cluster began again.
+    const story = storyOf.get(entry.cause ?? (isOfUnknownLength(entry) ? beginningSeq : null)) ?? [];
     story.push(entry);
     storyOf.set(entry.seq, story);
     return entry.kind === 'service-back' ? [shortened(story)] : [];
@@ -32,6 +37,9 @@ function shortened(story: OutageStory): OutageStory {
 }
 
 const endMs = (story: OutageStory): number => Date.parse(story.at(-1)?.at ?? '');
+/** One that nobody has timed may have been the longest. */
+const lengthMs = (story: OutageStory): number =>
+  story.some(isOfUnknownLength) ? Number.MAX_SAFE_INTEGER : Number(story.at(-1)?.data.awayMs ?? 0);
 const keyOf = (story: OutageStory): string => `${story.at(-1)?.seq} ${endMs(story)}`;
 
 /** The outages to keep once the journal is this one. Where there are too many, those older than a fortnight give way, and then the shortest. */
@@ -40,7 +48,7 @@ export function outagesToKeep(kept: readonly OutageStory[], journal: readonly Jo
   const all = [...kept, ...outagesIn(journal).filter((story) => !known.has(keyOf(story)))];
   const recentFromMs = Math.max(...all.map(endMs)) - FORTNIGHT_MS;
   const worth = (story: OutageStory): number =>
-    endMs(story) < recentFromMs ? endMs(story) - recentFromMs : Number(story.at(-1)?.data.awayMs ?? 0);
+    endMs(story) < recentFromMs ? endMs(story) - recentFromMs : lengthMs(story);
   return all.toSorted((one, other) => worth(other) - worth(one)).slice(0, OUTAGES_MAX);
 }
 

@@ -20,6 +20,8 @@ export interface Story {
   readonly first: JournalEntry;
   /** The first one included, in their order. */
   readonly entries: readonly JournalEntry[];
+  /** Whether a service came back in it, also where nobody knows after how long. */
+  readonly isOutage: boolean;
   /** For how long clients were without a service, in milliseconds; `null` where they were not, or nobody knows. */
   readonly awayMs: number | null;
   readonly isEstimated: boolean;
@@ -39,6 +41,10 @@ const FOLLOWS_BY_ITSELF: readonly JournalKind[] = [
 ];
 /** So long after the last entry of a story such an entry still belongs to it. */
 const BELONGS_WITHIN_MS = 30_000;
+
+/** That the cluster begins again, after all of its nodes were gone, is an entry of the quorum and no matter of course. */
+const followsByItself = ({ kind, data }: JournalEntry): boolean =>
+  FOLLOWS_BY_ITSELF.includes(kind) && data.fromDisk !== true;
 
 const timeOf = ({ at }: JournalEntry): number => Date.parse(at);
 
@@ -75,6 +81,7 @@ function storyOf(entries: readonly JournalEntry[]): Story | null {
   return {
     first,
     entries,
+    isOutage: back !== undefined,
     awayMs: typeof awayMs === 'number' ? awayMs : null,
     isEstimated: estimated === true,
     parts: partsOf(entries),
@@ -89,7 +96,7 @@ export function storiesOf(journal: readonly JournalEntry[]): readonly Story[] {
     const latest = told.at(-1);
     const isNear = latest !== undefined && timeOf(entry) - timeOf(latest.at(-1) ?? entry) < BELONGS_WITHIN_MS;
     const led = entry.cause === null ? undefined : places.get(entry.cause);
-    const place = led ?? (isNear && FOLLOWS_BY_ITSELF.includes(entry.kind) ? latest : undefined) ?? [];
+    const place = led ?? (isNear && followsByItself(entry) ? latest : undefined) ?? [];
     if (place.length === 0) told.push(place);
     place.push(entry);
     places.set(entry.seq, place);
@@ -97,7 +104,7 @@ export function storiesOf(journal: readonly JournalEntry[]): readonly Story[] {
   return told
     .reverse()
     .flatMap((entries) => storyOf(entries) ?? [])
-    .filter(({ first, entries }) => entries.length > 1 || !FOLLOWS_BY_ITSELF.includes(first.kind));
+    .filter(({ first, entries, isOutage }) => isOutage || entries.length > 1 || !followsByItself(first));
 }
 
 /** The daily work of agents, and what another entry says too: left out unless somebody asks for every step. */

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { isPlain, type Story } from '../model/stories.ts';
 import { texts } from '../texts/index.ts';
+import { awayWords, reportOf, since } from '../texts/stories.ts';
 import { duration, moment, secondsOf } from '../texts/times.ts';
 import { Tape } from './tape.tsx';
 
@@ -25,30 +26,23 @@ const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'redundancy-back': 'good',
 };
 
-const since = (entry: JournalEntry, first: JournalEntry): string =>
-  `+${duration(Math.max(0, Date.parse(entry.at) - Date.parse(first.at)))}`;
-
-/** For an incident report. */
-const textOf = ({ first, entries }: Story): string =>
-  entries.map((entry) => `${entry.at}  ${since(entry, first).padStart(8)}  ${entry.message}`).join('\n');
-
 export function StoryCard({ story, isOpen = false }: { readonly story: Story; readonly isOpen?: boolean }) {
   const t = texts().story;
   const [isWhole, setWhole] = useState(false);
   const [isCopied, setCopied] = useState(false);
-  const { first, entries, awayMs, isEstimated, parts } = story;
+  const { first, entries, isOutage, parts } = story;
   const last = entries.at(-1) ?? first;
   const following = entries.slice(1);
   const shown = isWhole ? following : following.filter((entry) => !isPlain(entry));
   const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(textOf(story));
+    await navigator.clipboard.writeText(reportOf(story));
     setCopied(true);
   };
   return (
     <details class="story" data-tone={TONES[first.kind] ?? 'none'} open={isOpen}>
       <summary>
         <span class="title">{first.message}</span>
-        {awayMs === null ? null : <span class="away">{t.away(duration(awayMs), isEstimated)}</span>}
+        {isOutage ? <span class="away">{awayWords(story)}</span> : null}
         <time dateTime={first.at}>{moment(first.at, minuteMs.value)}</time>
       </summary>
       <Tape parts={parts} />

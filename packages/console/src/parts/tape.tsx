@@ -1,13 +1,7 @@
 /** An outage as a tape: each part as long as it took. */
 import type { Part } from '../model/stories.ts';
-import { texts } from '../texts/index.ts';
+import { labelOf } from '../texts/stories.ts';
 import { duration } from '../texts/times.ts';
-
-const labelOf = ({ kind, subject, operation }: Part): string => {
-  const { noticed, isolated } = texts().story;
-  if (kind === 'noticed') return noticed;
-  return kind === 'isolated' ? isolated : `${operation === 'start' ? '' : `${operation} `}${subject}`;
-};
 
 export const Tape = ({ parts }: { readonly parts: readonly Part[] }) =>
   parts.length < 2 ? null : (

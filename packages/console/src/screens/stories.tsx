@@ -18,10 +18,10 @@ export function StoriesScreen() {
   }, [hasOlder.value]);
   const word = wanted.trim().toLowerCase();
   const stories = storiesOf(journal.value)
-    .filter(({ awayMs }) => !isOutagesOnly || awayMs !== null)
+    .filter(({ isOutage }) => !isOutagesOnly || isOutage)
     .filter(({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)));
   // The latest outage is what most people come for.
-  const outage = word === '' ? stories.find(({ awayMs }) => awayMs !== null) : undefined;
+  const outage = word === '' ? stories.find(({ isOutage }) => isOutage) : undefined;
   return (
     <>
       <header class="screen-head">

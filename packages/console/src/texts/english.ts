@@ -120,6 +120,7 @@ export const english = {
   allStories: 'All stories',
   story: {
     away: (time: string, isEstimated: boolean) => `${isEstimated ? 'about ' : ''}${time} without the service`,
+    awayUnknown: 'some time without the service',
     steps: (count: number, time: string) => `${count} steps in ${time}`,
     noticed: 'noticed',
     isolated: 'isolated',

@@ -116,6 +116,7 @@ export const japanese: Wording = {
   allStories: 'すべての履歴',
   story: {
     away: (time, isEstimated) => `停止時間 ${isEstimated ? '約 ' : ''}${time}`,
+    awayUnknown: '停止時間 不明',
     steps: (count, time) => `${time} で ${count} 件`,
     noticed: '検知',
     isolated: '隔離',
