@@ -86,6 +86,15 @@ const LOOK = EditorView.theme({
     inset: '100% 0 auto !important',
     maxWidth: 'none !important',
   },
+  // CodeMirror draws mistakes by images in `data:` addresses, which the policy of the page refuses.
+  '.cm-lintRange': {
+    backgroundImage: 'none',
+    textDecoration: 'underline wavy var(--mark)',
+    textUnderlineOffset: '3px',
+  },
+  '.cm-lint-marker': { content: 'normal', background: 'radial-gradient(circle, var(--mark) 4px, transparent 5px)' },
+  '.cm-lintRange-error, .cm-lint-marker-error': { '--mark': 'var(--bad)' },
+  '.cm-lintRange-warning, .cm-lint-marker-warning': { '--mark': 'var(--warn)' },
   '.cm-lineNumbers': { paddingLeft: '8px' },
   '.cm-tooltip.cm-completionInfo': {
     maxWidth: '320px',
