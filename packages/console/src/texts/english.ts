@@ -40,7 +40,7 @@ export const english = {
     wrong: 'The name or the password is wrong.',
     byLink: 'A link signs in at once. On this node:',
     tooMany: 'Too many attempts. Try again in a minute.',
-    over: 'The link has been used or is too old. Ask for another one:',
+    over: 'The link has been used, is too old, or is of another node. Ask this node for another one:',
   },
   truth: {
     good: 'All is well',
