@@ -72,3 +72,9 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
   const isSafe = nodes.every(({ state }) => state === 'online') && status.takeoverGaps?.length === 0;
   return { type: 'runs', tone: isSafe && status.warnings.length === 0 ? 'good' : 'warn', services: running };
 }
+
+/** The truth in a word. */
+export function moodOf(truth: Truth): Truth['tone'] | 'uncertain' | 'held' {
+  if (truth.type === 'down' && !truth.isCertain) return 'uncertain';
+  return ['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? 'held' : truth.tone;
+}

@@ -1,7 +1,8 @@
 /** The cluster's name, the way to the screens, whose view this is, and what is the visitor's own. */
 import type { StatusView } from '@nyx/crm/contract';
-import { useState } from 'preact/hooks';
-import { seenMs } from '../live.ts';
+import { useEffect, useState } from 'preact/hooks';
+import { seenMs, silentS } from '../live.ts';
+import { moodOf, truthOf } from '../model/truth.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
 import { LANGUAGES, type Language, language, speak, texts } from '../texts/index.ts';
@@ -65,6 +66,20 @@ const Seen = ({ node }: { readonly node: string }) => (
   </p>
 );
 
+/** Names the tab by the cluster and how it is: of the screens only the first one says that. */
+function Title({ status }: { readonly status: StatusView }) {
+  const mood = silentS.value > 0 ? 'uncertain' : moodOf(truthOf(status, []));
+  const title = `${texts().truth[mood]} · ${status.cluster}`;
+  useEffect(() => {
+    const before = document.title;
+    document.title = title;
+    return () => {
+      document.title = before;
+    };
+  }, [title]);
+  return null;
+}
+
 export const TopBar = ({ status }: { readonly status: StatusView }) => (
   <header class="top">
     <a class="brand" href={linkTo('cluster')}>
@@ -80,5 +95,6 @@ export const TopBar = ({ status }: { readonly status: StatusView }) => (
     </nav>
     <Seen node={status.seenBy} />
     <Own />
+    <Title status={status} />
   </header>
 );

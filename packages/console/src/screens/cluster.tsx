@@ -5,7 +5,7 @@ import { journal, minuteMs, nodeMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import type { Service } from '../model/services.ts';
 import { storiesOf } from '../model/stories.ts';
-import { isClusterLeftAlone, type Truth, truthOf } from '../model/truth.ts';
+import { isClusterLeftAlone, moodOf, type Truth, truthOf } from '../model/truth.ts';
 import { ActButton } from '../parts/act-dialog.tsx';
 import { OtherViews } from '../parts/other-views.tsx';
 import { Stage } from '../parts/stage.tsx';
@@ -15,12 +15,6 @@ import { texts } from '../texts/index.ts';
 import { moment, stopwatch } from '../texts/times.ts';
 
 const LATEST = 3;
-
-function moodOf(truth: Truth): string {
-  const t = texts().truth;
-  if (truth.type === 'down' && !truth.isCertain) return t.uncertain;
-  return ['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? t.held : t[truth.tone];
-}
 
 function Headline({ truth }: { readonly truth: Truth }) {
   const t = texts().truth;
@@ -150,7 +144,7 @@ export function ClusterScreen({ status }: { readonly status: StatusView }) {
   return (
     <>
       <section class="verdict" data-tone={truth.tone} aria-live="polite">
-        <p class="mood">{moodOf(truth)}</p>
+        <p class="mood">{t.truth[moodOf(truth)]}</p>
         <Headline truth={truth} />
         <Detail status={status} truth={truth} />
         {truth.type === 'apart' || (truth.type === 'down' && !isAlone) ? null : (
