@@ -24,14 +24,15 @@ it('begin anew with what nothing led to, the newest first', () => {
 });
 
 it('tell of an outage of all nodes by itself, although nobody knows how long it was', () => {
-  const back = entry(22, 31_000, 'service-back', { data: { awayMs: null } });
+  const back = entry(23, 32_000, 'service-back', { data: { awayMs: null } });
   const again = [
     entry(20, 20_000, 'quorum', { data: { fromDisk: true } }),
     entry(21, 21_000, 'node-joined', { cause: 20 }),
+    entry(22, 22_000, 'operation-finished', { cause: 21, data: { operation: 'start' } }),
     back,
   ];
   expect(storiesOf([...failover, ...again])).toMatchObject([
-    { entries: again, isOutage: true, awayMs: null },
+    { entries: again, isOutage: true, awayMs: null, parts: [] },
     { entries: failover, isOutage: true, awayMs: 350 },
   ]);
   expect(storiesOf([back])).toMatchObject([{ isOutage: true }]);

@@ -42,9 +42,10 @@ const FOLLOWS_BY_ITSELF: readonly JournalKind[] = [
 /** So long after the last entry of a story such an entry still belongs to it. */
 const BELONGS_WITHIN_MS = 30_000;
 
-/** That the cluster begins again, after all of its nodes were gone, is an entry of the quorum and no matter of course. */
-const followsByItself = ({ kind, data }: JournalEntry): boolean =>
-  FOLLOWS_BY_ITSELF.includes(kind) && data.fromDisk !== true;
+/** Whether the cluster begins again with it, after all of its nodes were gone. */
+const isNewBeginning = ({ kind, data }: JournalEntry): boolean => kind === 'quorum' && data.fromDisk === true;
+const followsByItself = (entry: JournalEntry): boolean =>
+  FOLLOWS_BY_ITSELF.includes(entry.kind) && !isNewBeginning(entry);
 
 const timeOf = ({ at }: JournalEntry): number => Date.parse(at);
 
@@ -84,7 +85,8 @@ function storyOf(entries: readonly JournalEntry[]): Story | null {
     isOutage: back !== undefined,
     awayMs: typeof awayMs === 'number' ? awayMs : null,
     isEstimated: estimated === true,
-    parts: partsOf(entries),
+    // The wait for the nodes would pass for the start of the first resource.
+    parts: isNewBeginning(first) ? [] : partsOf(entries),
   };
 }
 
