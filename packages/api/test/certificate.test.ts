@@ -236,12 +236,16 @@ describe('a certificate that people put there', () => {
     expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
   });
 
-  it('and breaks later leaves the former one in use', async () => {
+  it('and breaks later leaves the former one in use, and is warned of until it is mended', async () => {
     const api = await start();
     const before = api.certificate();
     writeFileSync(fileOf('certificate.pem'), 'half a certifi');
     await api.renewCertificate();
     expect(api.certificate()).toEqual(before);
+    expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
+    rmSync(fileOf('certificate.pem'));
+    await api.renewCertificate();
+    expect((await local().status()).warnings).toEqual([]);
   });
 });
 

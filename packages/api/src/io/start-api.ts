@@ -114,13 +114,20 @@ class TlsPart {
   readonly #log: Log;
   #shown: ServerCertificate | null = null;
   #listener: TlsListener | null = null;
-  #trouble: string | null = null;
+  #trouble: Error | null = null;
   #renewal: Promise<void> | null = null;
 
   constructor(look: () => Promise<ServerCertificate>, parts: ApiParts, log: Log) {
     this.#look = look;
     this.#parts = parts;
     this.#log = log;
+  }
+
+  /** Of files that cannot be used, while the former certificate is still shown: the next start would be without TLS. */
+  get warnings(): readonly Warning[] {
+    const trouble = this.#trouble;
+    if (!isNyxError(trouble) || trouble.code !== 'NYX_API_STORED_FILE_INVALID') return [];
+    return [{ code: trouble.code, message: trouble.message, remedy: trouble.remedy }];
   }
 
   /** Listens where it can; else the status says why not. */
@@ -152,8 +159,9 @@ class TlsPart {
       this.#tell(certificate, this.#listener.address);
     } catch (error) {
       const reason = (error as Error).message;
-      if (reason !== this.#trouble) this.#log.log('warn', 'The API goes on with its former certificate', { reason });
-      this.#trouble = reason;
+      if (reason !== this.#trouble?.message)
+        this.#log.log('warn', 'The API goes on with its former certificate', { reason });
+      this.#trouble = error as Error;
     }
   }
 
@@ -196,6 +204,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     return currentCertificate({ ...options, directory }, source, isPinned());
   };
   const tls = new TlsPart(look, parts, log);
+  const warnings = (): readonly Warning[] => [...parts.warnings, ...tls.warnings];
   const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
     ...options,
@@ -209,7 +218,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
       await tls.renew();
       return { ...parts.certificate, names: [...parts.names] };
     },
-    warnings: () => parts.warnings,
+    warnings,
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API listens', { address: socketPath });
@@ -232,7 +241,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     socketPath,
     certificate: () => parts.certificate,
     renewCertificate: () => tls.renew(),
-    warnings: () => parts.warnings,
+    warnings,
     close: () => {
       closed ??= close();
       return closed;
