@@ -40,7 +40,7 @@ export const english = {
     wrong: 'The name or the password is wrong.',
     byLink: 'A link signs in at once. On this node:',
     tooMany: 'Too many attempts. Try again in a minute.',
-    over: 'The link has been used or is too old. Ask for another one:',
+    over: 'The link has been used, is too old, or is of another node. Ask this node for another one:',
   },
   truth: {
     good: 'All is well',
@@ -120,6 +120,7 @@ export const english = {
   allStories: 'All stories',
   story: {
     away: (time: string, isEstimated: boolean) => `${isEstimated ? 'about ' : ''}${time} without the service`,
+    awayUnknown: 'some time without the service',
     steps: (count: number, time: string) => `${count} steps in ${time}`,
     noticed: 'noticed',
     isolated: 'isolated',

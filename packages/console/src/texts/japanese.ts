@@ -37,7 +37,7 @@ export const japanese: Wording = {
     wrong: 'ユーザー名またはパスワードが違います。',
     byLink: 'リンクを使えばすぐにサインインできます。このノードで実行してください:',
     tooMany: '試行回数が多すぎます。1 分後にやり直してください。',
-    over: 'このリンクは使用済みか、期限切れです。新しいリンクを発行してください:',
+    over: 'このリンクは使用済みか、期限切れか、別のノードのものです。このノードで新しいリンクを発行してください:',
   },
   truth: {
     good: '正常です',
@@ -116,6 +116,7 @@ export const japanese: Wording = {
   allStories: 'すべての履歴',
   story: {
     away: (time, isEstimated) => `停止時間 ${isEstimated ? '約 ' : ''}${time}`,
+    awayUnknown: '停止時間 不明',
     steps: (count, time) => `${time} で ${count} 件`,
     noticed: '検知',
     isolated: '隔離',
