@@ -241,6 +241,15 @@ export interface WatchdogView {
   readonly fedMsAgo: number | null;
 }
 
+/** A node that holds the key and has a quorum apart from this one, because only one of the two lists the other. It has proven both. */
+export interface EstrangedPeer {
+  readonly node: NodeId;
+  /** Where it was heard from. */
+  readonly address: string;
+  /** Whether this node lists it, so that it is this node that the other one does not list. */
+  readonly isListed: boolean;
+}
+
 /** What `nyxctl` shows of the ring, and what it can still show while the manager is down. */
 export interface RingStatus {
   readonly cluster: string;
@@ -260,6 +269,7 @@ export interface RingStatus {
   readonly drops: DropCounters;
   /** Peers refused for a reason that people must settle (another key, another cluster, other local settings), in words. */
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
+  readonly estrangedPeers: readonly EstrangedPeer[];
   readonly manager: {
     readonly state: 'up' | 'restarting' | 'down';
     readonly restarts: number;

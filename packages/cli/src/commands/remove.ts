@@ -72,7 +72,8 @@ export const remove: Command = {
     terminal.print(
       `${name} still has the key and the secrets. If it goes into other hands, change the secrets, and: nyxctl key rotate`,
     );
-    // One that last ran alone goes on from its disk when it finds the other one off, and nobody could isolate it any more.
+    // One that last ran alone goes on from its disk when it finds the other one off, and nobody could isolate it any more. The cluster
+    // holds back for it only where the two hear each other.
     if (node?.state !== 'left')
       terminal.print(
         `${name} does not know this, and may start the services again. Unplug its networks until it has forgotten the cluster.`,

@@ -151,6 +151,13 @@ export const RingView = Type.Object(
     realtime: Type.Object({ active: Type.Boolean(), reason: Type.String() }, closed),
     drops: Type.Record(Type.String(), Type.Integer(), { description: 'Datagrams turned away, by reason.' }),
     refusedPeers: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String() }, closed)),
+    estrangedPeers: Type.Array(
+      Type.Object({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }, closed),
+      {
+        description:
+          'Nodes with the key that have a quorum apart from this one, because only one of the two lists the other.',
+      },
+    ),
     manager: Type.Object(
       { state: OneOf('up', 'restarting', 'down'), restarts: Type.Integer(), reason: Type.String() },
       closed,

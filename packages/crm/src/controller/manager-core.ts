@@ -10,7 +10,7 @@ import type { ClusterModel } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import type { Recovery } from '../contract/recovery.ts';
-import type { StatusView, Warning } from '../contract/status-view.ts';
+import type { StatusView } from '../contract/status-view.ts';
 import { DiskDuty } from './disk-duty.ts';
 import { type Effects, type Input, type InputBody, noEffects } from './effects.ts';
 import type { SilenceView } from './fencing/silence-duty.ts';
@@ -35,7 +35,7 @@ import { type ClusterState, findNode, plannedRevision } from './state/cluster-st
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
 import type { StatusInput } from './status/view-input.ts';
-import { localWarnings, refusalByRing } from './status/warnings.ts';
+import { localWarnings } from './status/warnings.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './submissions.ts';
 
 export interface ManagerCoreOptions {
@@ -198,6 +198,7 @@ export class ManagerCore {
     // A transitional configuration says who moves on together; what the members are is said by the regular one that follows.
     if (configuration.kind === 'transitional') return;
     const self = configuration.members.find((member) => member.node === this.#options.self.id);
+    this.#ring.formerNodes.listen(this.#replica);
     this.#replica.takeMembers(configuration, {
       incarnation: self?.incarnation ?? 0,
       absent: this.#ring.absent(this.#replica.roster, configuration, this.#replica.departures),
@@ -397,6 +398,7 @@ export class ManagerCore {
   #takeLinks(input: Extract<InputBody, { type: 'links' }>): void {
     const changed = this.#duties.linkNews(this.#ring.links, input.links, this.#replica);
     const refusalsChanged = this.#ring.takeLinks(input);
+    this.#ring.formerNodes.take(input.estrangedPeers, this.#replica, this.#effects);
     if (refusalsChanged || changed.length > 0) this.#effects.statusChanged = true;
     if (changed.length > 0 && this.#replica.inStep) this.#observe({ links: changed });
   }
@@ -442,7 +444,7 @@ export class ManagerCore {
       plan: model && this.#options.environment.schedule(model),
       detectionSkewMs: this.#ring.detectionSkewMs,
       selfImpaired: this.#troubles.impairment,
-      localWarnings: this.#localWarnings(),
+      localWarnings: localWarnings(this.#options.self.name, this.#disk.trouble, round?.agreement ?? null, this.#ring),
     };
   }
 
@@ -456,11 +458,6 @@ export class ManagerCore {
   /** What a change is rehearsed with. */
   rehearsalBasis(): RehearsalBasis {
     return basisOf(this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs }), this.#quorate);
-  }
-
-  #localWarnings(): readonly Warning[] {
-    const refused = [...(this.#replica.round?.agreement?.refused ?? []), ...this.#ring.refusedPeers.map(refusalByRing)];
-    return localWarnings(this.#options.self.name, this.#disk.trouble, refused);
   }
 
   /** Whether this node may run something: it does not know, or it is recorded. */

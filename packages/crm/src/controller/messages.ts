@@ -28,7 +28,7 @@ const Component = Type.Object({
   members: Type.Array(Name),
 });
 
-/** Who a member is and what it has, sent by every member after each change of the group. */
+/** Who a member is and what it has, sent by every member after each change of the group, and again where what holds it back changes. */
 export const Summary = Type.Object({
   type: Type.Literal('summary'),
   epoch: Epoch,
@@ -73,6 +73,10 @@ export const Summary = Type.Object({
   rivals: Type.Optional(Type.Array(Name)),
   /** A node that it had lost may have cut it off, and gone on. */
   mayBeCutOff: Type.Optional(Type.Boolean()),
+  /** It has not yet listened for former nodes for long enough. */
+  isListening: Type.Optional(Type.Boolean()),
+  /** In words: who has a quorum apart from its node, because only one of the two lists the other. */
+  estrangement: Type.Optional(Nullable(Type.String())),
   /** It takes commands about users. A member of an earlier version says nothing of them. */
   knowsUsers: Type.Optional(Type.Boolean()),
 });

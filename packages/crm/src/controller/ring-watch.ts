@@ -14,6 +14,7 @@ import type {
 import type { AbsentNode, Observed } from './messages.ts';
 import { conditionAfter } from './replica/presence.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { FormerNodeWatch } from './sync/former-nodes.ts';
 
 /** Before the ring has told its timing. */
 const DETECTION_SKEW_MS = 250;
@@ -33,6 +34,7 @@ export class RingWatch {
   refusedPeers: RingStatus['refusedPeers'] = [];
   /** By how much two nodes may differ in noticing that they lost each other. */
   detectionSkewMs = DETECTION_SKEW_MS;
+  readonly formerNodes = new FormerNodeWatch();
   #silentMs: Readonly<Record<string, number>> = {};
   /** By name: when a node that was silent was last heard. */
   readonly #heardMs = new Map<string, number>();

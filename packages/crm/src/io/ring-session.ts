@@ -12,6 +12,7 @@ import type { MessageBody } from '../controller/messages.ts';
 import { decodeMessage, encodeManagerMessage } from './codec.ts';
 
 export const MANAGER_GROUP = 'nyx.manager';
+/** How long a cluster listens for former nodes is counted in these looks: `controller/sync/former-nodes.ts`. */
 const LINK_POLL_MS = 400;
 /** How long a new membership may wait for the figures of the one before. */
 const SILENCE_QUERY_MS = 100;
@@ -159,7 +160,9 @@ export class RingSession {
     if (status) {
       // Both sides of a cut count from the last answer, of which each had one in every interval.
       const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
-      this.#feed({ type: 'links', links: status.links, refusedPeers: status.refusedPeers, detectionSkewMs });
+      // A ring of an earlier version, which runs on after an upgrade, tells of no estranged peers.
+      const { links, refusedPeers, estrangedPeers = [] } = status;
+      this.#feed({ type: 'links', links, refusedPeers, estrangedPeers, detectionSkewMs });
     }
     this.#poll = setTimeout(() => void this.#pollLinks(), LINK_POLL_MS);
   }

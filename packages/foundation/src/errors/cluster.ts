@@ -14,6 +14,12 @@ export const CLUSTER_ERRORS = {
     meaning: 'The nodes that are here wait for others before they decide for the cluster.',
     remedy: 'Start the others. If you have seen that they are off, say so with: nyxctl recover',
   },
+  NYX_CLUSTER_FORMER_NODE: {
+    meaning:
+      'A host that was removed while it was off is back with its files. It and the cluster cannot isolate each other, so whichever begins later starts nothing.',
+    remedy:
+      'On the host that was removed: systemctl disable --now nyxd. Where its status says that it waits while services run there, switch it off instead. The cluster then goes on by itself.',
+  },
   NYX_CLUSTER_PEER_LOST: {
     meaning:
       'Of two nodes that lost each other neither may change the cluster until the other one is back, was isolated or is known to be off.',

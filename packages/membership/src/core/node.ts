@@ -215,6 +215,7 @@ export class NodeCore {
       this.#setTimer(change.timer, change.type === 'arm' ? nowMs + change.delayMs : null);
     }
     this.#effects.deliver.push(...effects.deliver);
+    for (const each of effects.deliver) if (each.type === 'membership') this.links.noteQuorum(each.view.quorum.quorate);
     if (this.#selfFencing && effects.deliver.some(({ type }) => type === 'membership')) this.#isMembershipNew = true;
     this.#effects.trace.push(...effects.trace);
   }

@@ -31,6 +31,8 @@ const Fragment = message({
 const SettingsReport = message({
   echo: [1, bytes],
   settings: [2, list(message({ name: [1, string], value: [2, string] }))],
+  quorate: [3, bool],
+  denies: [4, bool],
 });
 
 export const LinkMessage = message({

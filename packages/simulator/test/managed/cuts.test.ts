@@ -108,7 +108,9 @@ describe('a peer that the ring refuses', () => {
     const cluster = Scene.started();
     const tell = (refusedPeers: readonly { peer: string; reason: string }[]): void => {
       const time = { nowMs: cluster.nowMs, epochMs: 1_700_000_000_000 + cluster.nowMs };
-      cluster.core('node-1').step({ type: 'links', links: [], refusedPeers, detectionSkewMs: 250, ...time });
+      cluster
+        .core('node-1')
+        .step({ type: 'links', links: [], refusedPeers, estrangedPeers: [], detectionSkewMs: 250, ...time });
     };
     tell([{ peer: '10.1.0.9', reason: 'it has another key' }]);
     const [warning] = cluster.core('node-1').status().warnings;

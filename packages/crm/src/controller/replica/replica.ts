@@ -43,6 +43,9 @@ export interface Membership {
 /** What this member sees when the group's members change. */
 export type Sight = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
 
+/** What keeps this member from beginning with its disk: see `sync/former-nodes.ts`. */
+type Restraint = Pick<Summary, 'isListening' | 'estrangement'>;
+
 /** The word by which the members of an epoch ceased to wait for others. */
 interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
   readonly areOthersOff: boolean;
@@ -81,6 +84,9 @@ export class Replica {
    */
   #past: string | null = null;
   #goingOn: GoingOn | null = null;
+  #restraint: Restraint = {};
+  /** What this member has told in the present epoch. */
+  #summary: Summary | null = null;
   #ring = '';
   #ringSeq = 0;
   #groupChange = 0;
@@ -116,6 +122,10 @@ export class Replica {
   /** Of members that know the same, one speaks for all: the first of them. */
   get speaksFirst(): boolean {
     return Math.min(...this.members.map(({ node }) => node)) === this.#self.id;
+  }
+
+  get selfId(): number {
+    return this.#self.id;
   }
 
   nameOf(id: number): string {
@@ -171,7 +181,15 @@ export class Replica {
       this.epoch,
       this.members.map((member) => member.node),
     );
-    this.consequences.push({ type: 'send', body: this.#summarize(sight) });
+    this.#summary = this.#summarize(sight);
+    this.consequences.push({ type: 'send', body: { ...this.#summary, ...this.#restraint } });
+  }
+
+  /** Takes what holds this member back now. Members that have not begun hear of it, and agree anew. */
+  holdBack(restraint: Restraint): void {
+    this.#restraint = restraint;
+    if (this.#summary?.cameFrom !== null || this.round?.agreement?.kind === 'agreed') return;
+    this.consequences.push({ type: 'send', body: { ...this.#summary, ...restraint } });
   }
 
   /** What came in an epoch that ended without an agreement is applied now: it is part of this copy's past. */

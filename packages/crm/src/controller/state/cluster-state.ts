@@ -311,6 +311,8 @@ export interface ClusterState {
   divergences: DivergenceRecord[];
   files: NodeFile[];
   nodes: NodeRecord[];
+  /** Nodes that took part and were taken out of the configuration: each may come back with its files, and take itself for the last one. */
+  formerNodes: { readonly name: string; readonly id: number }[];
   /** The last rank that was given out, see {@link NodeRecord.memberSince}. */
   lastRank: number;
   /** What is on record of operations, in the scheduler's own form. Only `recordResult` and its like change it. */
@@ -404,6 +406,7 @@ export function emptyState(): ClusterState {
     divergences: [],
     files: [],
     nodes: [],
+    formerNodes: [],
     lastRank: 0,
     history: [],
     callId: 0,

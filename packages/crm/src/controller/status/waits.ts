@@ -138,6 +138,8 @@ export function waitWarnings(input: StatusInput): Warning[] {
   const { agreement, state, self, members } = input;
   const what = awaitedWords(input);
   if (what === null || agreement === null || input.life === 'refused') return [];
+  if (agreement.kind === 'waiting' && agreement.heldBy)
+    return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
   if (input.life === 'soleLast' && !('rival' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_PEERS_AWAITED', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {

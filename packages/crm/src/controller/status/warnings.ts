@@ -1,12 +1,13 @@
 /** What people should settle, each with the command that settles it. */
-import type { NyxErrorCode } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { devicesFor, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
 import { awaitedNodes } from '../replica/presence.ts';
+import type { RingWatch } from '../ring-watch.ts';
 import { bansIn } from '../state/agent-attributes.ts';
 import { counts } from '../state/cluster-state.ts';
+import type { Agreement } from '../sync/primary-component.ts';
 import { copyWarnings } from './copies.ts';
 import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
@@ -35,18 +36,22 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
 }
 
 /** A peer that the ring does not let in, as a refusal: the manager never hears of such a one itself. */
-export const refusalByRing = ({ peer, reason }: RingStatus['refusedPeers'][number]) => ({
+const refusalByRing = ({ peer, reason }: RingStatus['refusedPeers'][number]) => ({
   code: 'NYX_CLUSTER_SETTINGS_DIFFER' as const,
   reason: `the ring refuses ${peer}: ${reason}`,
 });
 
-/** What only this node knows to be amiss: its disk, and members that the others' histories or settings keep out. */
+/** What only this node knows to be amiss: its disk, another quorum, and members that the others' histories or settings keep out. */
 export function localWarnings(
   self: string,
   diskTrouble: string | null,
-  refused: readonly { readonly code: NyxErrorCode; readonly reason: string }[],
+  agreement: Agreement | null,
+  { refusedPeers, formerNodes: { finding } }: Pick<RingWatch, 'refusedPeers' | 'formerNodes'>,
 ): Warning[] {
+  const refused = [...(agreement?.refused ?? []), ...refusedPeers.map(refusalByRing)];
+  const isSaidByWait = agreement?.kind === 'waiting' && agreement.reason === finding;
   return [
+    ...(finding === null || isSaidByWait ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
     ...(diskTrouble === null ? [] : [diskWarning(self, diskTrouble)]),
     ...refused.map(({ code, reason }) => warning(code, reason)),
   ];

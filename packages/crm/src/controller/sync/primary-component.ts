@@ -39,6 +39,8 @@ export interface Waiting {
   readonly soleLast: string | null;
   /** The peer of that member, where its fence devices must say first that it has no power: see `rivals.ts`. */
   readonly rival?: string;
+  /** They listen for former nodes, or one of them has found another quorum: see `former-nodes.ts`. */
+  readonly heldBy?: 'listening' | 'estrangement';
 }
 
 export interface Agreed {
@@ -105,6 +107,18 @@ export function isRecorded(state: ClusterState, configuration: ClusterConfigurat
 
 /** Agrees on how to go on. `summaries` are those of all members, in ascending order of node id. */
 export function agree(summaries: readonly Summary[]): Agreement {
+  const agreement = agreeAmongThemselves(summaries);
+  if (summaries.some(({ cameFrom }) => cameFrom !== null)) return agreement;
+  const { refused } = agreement;
+  const estrangement = summaries.find((summary) => summary.estrangement)?.estrangement;
+  if (estrangement) return { ...waiting(estrangement), refused, heldBy: 'estrangement' };
+  // Whoever waits anyway listens meanwhile.
+  if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
+  const reason = 'a node that was removed while it was off is given a moment to show itself';
+  return { ...waiting(reason), refused, heldBy: 'listening' };
+}
+
+function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   const source = latestCopy(summaries);
   if (!source) return { kind: 'waiting', reason: 'nobody is there', refused: [], soleLast: null };
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);

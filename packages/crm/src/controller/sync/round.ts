@@ -29,14 +29,18 @@ export const startRound = (epoch: string, members: readonly number[]): SyncRound
   snapshot: null,
 });
 
-/** Takes a summary; true where it was the last one missing, which makes this place in the order the sync point. */
+/**
+ * Takes a summary; true where it was the last one missing, or has members that wait agree on something else. That makes this place in the order
+ * the sync point.
+ */
 export function takeSummary(round: SyncRound, node: number, summary: Summary): boolean {
-  if (summary.epoch !== round.epoch || round.agreement !== null || !round.members.includes(node)) return false;
+  const before = round.agreement;
+  if (summary.epoch !== round.epoch || before?.kind === 'agreed' || !round.members.includes(node)) return false;
   round.summaries.set(node, summary);
   if (round.summaries.size < round.members.length) return false;
   const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
   round.agreement = agree(ordered);
-  return true;
+  return JSON.stringify(round.agreement) !== JSON.stringify(before);
 }
 
 /** Takes a part of the snapshot; true once it is whole. Parts come in order, because the order is agreed. */

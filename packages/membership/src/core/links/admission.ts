@@ -48,7 +48,7 @@ export interface AdmissionOptions {
   readonly peerAt: (link: number, address: string) => PeerLinks | undefined;
 }
 
-const isSameTag = (a: Uint8Array, b: Uint8Array): boolean =>
+export const isSameTag = (a: Uint8Array, b: Uint8Array): boolean =>
   a[0] === b[0] && a[1] === b[1] && a[2] === b[2] && a[3] === b[3];
 
 export class DatagramAdmission {

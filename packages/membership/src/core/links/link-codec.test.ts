@@ -43,6 +43,8 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
   }),
   fc.record({
     type: fc.constant('settings-report' as const),
+    quorate: fc.boolean(),
+    denies: fc.boolean(),
     echo: bytes(16),
     settings: fc.dictionary(fc.string(), fc.string()).map((settings) => new Map(Object.entries(settings))),
   }),

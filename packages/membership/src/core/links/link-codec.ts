@@ -56,6 +56,9 @@ export interface SettingsReport {
   readonly type: 'settings-report';
   readonly echo: Uint8Array;
   readonly settings: ReadonlyMap<string, string>;
+  readonly quorate: boolean;
+  /** The recipient is not in the sender's node list. */
+  readonly denies: boolean;
 }
 
 /** Several frames in one datagram, none of them cut. */
@@ -156,7 +159,7 @@ function checkedHello(hello: BodyOf<'hello'>): Hello | null {
   return { ...hello, incarnation, keyIds: keyIds.map(hexadecimal) };
 }
 
-function checkedSettings({ type, echo, settings }: BodyOf<'settings-report'>): SettingsReport | null {
-  if (!isDigest(echo) || settings.length > SETTINGS_MAX) return null;
-  return { type, echo, settings: new Map(settings.map(({ name, value }) => [name, value])) };
+function checkedSettings({ settings, ...report }: BodyOf<'settings-report'>): SettingsReport | null {
+  if (!isDigest(report.echo) || settings.length > SETTINGS_MAX) return null;
+  return { ...report, settings: new Map(settings.map(({ name, value }) => [name, value])) };
 }

@@ -9,7 +9,7 @@ import type { FrameToSend } from '../boundary.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { Sealer } from '../protection/sealer.ts';
 import type { DropLedger } from './drop-ledger.ts';
-import { encodeLinkMessage, type LinkMessage, sessionMark } from './link-codec.ts';
+import { encodeLinkMessage, type Hello, type LinkMessage, sessionMark } from './link-codec.ts';
 import type { LinksConfiguration, OutgoingDatagram } from './links-io.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { fragmentsOf } from './reassembler.ts';
@@ -43,7 +43,17 @@ function add(open: OpenDatagram, fragment: readonly Uint8Array[]): void {
   open.room -= lengthOf(fragment);
 }
 
+/** Where a node that is not listed was heard from, and under which key. */
+export interface UnlistedNode {
+  readonly node: NodeId;
+  readonly link: number;
+  readonly address: string;
+  readonly keyId: string;
+}
+
 export class LinkSender {
+  /** Whether this node is in a quorate partition, as it tells those whom it refuses. */
+  quorate = false;
   readonly #ledger: DropLedger;
   readonly #sealer: Sealer;
   readonly #allowances = new Map<NodeId, HelloAllowance>();
@@ -66,6 +76,14 @@ export class LinkSender {
   /** The name of this process's own session. */
   get session(): Uint8Array {
     return this.#sealer.session;
+  }
+
+  get configuration(): LinksConfiguration {
+    return this.#configuration;
+  }
+
+  get keyring(): Keyring {
+    return this.#keyring;
   }
 
   reconfigure(configuration: LinksConfiguration): void {
@@ -120,7 +138,19 @@ export class LinkSender {
     if (nowMs - allowance.reportAtMs < REPORT_INTERVAL_MS) return;
     allowance.reportAtMs = nowMs;
     const settings = new Map(Object.entries(this.#configuration.settings));
-    this.#sendMessage(peer, link, { type: 'settings-report', echo: peer.handshake.peerChallenge, settings });
+    const report = { echo: peer.handshake.peerChallenge, settings, quorate: this.quorate, denies: false };
+    this.#sendMessage(peer, link, { type: 'settings-report', ...report });
+  }
+
+  /** Sends `hello` and, where that echoes a challenge, tells the node that it is not listed. The caller bounds how often. */
+  answerUnlisted({ node, link, address, keyId }: UnlistedNode, hello: Hello): void {
+    const send = (message: LinkMessage): void => {
+      const bytes = this.#sealer.seal({ recipient: node, link, keyId, text: encodeLinkMessage(message) });
+      this.#datagrams.push({ link, address, bytes });
+    };
+    send(hello);
+    if (hello.echo.length === 0) return;
+    send({ type: 'settings-report', echo: hello.echo, settings: new Map(), quorate: this.quorate, denies: true });
   }
 
   /** Sends a heartbeat on each link in doubt, which asks for an answer. */

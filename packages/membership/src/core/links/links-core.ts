@@ -6,25 +6,26 @@
  * `docs/membership/links.md` and `docs/membership/protection.md` describe what it follows.
  */
 import { assert, assertNever, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
-import type { PeerSilence } from '../../contract.ts';
-import type { FrameToSend, LinkEvent } from '../boundary.ts';
+import type { FrameToSend } from '../boundary.ts';
 import { Handshake } from '../protection/handshake.ts';
 import type { Keyring } from '../protection/keyring.ts';
-import { type Admission, DatagramAdmission } from './admission.ts';
+import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { DropLedger } from './drop-ledger.ts';
+import { Estrangement } from './estrangement.ts';
 import { type Fragment, type Heartbeat, type Hello, type SettingsReport, sessionMark } from './link-codec.ts';
 import { LinkSender } from './link-sender.ts';
-import type {
-  LinkedNode,
-  LinksConfiguration,
-  LinksEffects,
-  LinksInput,
-  LinksTimerRequest,
-  LinksTrace,
-  LinksView,
+import {
+  type LinkedNode,
+  type LinksConfiguration,
+  type LinksEffects,
+  type LinksInput,
+  type LinksTrace,
+  type LinksView,
+  nothingGathered,
+  selfAmong,
 } from './links-io.ts';
 import { PeerLinks } from './peer-links.ts';
-import { describeDifferences, settingsText } from './settings-comparison.ts';
+import { DENIAL, describeDifferences, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
 /** After a long stall this many intervals of running are evidence enough, once silence has reached the cap. */
@@ -37,22 +38,13 @@ const FOLLOWER_SLACK = 1 / 8;
 const ASKS_IN_INTERVAL = 4;
 const ASK_INTERVAL_MIN_MS = 10;
 
-interface MutableEffects {
-  readonly timers: LinksTimerRequest[];
-  readonly events: LinkEvent[];
-  readonly silences: PeerSilence[];
-  readonly traces: LinksTrace[];
-  hasBeaten: boolean;
-}
-
-const noEffects = (): MutableEffects => ({ timers: [], events: [], silences: [], traces: [], hasBeaten: false });
-
 export class LinksCore {
   readonly #digest: (settings: LinksConfiguration['settings']) => Uint8Array;
   readonly #sender: LinkSender;
   readonly #ledger = new DropLedger();
   readonly #stallMeter: StallMeter;
   readonly #admission: DatagramAdmission;
+  readonly #estrangement: Estrangement;
   /** In ascending order of node id. */
   #peers: readonly PeerLinks[] = [];
   readonly #peerByAddress = new Map<string, PeerLinks>();
@@ -63,7 +55,7 @@ export class LinksCore {
   #askDueMs = Number.NEGATIVE_INFINITY;
   #timerAtMs: number;
   #stalledAtMs = Number.NEGATIVE_INFINITY;
-  #effects: MutableEffects = noEffects();
+  #effects = nothingGathered();
 
   constructor(configuration: LinksConfiguration, keyring: Keyring, random: Random, nowMs: number) {
     this.#configuration = configuration;
@@ -72,6 +64,7 @@ export class LinksCore {
     const { heartbeatIntervalMs, suspicionTimeoutMs } = configuration.timing;
     this.#stallMeter = new StallMeter(suspicionTimeoutMs, heartbeatIntervalMs);
     this.#random = random;
+    this.#estrangement = new Estrangement(this.#sender, random);
     this.#listPeers(nowMs);
     this.#admission = new DatagramAdmission({
       self: configuration.self,
@@ -93,7 +86,7 @@ export class LinksCore {
   step(input: LinksInput): LinksEffects {
     switch (input.type) {
       case 'datagram':
-        this.#onAdmission(this.#admission.admit(input), input.nowMs, input.link);
+        this.#onDatagram(input);
         break;
       case 'timer':
         this.#onTimer(input.nowMs);
@@ -157,12 +150,18 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
+  /** Takes note of the ring's vote, which peers that are refused are told. */
+  noteQuorum(quorate: boolean): void {
+    this.#sender.quorate = quorate;
+  }
+
   view(nowMs: number): LinksView {
     const self = selfAmong(this.#configuration);
     return {
       links: this.#peers.flatMap((peer) => peer.view(self.addresses, nowMs)),
       drops: this.drops(),
       refusedPeers: this.#ledger.refusedPeers(nowMs),
+      estrangedPeers: this.#estrangement.view(nowMs),
       stalls: this.#stallMeter.view(nowMs),
       suspicionTimeoutMs: this.suspicionTimeoutMs(nowMs),
     };
@@ -222,8 +221,11 @@ export class LinksCore {
     return to === 'all' ? this.#peers : this.#peers.filter((peer) => peer.id === to);
   }
 
-  #onAdmission(admission: Admission, nowMs: number, link: number): void {
+  #onDatagram(datagram: ArrivedDatagram): void {
+    const { link, nowMs } = datagram;
+    const admission = this.#admission.admit(datagram);
     if (!admission.admitted) {
+      this.#estrangement.takeRefused(datagram);
       if (admission.trace) this.#trace(admission.trace);
       if (admission.wantsHello) this.#sender.answerWithHello(admission.wantsHello, link, nowMs);
       return;
@@ -243,7 +245,7 @@ export class LinksCore {
         for (const fragment of message.fragments) this.#onFragment(peer, fragment, link);
         break;
       case 'settings-report':
-        this.#onSettingsReport(peer, message, nowMs);
+        this.#onSettingsReport(peer, message, link, nowMs);
         break;
       default:
         assertNever(message, 'every message of the links is handled');
@@ -344,6 +346,7 @@ export class LinksCore {
   #onLinkUp(peer: PeerLinks, link: number): void {
     const roundTripUs = peer.detectors[link]?.roundTripUs ?? null;
     this.#trace({ type: 'link-up', peer: peer.node.name, link, roundTripUs });
+    this.#estrangement.forget(peer.id);
     // What came from where it was before was under way while one side had changed its links already.
     for (const address of peer.formerAddresses) this.#ledger.absolve(address);
     const session = peer.handshake.accepted;
@@ -368,9 +371,11 @@ export class LinksCore {
     this.#effects.events.push({ type: 'peer-frame', from: peer.id, incarnation: session.incarnation, frame });
   }
 
-  #onSettingsReport(peer: PeerLinks, report: SettingsReport, nowMs: number): void {
+  #onSettingsReport(peer: PeerLinks, report: SettingsReport, link: number, nowMs: number): void {
     if (!peer.handshake.isFresh(report.echo, nowMs)) return;
-    const differences = describeDifferences(this.#configuration.settings, report.settings, peer.node.name);
+    if (report.denies) this.#estrangement.takeDenial(peer, report, link, nowMs);
+    const { settings } = this.#configuration;
+    const differences = report.denies ? DENIAL : describeDifferences(settings, report.settings, peer.node.name);
     if (differences === '') return;
     this.#traceIfAny(this.#ledger.refuse('settings-differ', peer.node.name, differences, nowMs));
   }
@@ -485,13 +490,7 @@ export class LinksCore {
 
   #takeEffects(): LinksEffects {
     const effects = { datagrams: this.#sender.take(), ...this.#effects };
-    this.#effects = noEffects();
+    this.#effects = nothingGathered();
     return effects;
   }
-}
-
-function selfAmong({ self, nodes }: LinksConfiguration): LinkedNode {
-  const node = nodes.find(({ id }) => id === self);
-  assert(node, 'this node is in the node list');
-  return node;
 }

@@ -4,8 +4,8 @@
  * Links are numbered from 0 in the order of the configuration; link `n` of one node talks to link `n`
  * of every other. Addresses are texts without a port: each link has one port, the same on all nodes.
  */
-import type { Incarnation, NodeId, NodeName } from '@nyx/foundation';
-import type { DropCounters, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
+import { assert, type Incarnation, type NodeId, type NodeName } from '@nyx/foundation';
+import type { DropCounters, EstrangedPeer, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
 import type { FrameToSend, LinkEvent } from '../boundary.ts';
 
 /** The most links between two nodes. */
@@ -34,6 +34,13 @@ export interface LinksConfiguration {
   readonly openBytesMax?: number;
   /** Local settings that must be the same on all nodes, by name, in the words that a refusal shows. */
   readonly settings: Readonly<Record<string, string>>;
+}
+
+/** This node's own entry of the node list. */
+export function selfAmong({ self, nodes }: LinksConfiguration): LinkedNode {
+  const node = nodes.find(({ id }) => id === self);
+  assert(node, 'this node is in the node list');
+  return node;
 }
 
 export type LinksTimer = 'heartbeat';
@@ -90,11 +97,29 @@ export interface LinksEffects {
   readonly hasBeaten: boolean;
 }
 
+/** {@link LinksEffects} while a step gathers them; the sender keeps the datagrams. */
+export interface GatheredEffects {
+  readonly timers: LinksTimerRequest[];
+  readonly events: LinkEvent[];
+  readonly silences: PeerSilence[];
+  readonly traces: LinksTrace[];
+  hasBeaten: boolean;
+}
+
+export const nothingGathered = (): GatheredEffects => ({
+  timers: [],
+  events: [],
+  silences: [],
+  traces: [],
+  hasBeaten: false,
+});
+
 /** What is known of the links at a moment. */
 export interface LinksView {
   readonly links: readonly LinkView[];
   readonly drops: DropCounters;
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
+  readonly estrangedPeers: readonly EstrangedPeer[];
   /** The last stalls, the newest first. */
   readonly stalls: readonly StallView[];
   /** The suspicion timeout in force: the configured one, widened by what this node's own loop suffers. */

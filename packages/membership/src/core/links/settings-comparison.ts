@@ -13,6 +13,9 @@ export function settingsText(settings: Readonly<Record<string, string>>): string
   return JSON.stringify(entries);
 }
 
+/** Why a peer is refused that does not list this node. */
+export const DENIAL = 'it does not have this node in its node list';
+
 /** The differences in one sentence that names both values of each, or an empty text where there are none. */
 export function describeDifferences(
   own: Readonly<Record<string, string>>,

@@ -11,7 +11,7 @@ import {
   MANAGER_GROUP,
   type ManagerCore,
 } from '@nyx/crm/core';
-import type { MembershipView } from '@nyx/membership';
+import type { EstrangedPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { AlertCourier } from './alert-courier.ts';
@@ -42,10 +42,13 @@ export interface ManagerPorts {
 
 /** A step takes its time, and what arrives meanwhile is handled before the next plan is made. */
 const PLAN_TURN_MS = 3;
+const LOOK_MS = 400;
 
 export class ManagerProcess {
   readonly core: ManagerCore;
   readonly startedMs: number;
+  /** What its ring has found. The simulated rings all list each other, so only a test says anything here. */
+  estrangedPeers: readonly EstrangedPeer[] = [];
   readonly #ports: ManagerPorts;
   readonly #courier: AlertCourier;
   readonly #inbox: InputBody[] = [];
@@ -91,8 +94,15 @@ export class ManagerProcess {
   /** Watches the membership from this view on and joins the managers' group. */
   join(view: MembershipView, detectionSkewMs: number): void {
     this.take(this.#membership(view));
-    this.take({ type: 'links', links: [], refusedPeers: [], detectionSkewMs });
+    this.#look(detectionSkewMs, this.core.state.formerNodes.length > 0);
     this.#ports.ring.send({ type: 'client-join', client: this.client, group: MANAGER_GROUP });
+  }
+
+  /** Nothing else of the links changes here, so the look is repeated only where a cluster listens for former nodes. */
+  #look(detectionSkewMs: number, isRepeated: boolean): void {
+    if (this.#isOver) return;
+    this.take({ type: 'links', links: [], refusedPeers: [], estrangedPeers: this.estrangedPeers, detectionSkewMs });
+    if (isRepeated) this.#ports.queue.after(LOOK_MS, () => this.#look(detectionSkewMs, true));
   }
 
   /** Ends it at once, without a farewell. */

@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { LinksWorld, type NodeSetup, type Travelling } from '../../../test/links-world.ts';
+import { CHALLENGE_LIFETIME_MS } from '../protection/handshake.ts';
+import { ESTRANGED_MS } from './estrangement.ts';
+
+const [STAYING, FORMER] = [0, 1];
+const FORMER_FOUND = [{ node: 2, address: expect.stringMatching(/^10\.0\.\d\.2$/), isListed: false }];
+const STAYING_FOUND = [{ node: 1, address: expect.stringMatching(/^10\.0\.\d\.1$/), isListed: true }];
+
+/** Has the first node list these nodes alone. */
+function list(world: LinksWorld, ...indexes: readonly number[]): void {
+  const nodes = indexes.map((index) => world.at(index).node);
+  world.at(STAYING).core.reconfigure(nodes, { port: '5405' }, world.nowMs);
+}
+
+/** Two nodes of which only the second lists the other; those of `quorate` have a quorum. */
+function estranged(quorate: readonly number[], former: NodeSetup = {}): LinksWorld {
+  const world = new LinksWorld([{}, former]);
+  list(world, STAYING);
+  for (const index of quorate) world.at(index).core.noteQuorum(true);
+  return world;
+}
+
+const found = (world: LinksWorld, index: number) => world.at(index).core.view(world.nowMs).estrangedPeers;
+
+/** Keeps what is sent from now on. */
+function record(world: LinksWorld): readonly Travelling[] {
+  const recorded: Travelling[] = [];
+  world.onSent = (datagram) => recorded.push(datagram);
+  return recorded;
+}
+
+/** Plays all of `recorded` to both nodes, in the name of the other one, while nothing else arrives. */
+function replay(world: LinksWorld, recorded: readonly Travelling[]): void {
+  world.onSent = () => {};
+  world.passes = () => false;
+  for (const { link, bytes } of recorded) {
+    world.inject(STAYING, link, `10.0.${link}.2`, bytes);
+    world.inject(FORMER, link, `10.0.${link}.1`, bytes);
+    world.run(10);
+  }
+}
+
+describe('two nodes of which only one lists the other', () => {
+  it.each([
+    ['each finds the quorum of the other', [STAYING, FORMER], FORMER_FOUND, STAYING_FOUND],
+    ['one without a quorum is not found', [STAYING], [], STAYING_FOUND],
+    ['nor is a denial without a quorum', [FORMER], FORMER_FOUND, []],
+  ])('%s, and no link comes of it', (_, quorate, byStaying, byFormer) => {
+    const world = estranged(quorate);
+    world.run(3 * ESTRANGED_MS);
+    expect([found(world, STAYING), found(world, FORMER)]).toEqual([byStaying, byFormer]);
+    expect(world.nodes.flatMap(({ events }) => events)).toEqual([]);
+  });
+
+  it('find each other where one was taken out in the middle of a session', () => {
+    const world = new LinksWorld([{}, {}]);
+    world.run(2000);
+    list(world, STAYING);
+    for (const { core } of world.nodes) core.noteQuorum(true);
+    world.run(2000);
+    expect([found(world, STAYING), found(world, FORMER)]).toEqual([FORMER_FOUND, STAYING_FOUND]);
+  });
+
+  it('when they fall silent, the former node is forgotten and the denial is not', () => {
+    const world = estranged([STAYING, FORMER]);
+    world.run(2000);
+    world.passes = () => false;
+    world.run(ESTRANGED_MS + 10);
+    expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], STAYING_FOUND]);
+  });
+
+  it('have nothing against each other once the newcomer is listed', () => {
+    const world = estranged([STAYING, FORMER]);
+    world.run(2000);
+    list(world, STAYING, FORMER);
+    world.runUntil(() => world.nodes.every(({ events }) => events.length > 0), 2000);
+    expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], []]);
+  });
+});
+
+describe('somebody without the key', () => {
+  it('is neither believed nor answered', () => {
+    const world = estranged([STAYING, FORMER], { keys: [new Uint8Array(32).fill(9)] });
+    const recorded = record(world);
+    world.run(5000);
+    expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], []]);
+    expect(recorded.filter(({ from }) => from === 1)).toEqual([]);
+  });
+
+  it('makes no node that has started since believe a recording', () => {
+    const world = estranged([STAYING, FORMER]);
+    const recorded = record(world);
+    world.run(3000);
+    world.onSent = () => {};
+    world.passes = () => false;
+    for (const index of [STAYING, FORMER]) world.restart(index);
+    list(world, STAYING);
+    replay(world, recorded);
+    expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], []]);
+  });
+
+  it('does not keep a former node alive by repeating it', () => {
+    const world = estranged([STAYING, FORMER]);
+    const recorded = record(world);
+    world.run(3000);
+    const endMs = world.nowMs + 2 * CHALLENGE_LIFETIME_MS + ESTRANGED_MS;
+    while (world.nowMs <= endMs) replay(world, recorded);
+    expect(found(world, STAYING)).toEqual([]);
+  });
+
+  it('draws one answer with a flood of recordings', () => {
+    const world = estranged([STAYING]);
+    const recorded = record(world);
+    world.passes = () => false;
+    world.run(1000);
+    const hellos = recorded.filter(({ link }) => link === 0);
+    const answers = record(world);
+    for (const { bytes } of hellos) world.inject(STAYING, 0, '10.0.0.2', bytes);
+    expect(hellos.length).toBeGreaterThan(2);
+    expect(answers).toHaveLength(2);
+  });
+});

@@ -1,0 +1,74 @@
+/** What managers make of a quorum apart from theirs. The simulated rings keep their node lists, so the test says what a ring has found. */
+import { assert, nodeId } from '@nyx/foundation';
+import { describe, expect, it } from 'vitest';
+import { DETECTION_SKEW_MS } from '../../src/managed/scenario/ring-scenario.ts';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const FORMER = { node: nodeId(5), address: '10.1.0.5', isListed: false };
+const STAYING = ['node-1', 'node-2', 'node-3', 'node-4'];
+
+function find(scene: Scene, name: string, ...estrangedPeers: readonly (typeof FORMER)[]): void {
+  const links = { links: [], refusedPeers: [], estrangedPeers, detectionSkewMs: DETECTION_SKEW_MS };
+  const { manager } = scene.host(name);
+  assert(manager, `${name} runs a manager`);
+  manager.estrangedPeers = estrangedPeers;
+  manager.take({ type: 'links', ...links });
+}
+
+/** Four nodes that have taken a fifth one out. */
+function afterRemoval(): Scene {
+  const scene = Scene.started({ nodeCount: 5 });
+  scene.lose('node-5');
+  const { refusal } = scene.ask('node-1', { type: 'configure', document: document('', 4), origin: 'test' });
+  expect(refusal).toBeUndefined();
+  scene.settle();
+  return scene;
+}
+
+describe('a cluster that has taken a node out', () => {
+  it('listens when it begins, and starts nothing for as long as one member hears the quorum of that node', () => {
+    const scene = afterRemoval();
+    scene.kill(...STAYING);
+    scene.boot(...STAYING);
+    scene.runUntil(() => scene.host('node-3').manager !== null);
+    scene.runFor(3000);
+    find(scene, 'node-3', FORMER);
+    scene.runFor(70_000);
+    expect(scene.placeOf('disk')).toBeNull();
+    for (const name of STAYING) {
+      expect(scene.core(name).status().warnings).toContainEqual({
+        code: 'NYX_CLUSTER_FORMER_NODE',
+        message: expect.stringContaining(`${name} waits: node-5 at 10.1.0.5`),
+        remedy: expect.stringContaining('systemctl disable --now nyxd'),
+      });
+    }
+    find(scene, 'node-3');
+    scene.runUntil(() => scene.placeOf('web') !== null);
+    expect(scene.fenced).toHaveLength(1);
+  });
+
+  it('only warns of it once it runs, and fails over all the same', () => {
+    const scene = afterRemoval();
+    for (const name of STAYING) find(scene, name, FORMER);
+    expect(scene.warnings('node-2')).toContain('NYX_CLUSTER_FORMER_NODE');
+    scene.lose('node-1');
+    expect(scene.placeOf('web')).not.toBeNull();
+  });
+});
+
+describe('the last one of two nodes', () => {
+  it('does not go on once its peer has denied it, although that one is off by then', () => {
+    const scene = Scene.started();
+    scene.lose('node-2');
+    scene.kill('node-1');
+    scene.boot('node-1');
+    scene.runFor(8000);
+    find(scene, 'node-1', { node: nodeId(2), address: '10.1.0.2', isListed: true });
+    scene.runFor(200_000);
+    expect(scene.placeOf('disk')).toBeNull();
+    expect(scene.warnings('node-1')).toContain('NYX_CLUSTER_FORMER_NODE');
+    find(scene, 'node-1');
+    scene.runUntil(() => scene.placeOf('web') === 'node-1');
+  });
+});

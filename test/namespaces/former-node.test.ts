@@ -1,0 +1,79 @@
+/** A host that was the last of two to run is removed while it is off, and comes back with its files. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { useHosts } from './bed.ts';
+import { BOARD_USER } from './host-site.ts';
+import { reasonAgainstHosts } from './installed-hosts.ts';
+import { canMakeNodes } from './permission.ts';
+import type { SystemdHost } from './systemd-host.ts';
+
+const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
+const SERVES = 'systemctl is-active web.service';
+
+const reason = reasonAgainstHosts();
+if (reason !== null) process.stderr.write(`the tests of a former node are skipped: ${reason}\n`);
+
+/** Boots a host, and gives its status once it serves or says that it holds back. */
+async function bootBesideOther(host: SystemdHost): Promise<string> {
+  host.powerOn();
+  await host.until(`${SERVES} || nyxctl status --json | grep -q 'waits: .* has a quorum'`);
+  return (await host.run('nyxctl status --json')).stdout;
+}
+
+describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itself for the last one', () => {
+  const site = useHosts();
+
+  beforeAll(async () => {
+    const { hosts, shared, first: former, second: staying } = site();
+    execFileSync(INSTALL, [shared]);
+    for (const host of hosts) host.powerOn();
+    for (const host of hosts) {
+      await host.until('systemctl is-system-running');
+      await host.must(`rm -rf /etc/nyx /var/lib/nyx
+        printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/web.service
+        cp -a /mnt/shared/usr/. /usr/
+        cp -a /mnt/shared/lib/systemd/system/. /lib/systemd/system/
+        systemctl daemon-reload`);
+    }
+    await former.must('nyxctl setup web && nyxctl resource add web systemd:web --yes');
+    await staying.must(`echo ${await former.must('nyxctl invite 2>/dev/null')} | nyxctl join 10.77.1.1`);
+    await former.until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = 2`);
+    for (const [index, { name }] of hosts.entries()) {
+      const board = `ip=10.0.9.${index + 1} username=${BOARD_USER.user} password=${BOARD_USER.password} lanplus=1 cipher=3`;
+      await former.must(`nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ${board} --yes`);
+    }
+    await staying.must('systemctl stop nyxd');
+    await former.until(`nyxctl status --json | grep -q '"state": "left"'`);
+    // A change is accepted once it is on the disk, and with it that this node was the last one.
+    await former.must('nyxctl resource set web stickiness=200 --yes');
+    await former.powerOff();
+    await staying.must('systemctl start nyxd');
+    await staying.until(`nyxctl recover --confirm=${former.name}`);
+    await staying.until(SERVES);
+    await staying.must(`nyxctl remove ${former.name} --yes`);
+    await staying.until(`! grep -q '${former.name}: {' /etc/nyx/nyx.yaml`);
+  });
+
+  it('keeps the cluster from starting what it serves, until it is stopped', async () => {
+    const { first: former, second: staying } = site();
+    await staying.powerOff();
+    former.powerOn();
+    await former.until(SERVES);
+    const status = await bootBesideOther(staying);
+    expect((await staying.run(SERVES)).stdout.trim(), status).toBe('inactive');
+    expect(status).toContain('NYX_CLUSTER_FORMER_NODE');
+    await former.must('systemctl stop nyxd');
+    expect((await former.run(SERVES)).stdout.trim()).toBe('inactive');
+    await staying.until(SERVES);
+  });
+
+  it('starts nothing when it boots beside the cluster, and says why', async () => {
+    const { first: former, second: staying } = site();
+    await former.powerOff();
+    const status = await bootBesideOther(former);
+    expect(status).toContain(`${staying.name} has a quorum, and does not count ${former.name} among its nodes`);
+    expect((await former.run(SERVES)).stdout.trim()).toBe('inactive');
+    await staying.must(SERVES);
+  });
+});
