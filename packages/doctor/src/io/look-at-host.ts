@@ -169,7 +169,7 @@ async function askDevice(
     const values = Object.entries(secrets).map(async ([name, secret]) => [name, await resolveSecret(secret)] as const);
     const known = Object.fromEntries(await Promise.all(values));
     checks += 1;
-    const { succeeded, power, exitReason, status, durationMs } = await fencing.execute({
+    const { succeeded, power, exitCode, exitReason, status, durationMs } = await fencing.execute({
       operationId: `doctor-${device}-${target}-${checks}`,
       device,
       agent,
@@ -182,7 +182,9 @@ async function askDevice(
       timeoutMs: Math.min(timeoutMs, DEVICE_LIMIT_MS),
     });
     const isKnown = succeeded && power !== 'unknown';
-    const trouble = isKnown ? '' : exitReason || `it ended as ${status} and did not say whether there is power`;
+    // The agent of a port or a disk tells of no power, and works all the same.
+    const works = isKnown || (succeeded && exitCode === 0);
+    const trouble = works ? '' : exitReason || `it ended as ${status} and did not say whether there is power`;
     return { ...told, trouble, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
     return { ...told, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
