@@ -132,6 +132,24 @@ describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
     await cluster().lab.request({ command: 'fencing', works: true });
   });
 
+  it('has the status of every node show a failed test of a device, until one is passed', async () => {
+    const { lab } = cluster();
+    const device = `power-${SECONDARY}`;
+    await lab.request({ command: 'fencing', works: false });
+    // A check that fails meanwhile has its own words shown, so the test is made anew.
+    await waitFor('a warning in the words of the test', DEADLINE_MS, async () => {
+      expect((await lab.api(PRIMARY).testDevice(device)).works).toBe(false);
+      const { warnings } = await lab.api(SECONDARY).status();
+      return warnings.some(({ message }) => message.includes(`was not told the power of ${SECONDARY}`));
+    });
+    await lab.request({ command: 'fencing', works: true });
+    await waitFor('no warning of the device', DEADLINE_MS, async () => {
+      await lab.api(PRIMARY).testDevice(device);
+      const { warnings } = await lab.api(SECONDARY).status();
+      return !warnings.some(({ message }) => message.includes(device));
+    });
+  });
+
   it('says of a node that is off that it was not looked at', async () => {
     await cluster().lab.kill(SECONDARY);
     const { stdout } = await shell(PRIMARY, 'nyxctl doctor --json');

@@ -6,7 +6,7 @@ import type { Examiner } from '@nyx/doctor';
 import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
 
 interface EquipmentParts {
-  readonly manager: Pick<RunningManager, 'status'>;
+  readonly manager: Pick<RunningManager, 'status' | 'noteDeviceTest'>;
   readonly agents: Pick<Agents, 'catalogue' | 'alerts'>;
   readonly examiner: Examiner;
   readonly resolveSecret: ResolveSecret;
@@ -38,6 +38,13 @@ async function manualOf({ agents }: EquipmentParts, agent: string): Promise<Agen
   return { agent, description: metadata.shortDescription, parameters };
 }
 
+async function testDevice({ manager, examiner }: EquipmentParts, id: string): Promise<TestReport> {
+  const { targets } = named(manager.status().fencing.devices, id, 'NYX_CLUSTER_UNKNOWN_DEVICE');
+  const { report, test } = await examiner.testDevice(id, targets);
+  if (test !== null) manager.noteDeviceTest(test);
+  return report;
+}
+
 async function testAlert(parts: EquipmentParts, id: string, by: string): Promise<TestReport> {
   const { manager, agents, examiner, resolveSecret } = parts;
   const alert = named(examiner.configuration()?.alerts ?? [], id, 'NYX_CLUSTER_UNKNOWN_ALERT');
@@ -61,7 +68,7 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
 }
 
 export function equipmentOf(parts: EquipmentParts): Equipment {
-  const { manager, agents, examiner } = parts;
+  const { agents, examiner } = parts;
   // Asking about agents starts programs. Callers take turns, so that nobody who may only read can fill the host with them.
   let last: Promise<unknown> = Promise.resolve();
   const inTurn = <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
@@ -76,8 +83,7 @@ export function equipmentOf(parts: EquipmentParts): Equipment {
         fenceAgents: [...(await agents.catalogue.listFenceAgents())],
       })),
     manualOf: (agent) => inTurn(() => manualOf(parts, agent)),
-    testDevice: async (id) =>
-      examiner.testDevice(id, named(manager.status().fencing.devices, id, 'NYX_CLUSTER_UNKNOWN_DEVICE').targets),
+    testDevice: (id) => testDevice(parts, id),
     receivers: () =>
       (examiner.configuration()?.alerts ?? []).map(({ id, receiver, events }) => ({
         id,

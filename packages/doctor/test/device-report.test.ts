@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deviceReport } from '../src/core/device-report.ts';
+import { deviceReport, deviceTest } from '../src/core/device-report.ts';
 
 const asked = (node: string, device: string, target: string, trouble = '') => ({
   node,
@@ -23,4 +23,18 @@ it.each([
   const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
   const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];
   expect(deviceReport('bmc', ['alpha'], hosts).attempts).toEqual([{ works, message: expect.stringMatching(words) }]);
+});
+
+it.each([
+  ['is on', 'on', true, { failedFor: [], onFor: ['alpha'], reason: '' }],
+  ['is away and off', 'off', false, { failedFor: [], onFor: [], reason: '' }],
+  ['answers and is off', 'off', true, { failedFor: ['alpha'], onFor: [], reason: expect.stringContaining('although') }],
+] as const)('has the cluster keep what is said of a target that %s', (_, power, answers, kept) => {
+  const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
+  const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];
+  expect(deviceTest('bmc', ['alpha'], hosts)).toEqual({ device: 'bmc', ...kept });
+});
+
+it('has the cluster keep nothing of a device that nobody could ask', () => {
+  expect(deviceTest('bmc', ['alpha'], [asked('alpha', 'pdu', 'beta')])).toBeNull();
 });

@@ -29,6 +29,15 @@ export const withCompanions = ({ fencing }: ClusterConfiguration, device: FenceD
   ...device.with.flatMap((id) => fencing.devices.find((each) => each.id === id) ?? []),
 ];
 
+/** The levels that may be asked whether `target` has power, each with its first device: none of their devices leaves it running. */
+export const powerLevels = (
+  configuration: ClusterConfiguration,
+  target: string,
+): readonly { readonly device: string; readonly level: readonly FenceDevice[] }[] =>
+  devicesFor(configuration, target)
+    .map((device) => ({ device: device.id, level: withCompanions(configuration, device) }))
+    .filter(({ level }) => !level.some(({ unfence }) => unfence));
+
 /** The devices through which the node is unfenced. */
 export const unfencingDevices = ({ fencing }: ClusterConfiguration, node: string): readonly FenceDevice[] =>
   fencing.devices.filter(({ unfence, targets }) => unfence && (targets as readonly string[]).includes(node));

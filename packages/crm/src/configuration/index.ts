@@ -42,7 +42,15 @@ export { SETTINGS } from './document-schema.ts';
 export { type DocumentEdit, type DocumentPath, editDocument, readValue } from './edit-document.ts';
 export { editorSchema } from './editor-schema.ts';
 export { managesSomething, type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
-export { type DeviceUse, devicesFor, splitSecrets, unfencingDevices, useOf, withCompanions } from './fence-devices.ts';
+export {
+  type DeviceUse,
+  devicesFor,
+  powerLevels,
+  splitSecrets,
+  unfencingDevices,
+  useOf,
+  withCompanions,
+} from './fence-devices.ts';
 export { floatingAddresses } from './floating-addresses.ts';
 export {
   instanceCount,

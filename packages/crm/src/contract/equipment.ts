@@ -58,3 +58,14 @@ export interface Equipment {
   /** Sends one message from this node that says that it is a test, and who asked for it. Rejects with `NYX_CLUSTER_UNKNOWN_ALERT`. */
   testAlert(alert: string, by: string): Promise<TestReport>;
 }
+
+/** What a test has shown of a fence device. Targets that nobody could ask about are in neither list. */
+export interface DeviceTest {
+  readonly device: string;
+  /** The targets of which some node got no answer, or a false one. */
+  readonly failedFor: string[];
+  /** The targets of which every node got an answer, and none that they are off. */
+  readonly onFor: string[];
+  /** Of the first failure; empty where there was none. */
+  readonly reason: string;
+}

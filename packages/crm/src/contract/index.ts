@@ -13,7 +13,14 @@ export {
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
 export { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
 export { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
-export { AgentManual, type Equipment, InstalledAgents, ReceiverSummary, TestReport } from './equipment.ts';
+export {
+  AgentManual,
+  type DeviceTest,
+  type Equipment,
+  InstalledAgents,
+  ReceiverSummary,
+  TestReport,
+} from './equipment.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
   BecauseSchema,

@@ -1,6 +1,7 @@
 /**
  * What goes into the manager's core and the work that it owes to the outside after each step.
  */
+
 import type { AlertNews, OperationStatus } from '@nyx/agents/contract';
 import type {
   GroupConfiguration,
@@ -12,6 +13,7 @@ import type {
 } from '@nyx/membership/client';
 import type { DeviceUse } from '../configuration/index.ts';
 import type { Asker, ClusterCommand } from '../contract/commands.ts';
+import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentAdvice, KernelAnswer, NetworkTrouble, ReplicatedCopy } from '../ports.ts';
 import type { AttributeChange, MessageBody } from './messages.ts';
@@ -91,6 +93,9 @@ export type InputBody =
       readonly reason: string;
       readonly durationMs: number;
     }
+  | ({ readonly type: 'device-tested' } & DeviceTest)
+  /** `off`: every device of the level says that the host has no power. `on`: all have answered, and one that it is on. Else `null`. */
+  | { readonly type: 'power-checked'; readonly word: 'on' | 'off' | null }
   | {
       readonly type: 'links';
       readonly links: readonly LinkView[];
@@ -181,6 +186,10 @@ export type AgentWork =
       readonly addresses: readonly string[];
       readonly levels: readonly { readonly device: string; readonly uses: readonly DeviceUse[] }[];
     }
+  /** What a level says of a member that runs. One at a time, answered by `power-checked`; it gives way to every `ask-power` and `fence`. */
+  | { readonly type: 'check-power'; readonly target: string; readonly uses: readonly DeviceUse[] }
+  /** End that question before its time, if it still is out. */
+  | { readonly type: 'cancel-power-check' }
   /** Whether the kernel of the target answers. Answered by `kernel-known`. */
   | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] }
   | { readonly type: 'describe'; readonly agents: readonly string[] };

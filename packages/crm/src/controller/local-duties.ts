@@ -2,12 +2,14 @@
  * What this member does because the agreed order says so, whoever is in charge: it runs agents, tells how they ended, describes
  * agents, passes on what they write, and takes leave.
  */
+import { assertNever } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
 import type { ClusterConfiguration, DeviceUse, FenceDevice } from '../configuration/index.ts';
 import { placedPrimitives, splitSecrets, unfencingDevices, useOf, withCompanions } from '../configuration/index.ts';
 import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
 import { hasAccess } from './fencing/access.ts';
+import { PowerCheckDuty } from './fencing/power-check-duty.ts';
 import type { Observed, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
 import type { Consequence } from './replica/context.ts';
@@ -18,7 +20,17 @@ import { type ClusterState, findNode } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
   InputBody,
-  { type: 'operation-ended' | 'recurring-report' | 'fence-ended' | 'device-checked' | 'described' | 'write-attributes' }
+  {
+    type:
+      | 'operation-ended'
+      | 'recurring-report'
+      | 'fence-ended'
+      | 'device-checked'
+      | 'device-tested'
+      | 'power-checked'
+      | 'described'
+      | 'write-attributes';
+  }
 >;
 
 const CHECK_TIMER = 'duties/check-devices';
@@ -57,10 +69,12 @@ export class LocalDuties {
   #nextUnfencing: UnfencingOrder | null = null;
 
   readonly #attributes: AttributeDuty;
+  readonly #powerChecks: PowerCheckDuty;
 
   constructor(self: string) {
     this.#self = self;
     this.#attributes = new AttributeDuty(self);
+    this.#powerChecks = new PowerCheckDuty(self);
   }
 
   /** Carries out this node's part of what a message leads to. */
@@ -89,6 +103,12 @@ export class LocalDuties {
         if (consequence.node !== this.#self || consequence.incarnation === null) return;
         effects.fenced.push({ id: consequence.id, incarnation: consequence.incarnation });
         return;
+      case 'called-off': {
+        const { node: target, device } = consequence;
+        if (target !== this.#self) return;
+        effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, word: 'runs' });
+        return;
+      }
       case 'leave-begun':
         if (consequence.node !== this.#self) return;
         effects.timers.push({ type: 'arm', id: LEAVE_TIMER, delayMs: LEAVE_GRACE_MS });
@@ -181,8 +201,15 @@ export class LocalDuties {
       case 'device-checked': {
         const { device, working, reason, durationMs } = input;
         effects.send.push({ type: 'device-checked', device, working, reason, durationMs });
+        return this.#powerChecks.noteChecked(device, working, replica, effects);
+      }
+      case 'device-tested': {
+        const { device, failedFor, onFor, reason } = input;
+        if (replica.inStep) effects.send.push({ type: 'device-tested', device, failedFor, onFor, reason });
         return;
       }
+      case 'power-checked':
+        return this.#powerChecks.take(input, replica, effects);
       case 'described':
         effects.send.push({
           type: 'described',
@@ -197,6 +224,8 @@ export class LocalDuties {
           ),
         });
         return;
+      default:
+        return assertNever(input, 'every input is taken');
     }
   }
 
@@ -264,6 +293,7 @@ export class LocalDuties {
     this.#attributes.tend(replica, effects);
     if (!configuration || !replica.inStep) return;
     this.#endNeedless(state, effects);
+    this.#powerChecks.tend(replica, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
     const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
     for (const agent of missing) this.#described.add(agent);
@@ -302,6 +332,7 @@ export class LocalDuties {
       this.#endStarts(replica, effects);
       return true;
     }
+    if (this.#powerChecks.takeTimer(id, replica, effects)) return true;
     if (id !== CHECK_TIMER) return this.#attributes.takeTimer(id, replica, effects);
     if (replica.configuration && replica.inStep) this.#checkDevices(replica.configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: CHECK_EVERY_MS });

@@ -5,7 +5,6 @@
  * (what people ask). Synchronous and deterministic: equal inputs give equal effects. What each part decides is said in
  * its own file.
  */
-import { assertNever } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
@@ -134,15 +133,8 @@ export class ManagerCore {
       case 'power-known':
         if (this.#life.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
         return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
-      case 'operation-ended':
-      case 'recurring-report':
-      case 'fence-ended':
-      case 'device-checked':
-      case 'described':
-      case 'write-attributes':
-        return this.#duties.report(input, this.#replica, this.#controller, this.#nowMs, this.#effects);
       default:
-        return assertNever(input, 'every input is taken');
+        return this.#duties.report(input, this.#replica, this.#controller, this.#nowMs, this.#effects);
     }
   }
 

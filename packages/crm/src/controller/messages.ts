@@ -7,6 +7,7 @@
  */
 import { type Static, Type } from 'typebox';
 import { Asker, ClusterCommand } from '../contract/commands.ts';
+import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { AlertsDelivered, News } from './news/news-messages.ts';
 
@@ -332,15 +333,6 @@ export const Unfencing = Type.Object({
 });
 export type Unfencing = Static<typeof Unfencing>;
 
-/** A check of a fence device. */
-export const DeviceChecked = Type.Object({
-  type: Type.Literal('device-checked'),
-  device: Name,
-  working: Type.Boolean(),
-  reason: Type.String(),
-  durationMs: Type.Number({ minimum: 0 }),
-});
-
 /** What the sender's ring shows. */
 export const Observed = Type.Object({
   type: Type.Literal('observed'),
@@ -452,6 +444,8 @@ export const MESSAGE_SCHEMAS = {
   fencing: Fencing,
   unfencing: Unfencing,
   'device-checked': DeviceChecked,
+  'device-tested': DeviceTested,
+  'power-checked': PowerChecked,
   observed: Observed,
   described: Described,
   settled: Settled,

@@ -54,6 +54,10 @@ export class AgentRunner {
   /** What each device is being asked at present. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
+  /** The operations of the `check-power` that is out. Emptied where it has to give way. */
+  readonly #powerCheck = new Set<string>();
+  /** How many isolations, and questions about silent nodes, are under way. */
+  #urgentCount = 0;
 
   constructor(
     ports: AgentRunnerPorts & RingEars,
@@ -88,7 +92,7 @@ export class AgentRunner {
         }
         return;
       case 'fence':
-        void this.#fence(work);
+        void this.#urgently(() => this.#fence(work));
         return;
       case 'cancel-fence': {
         const operationId = this.#fencing.get(work.run);
@@ -99,8 +103,13 @@ export class AgentRunner {
         void this.#checkDevice(work);
         return;
       case 'ask-power':
-        void this.#askPower(work);
+        void this.#urgently(() => this.#askPower(work));
         return;
+      case 'check-power':
+        void this.#checkPower(work);
+        return;
+      case 'cancel-power-check':
+        return this.#endPowerCheck();
       case 'ask-kernel':
         void this.#askKernel(work);
         return;
@@ -225,6 +234,43 @@ export class AgentRunner {
     const offBy = await Promise.any(answers).catch(() => null);
     const aliveMsAgo = offBy !== null && (await kernel) === 'answers' ? 0 : await this.#ports.heardMsAgo(target);
     this.#feed({ type: 'power-known', question, target, offBy, aliveMsAgo });
+  }
+
+  /** Many devices answer one request at a time, so what a takeover waits for does not stand behind a `check-power`. */
+  async #urgently(work: () => Promise<void>): Promise<void> {
+    this.#endPowerCheck();
+    this.#urgentCount += 1;
+    try {
+      await work();
+    } finally {
+      this.#urgentCount -= 1;
+    }
+  }
+
+  #endPowerCheck(): void {
+    for (const operationId of this.#powerCheck) this.#ports.fencing.cancel(operationId);
+    this.#powerCheck.clear();
+  }
+
+  /** An agent that tells of something else than power, as of a port, never says *off* here. */
+  async #checkPower({ target, uses }: Extract<AgentWork, { type: 'check-power' }>): Promise<void> {
+    const wordOf = async (use: DeviceUse): Promise<'on' | 'off' | null> => {
+      this.#checkCount += 1;
+      const operationId = `check-${use.device}-${target}-${this.#checkCount}`;
+      if (this.#urgentCount === 0) this.#powerCheck.add(operationId);
+      const request = await this.#requestTo(use, target);
+      if (!this.#powerCheck.has(operationId)) return null;
+      const { succeeded, power, exitCode } = await this.#ports.fencing.execute({
+        ...request,
+        operationId,
+        action: 'status',
+      });
+      if (!succeeded) return null;
+      return power === 'off' ? 'off' : exitCode === 0 ? 'on' : null;
+    };
+    const words = await Promise.all(uses.map((use) => wordOf(use).catch(() => null)));
+    this.#powerCheck.clear();
+    this.#feed({ type: 'power-checked', word: words.includes(null) ? null : words.includes('on') ? 'on' : 'off' });
   }
 
   async #askKernel({ target, addresses }: Extract<AgentWork, { type: 'ask-kernel' }>): Promise<void> {

@@ -4,6 +4,7 @@
  * Decides nothing about the cluster. Inputs are taken one at a time, in the order in which they happened; effects are carried out in
  * the order that the core's contract states.
  */
+
 import { join } from 'node:path';
 import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
@@ -23,6 +24,7 @@ import type {
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { ConfigurationEdition, EditionWithDocument } from '../contract/configuration-history.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
+import type { DeviceTest } from '../contract/equipment.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanation.ts';
 import type { JournalEntry, Newcomer, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
 import type { MonitoringView } from '../contract/monitoring-view.ts';
@@ -82,6 +84,8 @@ export interface RunningManager extends ClusterService {
   readonly ended: Promise<ManagerEnd>;
   /** Answers a program that an agent calls: `docs/agent-programs.md`. Never rejects. */
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
+  /** Has the result of a test count as a check of the device, on every member. */
+  noteDeviceTest(test: DeviceTest): void;
   /** Ends the manager at once. What runs on this node stays. */
   stop(): Promise<void>;
 }
@@ -304,6 +308,10 @@ class Manager implements RunningManager {
 
   answerProgram(call: ProgramCall): Promise<ProgramAnswer> {
     return this.#programs.answer(call);
+  }
+
+  noteDeviceTest(test: DeviceTest): void {
+    this.#feed({ type: 'device-tested', ...test });
   }
 
   status(): StatusView {

@@ -200,3 +200,51 @@ test.each([
     await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded }]);
   },
 );
+
+const checkPower = (...devices: readonly string[]): AgentWork => ({
+  type: 'check-power',
+  target: 'beta',
+  uses: devices.map(use),
+});
+
+test.each([
+  ['off', 'off', 'off'],
+  ['off', 'on', 'on'],
+  ['unknown', 'unknown', 'on'],
+  ['off', 'silent', null],
+] as const)('of a member whose two devices say %s and %s, the level says %s', async (left, right, word) => {
+  const { runner, asked, fed } = slowDevices();
+  runner.carryOut(checkPower('left', 'right'));
+  await expect.poll(() => asked.map(({ request }) => request.action)).toEqual(['status', 'status']);
+  asked[0]?.end('', left);
+  if (right === 'silent') asked[1]?.end('no answer');
+  else asked[1]?.end('', right);
+  await expect.poll(() => fed).toEqual([{ type: 'power-checked', word }]);
+});
+
+const URGENT: readonly AgentWork[] = [
+  askPower(level('board')),
+  { type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('board')] },
+];
+
+test.each(URGENT)('a question about a member is ended for $type, which does not wait for that', async (work) => {
+  const { runner, asked, cancelled } = slowDevices();
+  runner.carryOut(checkPower('board'));
+  await expect.poll(() => asked).toHaveLength(1);
+  runner.carryOut(work);
+  expect(cancelled).toEqual([asked[0]?.request.operationId]);
+  await expect.poll(() => asked).toHaveLength(2);
+});
+
+test.each(URGENT)(
+  'a question about a member does not reach the device just before $type, or during it',
+  async (work) => {
+    const { runner, asked, fed } = slowDevices();
+    runner.carryOut(checkPower('board'));
+    runner.carryOut(work);
+    await expect.poll(() => fed).toHaveLength(1);
+    runner.carryOut(checkPower('board'));
+    await expect.poll(() => fed).toMatchObject([{ word: null }, { word: null }]);
+    await expect.poll(() => asked).toHaveLength(1);
+  },
+);

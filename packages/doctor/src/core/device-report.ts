@@ -1,5 +1,5 @@
 /** What the answers of one fence device come to. A target that nobody could ask about counts against the device: nothing has shown that it works. */
-import type { TestReport } from '@nyx/crm/contract';
+import type { DeviceTest, TestReport } from '@nyx/crm/contract';
 import type { HostFacts } from './facts.ts';
 
 interface AskingHost {
@@ -26,14 +26,38 @@ function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHos
   return { works: true, message: power === undefined ? told : `${told}: it is ${power}` };
 }
 
+const attemptsAbout = (device: string, target: string, hosts: readonly AskingHost[]) =>
+  hosts.flatMap(({ node, facts }) =>
+    facts.devices
+      .filter((answer) => answer.device === device && answer.target === target)
+      .map((answer) => ({ answer, attempt: attemptOf(node, answer, hosts) })),
+  );
+
 export function deviceReport(device: string, targets: readonly string[], hosts: readonly AskingHost[]): TestReport {
   const attempts = targets.flatMap((target) => {
-    const made = hosts.flatMap(({ node, facts }) =>
-      facts.devices
-        .filter((answer) => answer.device === device && answer.target === target)
-        .map((answer) => attemptOf(node, answer, hosts)),
-    );
+    const made = attemptsAbout(device, target, hosts).map(({ attempt }) => attempt);
     return made.length > 0 ? made : [{ works: false, message: `no other node could ask for the power of ${target}` }];
   });
   return { works: attempts.every(({ works }) => works), attempts };
+}
+
+/** The same for the cluster to keep; `null` where the device was not asked at all, which says nothing of it. */
+export function deviceTest(
+  device: string,
+  targets: readonly string[],
+  hosts: readonly AskingHost[],
+): DeviceTest | null {
+  const asked = targets.flatMap((target) => {
+    const made = attemptsAbout(device, target, hosts);
+    const failure = made.find(({ attempt }) => !attempt.works)?.attempt.message;
+    return made.length === 0 ? [] : [{ target, failure, isOff: made.some(({ answer }) => answer.power === 'off') }];
+  });
+  if (asked.length === 0) return null;
+  const failed = asked.filter(({ failure }) => failure !== undefined);
+  return {
+    device,
+    failedFor: failed.map(({ target }) => target),
+    onFor: asked.filter(({ failure, isOff }) => failure === undefined && !isOff).map(({ target }) => target),
+    reason: failed[0]?.failure ?? '',
+  };
 }

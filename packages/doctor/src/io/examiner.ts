@@ -8,13 +8,13 @@
 
 import { randomUUID } from 'node:crypto';
 import { type ClusterConfiguration, readConfiguration } from '@nyx/crm/configuration';
-import type { Doctor, Examination, RehearsalResult, TestReport } from '@nyx/crm/contract';
+import type { DeviceTest, Doctor, Examination, RehearsalResult, TestReport } from '@nyx/crm/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupHandle, GroupMember, RingClient } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';
 import { Compile } from 'typebox/compile';
-import { deviceReport } from '../core/device-report.ts';
+import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
@@ -102,9 +102,13 @@ export class Examiner implements Doctor {
     return this.#examination;
   }
 
-  /** What a look at every host says of one fence device with these targets. Never rejects. */
-  async testDevice(device: string, targets: readonly string[]): Promise<TestReport> {
-    return deviceReport(device, targets, await this.#hosts());
+  /** What a look at every host says of one fence device with these targets, for people and for the cluster. Never rejects. */
+  async testDevice(
+    device: string,
+    targets: readonly string[],
+  ): Promise<{ readonly report: TestReport; readonly test: DeviceTest | null }> {
+    const hosts = await this.#hosts();
+    return { report: deviceReport(device, targets, hosts), test: deviceTest(device, targets, hosts) };
   }
 
   #hosts(): Promise<readonly ExaminedHost[]> {

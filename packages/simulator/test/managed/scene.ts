@@ -48,6 +48,8 @@ export interface SceneOptions {
   readonly devicesTell?: boolean;
   /** Devices say that their nodes are off and do nothing. */
   readonly deviceLies?: boolean;
+  /** What a device says now of the power of its node, whatever is so; `null`: the truth. */
+  readonly deviceSays?: (target: string) => 'on' | 'off' | null;
   /** After so long without a sign of life, a node has been reset by its own watchdog. */
   readonly watchdogTimeoutMs?: number;
   /** For stories in which people say what is not so: then nothing can be promised. */
@@ -346,7 +348,12 @@ function behaviourOf(options: SceneOptions): Behaviour {
       deviceWorks(target)
         ? { cutMs: deviceLies ? null : deviceMs, answerMs: deviceMs, succeeds: true }
         : { cutMs: null, answerMs: deviceMs, succeeds: false },
-    power: (target) => ({ answerMs: deviceMs, looksAt: 0.5, says: null, succeeds: devicesTell && deviceWorks(target) }),
+    power: (target) => ({
+      answerMs: deviceMs,
+      looksAt: 0.5,
+      says: options.deviceSays?.(target) ?? null,
+      succeeds: devicesTell && deviceWorks(target),
+    }),
     managerRestMs: () => 200,
     bootMs: () => 3000,
   };

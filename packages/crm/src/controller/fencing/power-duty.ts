@@ -10,9 +10,8 @@
  *
  * *On*, silence and a late answer prove nothing.
  */
-import { type ClusterConfiguration, devicesFor, useOf, withCompanions } from '../../configuration/index.ts';
+import { type ClusterConfiguration, powerLevels, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
-import { leavesRunning } from '../replica/unfencing.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 
 /** A device that has not answered by then is as good as silent: the question is put anew. */
@@ -51,14 +50,10 @@ export class PowerDuty {
   ask({ state, configuration, nowMs }: PowerView, target: string, effects: Effects): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
     if (incarnation === null || this.#questions.get(target)?.incarnation === incarnation) return;
-    const levels = devicesFor(configuration, target).flatMap((device) => {
-      const level = withCompanions(configuration, device);
-      const isTrusted = (state.devices[device.id]?.disproof ?? null) === null;
-      if (!isTrusted || leavesRunning(configuration, device.id) || level.some(({ unfence }) => unfence)) return [];
+    const levels = powerLevels(configuration, target).flatMap(({ device, level }) => {
+      if ((state.devices[device]?.disproof ?? null) !== null) return [];
       const uses = level.map((each) => useOf(configuration, each, target));
-      return [
-        { device: device.id, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, ANSWER_MS) })) },
-      ];
+      return [{ device, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, ANSWER_MS) })) }];
     });
     if (levels.length === 0) return;
     this.#count += 1;

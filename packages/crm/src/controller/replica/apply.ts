@@ -18,8 +18,9 @@ import {
   noteStateWritten,
 } from './changes.ts';
 import type { ApplyContext } from './context.ts';
+import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './device-checks.ts';
 import { noteRecorded } from './enter-component.ts';
-import { applyDeviceChecked, applyFencing } from './fencing.ts';
+import { applyFencing } from './fencing.ts';
 import { isHolding } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
 import { applyAlertsDelivered, applyNews } from './news.ts';
@@ -80,6 +81,10 @@ function apply(context: ApplyContext, body: MessageBody): void {
       return applyUnfencing(context, body);
     case 'device-checked':
       return applyDeviceChecked(context, body);
+    case 'device-tested':
+      return applyDeviceTested(context, body);
+    case 'power-checked':
+      return applyPowerChecked(context, body);
     case 'observed':
       return applyObserved(context, body);
     case 'described':

@@ -167,6 +167,8 @@ export type Consequence =
       readonly id: number;
       readonly incarnation: number | null;
     }
+  /** The level of `device` says that `node` has no power. If it reads this, it says so. */
+  | { readonly type: 'called-off'; readonly node: string; readonly device: string }
   /** A node has asked for leave. */
   | { readonly type: 'leave-begun'; readonly node: string }
   | { readonly type: 'take-leave'; readonly node: string }

@@ -9,12 +9,13 @@ import type { Asker, TicketState } from '../../contract/commands.ts';
 import type { MessageOf } from '../messages.ts';
 import { activityOf } from '../planning/activity.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, type DeviceRecord, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { askerWords, trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { isMajority, votersOf } from '../sync/primary-component.ts';
 import { NOT_FOUNDED, standingRefusal } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
+import { trustDevicesAgain } from './device-checks.ts';
 import { decideFence } from './fence-requests.ts';
 import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
@@ -193,14 +194,6 @@ function decideTicket(
   };
 }
 
-function trustAgain(device: DeviceRecord): void {
-  device.disproof = null;
-  if (!device.failsDespiteChecks) return;
-  device.failsDespiteChecks = false;
-  device.state = 'unknown';
-  device.trouble = null;
-}
-
 function decideCleanup(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -218,7 +211,7 @@ function decideCleanup(
     ...(node === null ? {} : { node }),
     durable: true,
     then() {
-      if (resource === null) for (const device of Object.values(state.devices)) trustAgain(device);
+      if (resource === null) trustDevicesAgain(state, configuration);
       for (const placed of primitives) {
         for (const name of node === null ? known : [node]) {
           for (const recorded of namesOnRecord(configuration, placed)) lookAnew(state, recorded, name);

@@ -223,8 +223,12 @@ export interface DeviceRecord {
   offDurationsMs: number[];
   /** How long its latest successful checks (`monitor`) took, {@link CHECK_DURATIONS_MAX} at most. */
   checkDurationsMs?: readonly number[];
-  /** What showed that it calls a node isolated that runs on. It isolates nobody from then on, until a cleanup. */
+  /** What showed that it calls a node isolated that runs on. It isolates nobody meanwhile. */
   disproof: string | null;
+  /** The members that it calls off while they run, where that is all its disproof: that ends once it says *on* of them. */
+  callsOff?: readonly string[];
+  /** The targets for which it has failed its latest test: no check clears that trouble, only an answer about them or a cleanup. */
+  failedTestFor?: readonly string[];
   /** It has passed its check and failed to isolate all the same: no check clears its trouble, only an isolation or a cleanup. */
   failsDespiteChecks?: boolean;
 }

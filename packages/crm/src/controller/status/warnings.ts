@@ -6,7 +6,7 @@ import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import { bansIn } from '../state/agent-attributes.ts';
-import { counts } from '../state/cluster-state.ts';
+import { counts, type DeviceRecord } from '../state/cluster-state.ts';
 import { copyWarnings } from './copies.ts';
 import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
@@ -92,6 +92,16 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   });
 }
 
+function deviceRemedy(id: string, { disproof, callsOff, failsDespiteChecks, failedTestFor }: DeviceRecord): string {
+  const mend = 'Find out which machine it really switches (address, plug or port), mend that';
+  if (callsOff?.length) return `${mend}; it is asked again every minute, or now with: nyxctl fence test ${id}`;
+  if (disproof) return `${mend}, then: nyxctl cleanup`;
+  if (failsDespiteChecks)
+    return 'Its checks do not show this. See whether its user may switch the power, mend it, then: nyxctl cleanup';
+  if (failedTestFor?.length) return `Repair the fence device, then: nyxctl fence test ${id}`;
+  return 'Repair the fence device; it is checked again every minute.';
+}
+
 function fencingWarnings(input: StatusInput): Warning[] {
   const { state, configuration } = input;
   const warnings: Warning[] = [];
@@ -107,26 +117,13 @@ function fencingWarnings(input: StatusInput): Warning[] {
     );
   }
   for (const device of configuration?.fencing.devices ?? []) {
-    const { trouble = null, disproof = null, failsDespiteChecks } = state.devices[device.id] ?? {};
-    if (disproof !== null) {
-      warnings.push(
-        warning(
-          'NYX_CLUSTER_FENCING_FAILS',
-          `fence device ${device.id} isolates nobody any more: ${disproof}`,
-          'Find out which machine it really switches (address, plug or port), mend that, then: nyxctl cleanup',
-        ),
-      );
-      continue;
-    }
-    if (trouble === null || !isChecked(state, device)) continue;
+    const record = state.devices[device.id];
+    const amiss = record?.disproof
+      ? `isolates nobody any more: ${record.disproof}`
+      : record?.trouble && isChecked(state, device) && `does not work at present: ${record.trouble}`;
+    if (!record || !amiss) continue;
     warnings.push(
-      warning(
-        'NYX_CLUSTER_FENCING_FAILS',
-        `fence device ${device.id} does not work at present: ${trouble}`,
-        failsDespiteChecks
-          ? 'Its checks do not show this. See whether its user may switch the power, mend it, then: nyxctl cleanup'
-          : 'Repair the fence device; it is checked again every minute.',
-      ),
+      warning('NYX_CLUSTER_FENCING_FAILS', `fence device ${device.id} ${amiss}`, deviceRemedy(device.id, record)),
     );
   }
   for (const operation of state.fencing) {

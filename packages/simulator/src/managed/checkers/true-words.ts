@@ -34,9 +34,10 @@ export class WhatIsSaidIsSo implements ManagedChecker {
     }
   }
 
-  /** Devices of these worlds are slow or broken, and never lie. */
+  /** Devices of these worlds are slow or broken, and never lie, unless a script has one say *off*. */
   #refuseAccusations({ name, manager }: ManagedHost): void {
-    for (const [device, { disproof }] of Object.entries(manager?.core.state.devices ?? {})) {
+    for (const [device, { disproof, callsOff = [] }] of Object.entries(manager?.core.state.devices ?? {})) {
+      if (callsOff.length > 0 && callsOff.every((node) => this.#cluster.behaviour.calledOff?.has(node))) continue;
       if (disproof !== null) throw new Violation(this.property, `${name} believes ${device} no more: ${disproof}`);
     }
   }

@@ -16,10 +16,12 @@ export class DrawnBehaviour implements Behaviour {
   readonly brokenDevices = new Set<string>();
   readonly #scenario: ManagedScenario;
   readonly #random: SeededRandom;
+  readonly #ofPowerChecks: SeededRandom;
 
   constructor(scenario: ManagedScenario, random: SeededRandom) {
     this.#scenario = scenario;
     this.#random = random;
+    this.#ofPowerChecks = random.stream('power-checks');
   }
 
   agent(_host: ManagedHost, { operation }: OperationInFlight): AgentRun {
@@ -39,27 +41,25 @@ export class DrawnBehaviour implements Behaviour {
     return works;
   }
 
-  device(target: string): FenceRun {
-    const random = this.#random;
+  device(target: string, random = this.#random): FenceRun {
     const { deviceMs, cutShare } = this.#scenario;
     const usualMs = deviceMs[Number(target.slice(target.lastIndexOf('-') + 1)) - 1] ?? 100;
     const answerMs = usualMs * (0.8 + 0.4 * random.unit());
-    if (!this.isCalm && this.brokenDevices.has(target)) return this.#broken(answerMs);
+    if (!this.isCalm && this.brokenDevices.has(target)) return this.#broken(answerMs, random);
     return { cutMs: answerMs * cutShare, answerMs, succeeds: true };
   }
 
   /** Some devices notice late that a host is off; a broken one may say for ever that it is on, and none says *off* of a host that has power. */
-  power(target: string): PowerLook {
-    const random = this.#random;
-    const { answerMs, succeeds } = this.device(target);
+  power(target: string, isCheck: boolean): PowerLook {
+    const random = isCheck ? this.#ofPowerChecks : this.#random;
+    const { answerMs, succeeds } = this.device(target, random);
     const isBroken = !this.isCalm && this.brokenDevices.has(target);
     const says = random.chance(isBroken ? 0.5 : 0.2) ? 'on' : null;
     return { answerMs, looksAt: random.unit(), says, succeeds: succeeds || says !== null };
   }
 
   /** It does nothing, or says nothing of what it did. */
-  #broken(answerMs: number): FenceRun {
-    const random = this.#random;
+  #broken(answerMs: number, random: SeededRandom): FenceRun {
     const cutMs = random.chance(0.2) ? answerMs / 2 : null;
     return { cutMs, answerMs: random.chance(0.3) ? LONG_AFTER_MS : answerMs, succeeds: false };
   }

@@ -212,6 +212,7 @@ class ClusterScript {
 
   #teach(nodes: string, word: string): void {
     for (const { name } of this.#hosts(nodes)) {
+      if (word === 'off') this.#behaviour.calledOff.add(name);
       if (word === 'so') this.#behaviour.words.delete(name);
       else this.#behaviour.words.set(name, word as 'on' | 'off' | 'nothing');
     }

@@ -29,6 +29,7 @@ export class ScriptedBehaviour implements Behaviour {
   readonly devices = new Map<string, FenceRun>();
   /** By node: what its device says of its power, whatever is so; `nothing`: it does not know that. */
   readonly words = new Map<string, 'on' | 'off' | 'nothing'>();
+  readonly calledOff = new Set<string>();
   /** A manager that ends is started again after so long. */
   restMs = 0;
 

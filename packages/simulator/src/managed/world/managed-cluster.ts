@@ -36,7 +36,10 @@ import { StateWriter } from './state-writer.ts';
 export interface Behaviour {
   agent(host: ManagedHost, operation: OperationInFlight): AgentRun;
   device(target: string): FenceRun;
-  power(target: string): PowerLook;
+  /** `isCheck`: nobody is silent. */
+  power(target: string, isCheck: boolean): PowerLook;
+  /** The nodes whose device was made to say *off* whatever is so. */
+  readonly calledOff?: ReadonlySet<string>;
   /** After how long a manager that has ended is started again. */
   managerRestMs(): number;
   /** A host whose device switches it on again, or that a person does. */
@@ -401,9 +404,12 @@ export class ManagedCluster implements Checker {
       case 'fence':
         return this.#fence(host, manager, work);
       case 'cancel-fence':
+      case 'cancel-power-check':
         return;
       case 'check-device':
-        return this.#checkDevice(manager, work);
+        return this.#signs.checkDevice(manager, work);
+      case 'check-power':
+        return this.#signs.checkPower(manager, work);
       case 'ask-power':
         return this.#signs.askPower(host, manager, work);
       case 'ask-kernel':
@@ -468,17 +474,6 @@ export class ManagedCluster implements Checker {
       const reason = succeeded ? '' : 'reservation conflict';
       manager.take({ type: 'fence-ended', run, target, succeeded, reason, durationMs });
     });
-  }
-
-  #checkDevice(manager: ManagerProcess, work: Extract<Effects['agents'][number], { type: 'check-device' }>): void {
-    const target = this.hosts.find((host) => work.device.endsWith(`-${host.id}`))?.name ?? '';
-    const { answerMs, succeeds } = this.behaviour.device(target);
-    const durationMs = Math.min(answerMs, work.timeoutMs);
-    const working = succeeds && answerMs <= work.timeoutMs;
-    const reason = working ? '' : 'the device does not answer';
-    this.queue.after(durationMs, () =>
-      manager.take({ type: 'device-checked', device: work.device, working, reason, durationMs }),
-    );
   }
 
   #describe(manager: ManagerProcess, agents: readonly string[]): void {

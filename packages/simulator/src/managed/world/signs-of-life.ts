@@ -1,9 +1,9 @@
-/** What a host can find out of another one that is silent: when its ring heard it last, whether its kernel answers, whether it has power. */
+/** What a host can find out of another one: when its ring heard it last, whether its kernel answers, whether its device works, whether it has power. */
 import type { Effects } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { RingBody } from '../../world/ring-body.ts';
-import type { PowerLook } from './fence-devices.ts';
+import type { FenceRun, PowerLook } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
@@ -15,7 +15,8 @@ interface Surroundings {
   readonly ring: ClusterWorld;
   readonly queue: EventQueue;
   readonly terms: { readonly hasOtherNetwork: boolean };
-  readonly behaviour: { power(target: string): PowerLook };
+  readonly behaviour: { device(target: string): FenceRun; power(target: string, isCheck: boolean): PowerLook };
+  readonly hosts: readonly ManagedHost[];
   host(name: string): ManagedHost;
 }
 
@@ -32,26 +33,52 @@ export class SignsOfLife {
     return body instanceof RingBody ? ring.clockMs - body.heardAtMs(id) : 0;
   }
 
-  /** A device looks at some moment between the question and its answer, which may be much later. */
   askPower(
     asker: ManagedHost,
     manager: ManagerProcess,
     { question, target, levels }: Extract<Effects['agents'][number], { type: 'ask-power' }>,
   ): void {
-    const { queue, behaviour } = this.#cluster;
     const host = this.#cluster.host(target);
-    const { answerMs, succeeds, looksAt, says } = behaviour.power(target);
     const timeoutMs = Math.min(...levels.flatMap(({ uses }) => uses.map((use) => use.timeoutMs)));
-    const device = levels[0]?.device ?? null;
-    let isOff = false;
-    queue.after(answerMs * looksAt, () => {
-      isOff = says === null ? !host.isPowered : says === 'off';
-    });
-    queue.after(Math.min(answerMs, timeoutMs), () => {
-      const offBy = succeeds && answerMs <= timeoutMs && isOff ? device : null;
+    this.#look(host, this.#cluster.behaviour.power(target, false), timeoutMs, (word) => {
+      const offBy = word === 'off' ? (levels[0]?.device ?? null) : null;
       const aliveMsAgo = offBy !== null && this.#kernelAnswers(asker, host) ? 0 : this.silentMs(asker, host);
       manager.take({ type: 'power-known', question, target, offBy, aliveMsAgo });
     });
+  }
+
+  /** It is never ended before its time here: its answer must do no harm whenever it comes. */
+  checkPower(
+    manager: ManagerProcess,
+    { target, uses }: Extract<Effects['agents'][number], { type: 'check-power' }>,
+  ): void {
+    const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
+    this.#look(this.#cluster.host(target), this.#cluster.behaviour.power(target, true), timeoutMs, (word) =>
+      manager.take({ type: 'power-checked', word }),
+    );
+  }
+
+  /** A device looks at some moment between the question and its answer, which may be much later. */
+  #look(host: ManagedHost, look: PowerLook, timeoutMs: number, answer: (word: PowerLook['says']) => void): void {
+    const { queue } = this.#cluster;
+    const { answerMs, succeeds, looksAt, says } = look;
+    let word = says;
+    queue.after(answerMs * looksAt, () => {
+      word ??= host.isPowered ? 'on' : 'off';
+    });
+    queue.after(Math.min(answerMs, timeoutMs), () => answer(succeeds && answerMs <= timeoutMs ? word : null));
+  }
+
+  checkDevice(manager: ManagerProcess, work: Extract<Effects['agents'][number], { type: 'check-device' }>): void {
+    const { hosts, behaviour, queue } = this.#cluster;
+    const target = hosts.find((host) => work.device.endsWith(`-${host.id}`))?.name ?? '';
+    const { answerMs, succeeds } = behaviour.device(target);
+    const durationMs = Math.min(answerMs, work.timeoutMs);
+    const working = succeeds && answerMs <= work.timeoutMs;
+    const reason = working ? '' : 'the device does not answer';
+    queue.after(durationMs, () =>
+      manager.take({ type: 'device-checked', device: work.device, working, reason, durationMs }),
+    );
   }
 
   askKernel(asker: ManagedHost, manager: ManagerProcess, target: ManagedHost): void {

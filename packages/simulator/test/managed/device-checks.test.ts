@@ -1,0 +1,126 @@
+/** What is found out about fence devices while nobody is to be isolated. */
+import { describe, expect, it } from 'vitest';
+import { Scene } from './scene.ts';
+
+/** Every device has been checked by then, and asked twice. */
+const ROUND_MS = 80_000;
+const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
+const FAILS = ['NYX_CLUSTER_FENCING_FAILS'];
+
+/** The device of node-1 has said *off* for a round, and goes on saying `device.says`. */
+function calledOff(nodeCount = 2) {
+  const device: { says: 'off' | null } = { says: 'off' };
+  const deviceSays = (target: string) => (target === 'node-1' ? device.says : null);
+  const scene = Scene.started({ isUnjudged: true, nodeCount, deviceSays });
+  scene.runFor(ROUND_MS);
+  return { scene, device };
+}
+
+function test(scene: Scene, failedFor: string[], onFor: string[]): void {
+  const reason = failedFor.length > 0 ? 'there is no such plug' : '';
+  scene.host('node-1').manager?.take({ type: 'device-tested', device: 'power-1', failedFor, onFor, reason });
+  scene.runFor(100);
+}
+
+describe('a device that calls a member off', () => {
+  it.each([2, 3])('is named by each of %i members, until it tells the truth', (nodeCount) => {
+    const { scene, device } = calledOff(nodeCount);
+    for (const { name } of scene.cluster.hosts) {
+      const { warnings, fencing, takeoverGaps } = scene.core(name).status();
+      expect(warnings).toMatchObject([
+        {
+          message: expect.stringContaining('power-1 says that node-1 is off, and node-1 runs'),
+          remedy: expect.stringContaining('nyxctl fence test power-1'),
+        },
+      ]);
+      expect(fencing.devices[0]?.state).toBe('failing');
+      expect(takeoverGaps).toHaveLength(1);
+    }
+    device.says = null;
+    scene.runFor(ROUND_MS);
+    expect(scene.core('node-2').status()).toMatchObject({ warnings: [], takeoverGaps: [] });
+  });
+
+  it('is believed at once when it has passed a test with that member on', () => {
+    const { scene } = calledOff();
+    test(scene, [], []);
+    expect(scene.warnings('node-2')).toEqual(FAILS);
+    test(scene, [], ['node-1']);
+    expect(scene.warnings('node-2')).toEqual([]);
+  });
+
+  it('is believed after a cleanup only where the member is away', () => {
+    const { scene } = calledOff(3);
+    scene.ask('node-2', CLEANUP);
+    scene.settle();
+    expect(scene.warnings('node-2')).toEqual(FAILS);
+    scene.kill('node-1');
+    scene.runFor(30_000);
+    expect(scene.core('node-2').status().fencing.pending).toMatchObject([{ state: 'no-device' }]);
+    expect(scene.ask('node-2', CLEANUP).refusal).toBeUndefined();
+    scene.runUntil(() => scene.placeOf('web') !== null);
+  });
+
+  it('once is believed as before', () => {
+    let count = 0;
+    const scene = Scene.started({ deviceSays: (target) => (target === 'node-1' && ++count === 1 ? 'off' : null) });
+    scene.runFor(ROUND_MS);
+    expect(count).toBeGreaterThan(1);
+    expect(scene.warnings('node-2')).toEqual([]);
+  });
+});
+
+describe('a device that tells the truth', () => {
+  it.each([100, 4000])('in %i ms is believed though its host loses power under each question', (deviceMs) => {
+    let count = 0;
+    const scene: Scene = Scene.started({
+      nodeCount: 3,
+      deviceMs,
+      deviceSays: (target) => {
+        if (target !== 'node-3' || !scene.host(target).isPowered) return null;
+        count += 1;
+        scene.cluster.queue.after(1, () => scene.kill(target));
+        return null;
+      },
+    });
+    // The scene's checkers refuse every disproof.
+    for (const round of [1, 2, 3]) {
+      scene.runUntil(() => count === round);
+      scene.runFor(15_000);
+      scene.boot('node-3');
+    }
+  });
+
+  it('is asked once a minute about its host, however many members there are', () => {
+    const asked: string[] = [];
+    const deviceSays = (target: string): null => {
+      asked.push(target);
+      return null;
+    };
+    const scene = Scene.started({ nodeCount: 3, deviceSays });
+    scene.runFor(30_000);
+    asked.length = 0;
+    scene.runFor(60_000);
+    expect(asked.toSorted()).toEqual(['node-1', 'node-2', 'node-3']);
+  });
+});
+
+describe('a failed test of a device', () => {
+  it('is shown by every member, whatever checks it passes, until a test is passed', () => {
+    const scene = Scene.started({ devicesTell: false });
+    test(scene, ['node-1'], []);
+    scene.runFor(ROUND_MS);
+    for (const name of ['node-1', 'node-2'])
+      expect(scene.core(name).status().warnings).toMatchObject([{ message: expect.stringContaining('no such plug') }]);
+    test(scene, [], ['node-1']);
+    expect(scene.warnings('node-2')).toEqual([]);
+  });
+
+  it('is over once the device answers about that target', () => {
+    const scene = Scene.started();
+    test(scene, ['node-1'], []);
+    expect(scene.warnings('node-2')).toEqual(FAILS);
+    scene.runFor(ROUND_MS);
+    expect(scene.warnings('node-2')).toEqual([]);
+  });
+});
