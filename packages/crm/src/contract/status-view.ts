@@ -29,7 +29,7 @@ export type LinkStatus = Static<typeof LinkStatus>;
 export const NodeState = Type.Union(
   [
     Type.Literal('online', { description: 'A caught-up member that may run resources.' }),
-    Type.Literal('standby', { description: 'A caught-up member that may run none, by request.' }),
+    Type.Literal('standby', { description: 'A caught-up member that may run none, by request or after a failure.' }),
     Type.Literal('joining', { description: 'A member that is not caught up yet.' }),
     Type.Literal('lost', { description: 'It stopped answering and is not fenced: nothing of it may be taken over.' }),
     Type.Literal('fencing', { description: 'It stopped answering and is being fenced.' }),

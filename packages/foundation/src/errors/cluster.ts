@@ -160,6 +160,10 @@ export const CLUSTER_ERRORS = {
       'A node has no access yet to what a fence device can cut it off from, such as a shared disk, so what needs that runs elsewhere.',
     remedy: 'Mend what the agent complains of on that node; it is tried again by itself.',
   },
+  NYX_CLUSTER_STANDBY_ON_FAIL: {
+    meaning: 'A node runs nothing, because an operation with on-fail: standby has failed there.',
+    remedy: 'Mend what has failed, then: nyxctl cleanup --node NODE',
+  },
   NYX_CLUSTER_UNFENCED: {
     meaning: 'The cluster runs without fencing by an explicit setting: a service may run on two nodes at once.',
     remedy: 'Configure a fence device for every node.',

@@ -61,6 +61,22 @@ describe('a failure', () => {
     cluster.expectService('node-1');
   });
 
+  it('with on-fail: standby has the node shown in standby, with the cleanup that ends it', () => {
+    const cluster = Scene.started({
+      document: withWeb('operations: { monitor: { interval: 10s, on-fail: standby } }', ''),
+    });
+    cluster.crash('web');
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+    cluster.settle();
+    expect(cluster.core('node-2').status()).toMatchObject({
+      nodes: [{ state: 'standby', standby: false }, { state: 'online' }],
+      warnings: [{ code: 'NYX_CLUSTER_STANDBY_ON_FAIL', remedy: expect.stringContaining('cleanup --node node-1') }],
+    });
+    cluster.ask('node-2', { type: 'cleanup', resource: null, node: 'node-1' });
+    cluster.settle();
+    expect(cluster.core('node-2').status()).toMatchObject({ nodes: [{ state: 'online' }, {}], warnings: [] });
+  });
+
   it('counts once, however often the monitor finds it before the resource is stopped', () => {
     const cluster = Scene.started({
       document: document('defaults: { migration-threshold: 3 }\n'),

@@ -10,6 +10,7 @@ import { isoTime } from '../state/journal.ts';
 import { copyStatuses } from './copies.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { resourceStatuses } from './resource-status.ts';
+import { standingByOnFail } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { awaitedWithEnd } from './waits.ts';
 import { warningsOf } from './warnings.ts';
@@ -97,7 +98,9 @@ function nodeState(input: StatusInput, name: string, record: NodeRecord | undefi
   switch (record.condition) {
     case 'member':
       if (!counts(record)) return 'joining';
-      return input.state.attributes[name]?.standby === true ? 'standby' : 'online';
+      return input.state.attributes[name]?.standby === true || standingByOnFail(input).includes(name)
+        ? 'standby'
+        : 'online';
     case 'manager-gone':
       return 'joining';
     case 'awaited':

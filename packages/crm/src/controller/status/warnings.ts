@@ -10,6 +10,7 @@ import { counts, type DeviceRecord } from '../state/cluster-state.ts';
 import { copyWarnings } from './copies.ts';
 import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
+import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { waitWarnings, wayOutWithout } from './waits.ts';
 import { warning } from './warning.ts';
@@ -30,6 +31,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...copyWarnings(input),
     ...activityWarnings(resources),
     ...banWarnings(input),
+    ...standbyWarnings(input),
     ...removalWarnings(input),
   ];
 }
