@@ -1,5 +1,5 @@
 /**
- * Finds fence devices that call a running node off, before anything is taken over by their word (decision 0051).
+ * Finds fence devices that call a running node off, before anything is taken over by their word (decision 0052).
  *
  * After each check that a device has passed, its level is asked for the power of the members that it is for: by the one member that would ask if
  * the target fell silent, one question at a time, and never while somebody is to be isolated. What follows from the answers is decided in

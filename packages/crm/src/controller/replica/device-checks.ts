@@ -1,4 +1,4 @@
-/** Applies what checks and tests show of fence devices: whether they work, and whether they are believed (decision 0051). */
+/** Applies what checks and tests show of fence devices: whether they work, and whether they are believed (decision 0052). */
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
 import type { MessageOf } from '../messages.ts';
 import { CHECK_DURATIONS_MAX, type ClusterState, counts, type DeviceRecord } from '../state/cluster-state.ts';
