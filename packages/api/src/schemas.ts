@@ -12,6 +12,7 @@ import {
   UserName,
 } from '@nyx/crm/contract';
 import { type Static, Type } from 'typebox';
+import { PASSWORD_LENGTH_MIN } from './password-length.ts';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);
@@ -118,7 +119,7 @@ export const CreatedInvitation = Type.Object(
 export type CreatedInvitation = Static<typeof CreatedInvitation>;
 
 /** A password that is to be kept. */
-export const NewPassword = Type.String({ minLength: 10, maxLength: 1024 });
+export const NewPassword = Type.String({ minLength: PASSWORD_LENGTH_MIN, maxLength: 1024 });
 /** One that somebody shows. */
 export const TakenPassword = Type.String({ maxLength: 1024 });
 

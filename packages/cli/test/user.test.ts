@@ -27,7 +27,7 @@ describe('passwd', () => {
     expect(await signIn('alice', 'battery staple')).toMatchObject({ scope: 'read' });
     expect(await bed.pipe('', 'passwd', 'alice')).toMatchObject({ code: 2 });
     const short = await bed.pipe('short\n', 'passwd', 'alice');
-    expect(short).toMatchObject({ code: 4, stderr: expect.stringContaining('10 characters') });
+    expect(short).toMatchObject({ code: 2, stderr: expect.stringContaining('A password has at least 10 characters') });
     expect(await bed.ask('passwd', 'alice', 'battery staple')).toMatchObject({ code: 2 });
   });
 });

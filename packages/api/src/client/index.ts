@@ -1,4 +1,5 @@
 export { type Invitation, parseInvitation } from '../invitation.ts';
+export { PASSWORD_LENGTH_MIN } from '../password-length.ts';
 export type {
   CertificateView,
   ClusterSample,

@@ -1,5 +1,5 @@
 /** `passwd` and `user`: who signs in at the nodes, as on the web console. */
-import type { ApiClient } from '@nyx/api/client';
+import { type ApiClient, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { scopeOption } from '../scope-option.ts';
@@ -16,6 +16,8 @@ async function newPassword(terminal: Terminal, name: string): Promise<string> {
     (await terminal.askSecret(question)).split(/\r?\n/, 1)[0] ?? '';
   const password = await line(`New password of ${name}: `);
   if (password === '') throw new UsageError('No password was given, so nothing was changed.');
+  if ([...password].length < PASSWORD_LENGTH_MIN)
+    throw new UsageError(`A password has at least ${PASSWORD_LENGTH_MIN} characters, so nothing was changed.`);
   if (terminal.confirm !== null && (await line('Once more: ')) !== password) {
     throw new UsageError('The passwords differ, so nothing was changed.');
   }
