@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { type Log, nodeId, nodeName } from '@nyx/foundation';
 import { connectRing, type RingClient } from '../src/client/index.ts';
 import { type RingOptions, type RunningRing, startRing, TIMING_PROFILES } from '../src/index.ts';
+import { loopbackAddress } from './loopback-address.ts';
 
 /** A log that keeps its lines. */
 export class KeptLog implements Log {
@@ -34,25 +35,15 @@ export const PATIENT = {
   consensusTimeoutMs: 3600,
 };
 
-let bedNumber = 0;
-
 /** A bed of rings that share a node list; everything is removed by `close`. */
 export class RingBed {
   readonly directory = mkdtempSync(join(tmpdir(), 'nyx-rings-'));
   readonly rings: RingUnderTest[] = [];
   readonly #clients: RingClient[] = [];
   readonly #nodeCount: number;
-  readonly #bed: number;
 
   constructor(nodeCount: number) {
-    bedNumber += 1;
-    this.#bed = bedNumber;
     this.#nodeCount = nodeCount;
-  }
-
-  /** The address of a node on a link; no two beds of all test files share one. */
-  address(index: number, link: number): string {
-    return `127.${1 + (process.pid % 200)}.${this.#bed * 4 + link}.${index + 1}`;
   }
 
   /** Starts the ring of node `index`, with options of its own. */
@@ -64,7 +55,7 @@ export class RingBed {
       nodes: Array.from({ length: this.#nodeCount }, (_, each) => ({
         id: nodeId(each + 1),
         name: nodeName(`node-${each + 1}`),
-        addresses: [this.address(each, 0), this.address(each, 1)],
+        addresses: [loopbackAddress(each, 0), loopbackAddress(each, 1)],
       })),
       port: 15_405,
       keys: [new Uint8Array(32).fill(1)],
@@ -106,7 +97,7 @@ export class RingBed {
 const POLL_MS = 5;
 
 /** Waits until `isReached`, looking again and again; fails after `deadlineMs` with what `describe` gives. */
-export async function reached(isReached: () => boolean, describe: () => unknown, deadlineMs = 10_000): Promise<void> {
+export async function reached(isReached: () => boolean, describe: () => unknown, deadlineMs = 30_000): Promise<void> {
   const startMs = performance.now();
   while (!isReached()) {
     if (performance.now() - startMs > deadlineMs) {

@@ -7,6 +7,7 @@ import { encodePreamble, LENGTH_BYTES, writeLength } from '../src/client/frame-s
 import { type GroupEvent, type GroupHandle, ringConnections } from '../src/client/index.ts';
 import type { DatagramInFlight } from '../src/index.ts';
 import { ClientFrame } from '../src/protocol/client.ts';
+import { loopbackAddress } from './loopback-address.ts';
 import { membersOf, PATIENT, RingBed, type RingUnderTest, reached } from './real-rings.ts';
 
 const beds: RingBed[] = [];
@@ -63,21 +64,18 @@ describe('rings over UDP', () => {
       const group = await (await ring.client()).join('orders');
       kept.push({ group, ...keep(group) });
     }
+    const memberCounts = () =>
+      kept.map(({ events }) => events.findLast((event) => event.type === 'configuration')?.members.length);
+    await reached(() => memberCounts().every((count) => count === kept.length), memberCounts);
     const sending = kept.map(async ({ group }) => {
       for (let count = 0; count < 200; count += 1) await group.multicast(Buffer.from(`${count}`));
     });
     await Promise.all(sending);
     await reached(
-      () => kept.every(({ messages }) => messages.length >= 200),
+      () => kept.every(({ messages }) => messages.length >= 200 * kept.length),
       () => kept.map(({ messages }) => messages.length),
     );
-    await kept[0]?.group.multicast(Buffer.from('end'));
-    await reached(
-      () => kept.every(({ messages }) => messages.at(-1) === '1:end'),
-      () => kept.map(({ messages }) => messages.at(-1)),
-    );
-    const common = kept[2]?.messages ?? [];
-    for (const { messages } of kept) expect(messages.slice(-common.length)).toEqual(common);
+    for (const { messages } of kept) expect(messages).toEqual(kept[0]?.messages);
 
     const [first, second, third] = rings as [RingUnderTest, RingUnderTest, RingUnderTest];
     await third.ring.close();
@@ -91,8 +89,10 @@ describe('rings over UDP', () => {
       () => absentStates(first).includes('node-2 left'),
       () => first.ring.status(),
     );
-    const reasons = kept[0]?.events.flatMap((event) => (event.type === 'configuration' ? event.left : []));
-    expect(reasons?.map(({ node, reason }) => `${node} ${reason}`)).toEqual(['3 node-down', '2 node-left']);
+    // A client hears of it a moment after its ring.
+    const gone = () => kept[0]?.events.flatMap((event) => (event.type === 'configuration' ? event.left : [])) ?? [];
+    await reached(() => gone().length >= 2, gone);
+    expect(gone().map(({ node, reason }) => `${node} ${reason}`)).toEqual(['3 node-down', '2 node-left']);
   });
 
   it('keep their members when one link is cut, and show it', async () => {
@@ -163,7 +163,7 @@ describe('rings over UDP', () => {
     await formed(rings);
     const stranger = createSocket('udp4');
     for (const bytes of [Buffer.from('x'), Buffer.alloc(60, 1), Buffer.alloc(2000, 255), Buffer.alloc(0)]) {
-      stranger.send(bytes, 15_405, bed.address(0, 0));
+      stranger.send(bytes, 15_405, loopbackAddress(0, 0));
     }
     const [one] = rings as [RingUnderTest, RingUnderTest];
     await reached(
@@ -183,7 +183,7 @@ describe('rings over UDP', () => {
     const nodes = [0, 1].map((index) => ({
       id: index + 1,
       name: `node-${index + 1}`,
-      addresses: [bed.address(index, 0), `192.0.2.${index + 1}`],
+      addresses: [loopbackAddress(index, 0), `192.0.2.${index + 1}`],
     })) as unknown as RingUnderTest['options']['nodes'];
     const rings = await bed.startAll({ nodes });
     await formed(rings);
@@ -199,7 +199,7 @@ describe('rings over UDP', () => {
     const before = rings.map(({ ring }) => ring.status().membership.configuration.ring);
     const nodes = (rings[0]?.options.nodes ?? []).map((node, index) => ({
       ...node,
-      addresses: [bed.address(index, 1), bed.address(index, 2), bed.address(index, 3)],
+      addresses: [loopbackAddress(index, 1), loopbackAddress(index, 2), loopbackAddress(index, 3)],
     }));
     // Link 0 becomes what link 1 was, which both sides must do before it is up again; links 1 and 2 are new.
     for (const { ring } of rings)
@@ -216,7 +216,7 @@ describe('rings over UDP', () => {
           .every((state) => state.endsWith('up')),
       states,
     );
-    expect(states()[0]).toEqual([`${bed.address(0, 2)} up`, `${bed.address(0, 3)} up`]);
+    expect(states()[0]).toEqual([`${loopbackAddress(0, 2)} up`, `${loopbackAddress(0, 3)} up`]);
     await formed(rings);
     expect(before.length).toBe(2);
     const alone = rings[0]?.ring.changeNodes(nodes.slice(0, 1), { twoNode: true, waitForAll: true });
@@ -228,7 +228,7 @@ describe('rings over UDP', () => {
     const all = [0, 1, 2].map((index) => ({
       id: nodeId(index + 1),
       name: nodeName(`node-${index + 1}`),
-      addresses: [bed.address(index, 0), bed.address(index, 1)],
+      addresses: [loopbackAddress(index, 0), loopbackAddress(index, 1)],
     }));
     const of = (count: number) => ({
       nodes: all.slice(0, count),

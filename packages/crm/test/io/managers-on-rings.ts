@@ -19,6 +19,7 @@ import type {
 import { type Log, nodeId, nodeName, type Random } from '@nyx/foundation';
 import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing, type RingClient } from '@nyx/membership/client';
+import { loopbackAddress } from '../../../membership/test/loopback-address.ts';
 import { type RunningManager, startManager } from '../../src/index.ts';
 import type { OperationExecutorPort } from '../../src/ports.ts';
 
@@ -125,8 +126,6 @@ export interface NodeUnderTest {
   manager: RunningManager | null;
 }
 
-let bedNumber = 0;
-
 /** Two nodes; everything is removed by `close`. */
 export class ManagerBed {
   readonly directory = mkdtempSync(join(tmpdir(), 'nyx-managers-'));
@@ -134,17 +133,10 @@ export class ManagerBed {
   readonly alerts: AlertDelivery[] = [];
   readonly fenced: string[] = [];
   private readonly names: readonly string[];
-  private readonly bed: number;
 
   constructor(names: readonly string[], document: string) {
-    bedNumber += 1;
-    this.bed = bedNumber;
     this.names = names;
     for (const name of names) writeFileSync(this.fileOf(name), document);
-  }
-
-  private address(index: number, link: number): string {
-    return `127.${1 + (process.pid % 200)}.${120 + this.bed * 2 + link}.${index + 1}`;
   }
 
   node(name: string): NodeUnderTest {
@@ -174,7 +166,7 @@ export class ManagerBed {
       nodes: this.names.map((each, index) => ({
         id: nodeId(index + 1),
         name: nodeName(each),
-        addresses: [this.address(index, 0), this.address(index, 1)],
+        addresses: [loopbackAddress(index, 0), loopbackAddress(index, 1)],
       })),
       port: 16_405,
       keys: [new Uint8Array(32).fill(1)],
