@@ -71,7 +71,10 @@ describe('a node with an armed watchdog', () => {
     );
     await watching;
     expect(seen).toEqual([expect.any(Number)]);
-    expect(stateOf(two, 'node-3')).toBe('fenced');
+    await reached(
+      () => stateOf(two, 'node-3') === 'fenced',
+      () => two.ring.status().membership,
+    );
     expect(one.watchdog.firedAtMs).toBeNull();
     expect(two.watchdog.firedAtMs).toBeNull();
   });
@@ -85,6 +88,10 @@ describe('a node with an armed watchdog', () => {
     bed.cut.add(1);
     await reached(
       () => one.watchdog.firedAtMs !== null && two.watchdog.firedAtMs !== null,
+      () => three.ring.status(),
+    );
+    await reached(
+      () => three.ring.status().membership.absent.length === 2,
       () => three.ring.status(),
     );
     const status = three.ring.status();

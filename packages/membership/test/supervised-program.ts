@@ -11,7 +11,8 @@ const ring = await connectRing({ socketPath });
 let isHealthy = true;
 const supervised = await ring.supervise({
   name: 'counter',
-  intervalMs: 400,
+  // Longer than a busy machine keeps a process waiting: the tests count its restarts.
+  intervalMs: 2000,
   recovery: 'restart',
   whileQuorate: rest.includes('while-quorate'),
   ...(check === 'ping' ? { isHealthy: () => isHealthy } : {}),
