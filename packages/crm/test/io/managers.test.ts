@@ -122,12 +122,12 @@ describe('managers on real rings', () => {
             ({ code, message }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && message.startsWith(bed.fileOf(name)),
           ),
       );
+    // Nobody warns of a file that is about to follow.
     await reached(
-      () => warned().join() === 'alpha',
+      () => warned().join() === 'alpha' && readFileSync(bed.fileOf('beta'), 'utf8') === changed,
       () => bed.describe(),
       50_000,
     );
-    expect(readFileSync(bed.fileOf('beta'), 'utf8')).toBe(changed);
     expect(readFileSync(`${bed.fileOf('beta')}.before`, 'utf8')).toBe(commented);
     expect(readFileSync(bed.fileOf('alpha'), 'utf8')).toBe(own);
     writeFileSync(bed.fileOf('alpha'), `# the same\n${changed}`);
@@ -143,11 +143,11 @@ describe('managers on real rings', () => {
     const { ended } = bed.manager('alpha');
     await bed.manager('alpha').submit({ type: 'leave', stopServices: false });
     expect((await ended).kind).toBe('left');
+    const status = () => bed.manager('beta').status();
     await reached(
-      () => runsOn(bed, 'beta') && bed.manager('beta').status().settled,
+      () => runsOn(bed, 'beta') && status().settled && status().nodes[0]?.state === 'left',
       () => bed.describe(),
     );
     expect(bed.fenced).toEqual([]);
-    expect(bed.manager('beta').status().nodes[0]?.state).toBe('left');
   });
 });
