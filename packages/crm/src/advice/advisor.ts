@@ -156,8 +156,11 @@ export class Advisor {
     thread.unref();
     thread.on('message', (message: ReadyMessage | AnswerMessage) => {
       if (thread !== this.#thread) return;
-      if (message.type === 'ready') this.#use = () => useOf(message.thread);
-      else this.#settle((answer) => take(message, answer));
+      if (message.type !== 'ready') return this.#settle((answer) => take(message, answer));
+      this.#use = () => useOf(message.thread);
+      // The start has a limit of its own: those of the question count from now.
+      clearTimeout(this.#timer);
+      if (this.#current !== null) this.#begin();
     });
     thread.on('error', (error: NodeJS.ErrnoException) => {
       if (thread !== this.#thread) return;

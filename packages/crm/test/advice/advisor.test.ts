@@ -1,4 +1,5 @@
 /** The thread that answers callers: limits end a question and nothing else, and callers take turns. */
+import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Advisor, type AdvisorLimits } from '../../src/advice/advisor.ts';
@@ -12,8 +13,8 @@ afterEach(() => {
   for (const advisor of advisors.splice(0)) advisor.close();
 });
 
-const advisorWith = (limits: Partial<AdvisorLimits> = {}): Advisor => {
-  const advisor = new Advisor(PROGRAM, limits);
+const advisorWith = (limits: Partial<AdvisorLimits> = {}, program = PROGRAM): Advisor => {
+  const advisor = new Advisor(program, limits);
   advisors.push(advisor);
   return advisor;
 };
@@ -69,6 +70,12 @@ describe('the advisor', () => {
     expect(await check(advisorWith({ hangMs: 700 }), 'a', document('/laborious'))).toMatchObject({ valid: true });
   });
 
+  it('does not take a slow start of its thread for hanging', async () => {
+    const program = `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500); await import('${PROGRAM}');`;
+    const advisor = advisorWith({ hangMs: 1000 }, new URL(`data:text/javascript,${encodeURIComponent(program)}`));
+    expect(await check(advisor, 'a', document('/laborious'))).toMatchObject({ valid: true });
+  });
+
   it('has a change wait for no file that cannot be looked at, and refuses its mistakes all the same', async () => {
     const advisor = advisorWith({ hangMs: 1000 });
     const submit = (text: string) =>
@@ -92,10 +99,11 @@ describe('the advisor', () => {
 
   it('ends its thread when nobody asks, and starts another for the next question', async () => {
     const advisor = advisorWith({ idleMs: 1 });
-    const before = process.report.getReport() as { readonly workers?: readonly unknown[] };
-    await check(advisor, 'a');
-    const threads = () => (process.report.getReport() as typeof before).workers?.length ?? 0;
-    await expect.poll(threads, { timeout: 20_000 }).toBe(before.workers?.length ?? 0);
+    // Those of earlier tests may be on their way out, so it is not their number that tells.
+    const started = once(process, 'worker');
+    const answer = check(advisor, 'a');
+    const [thread] = await started;
+    await Promise.all([answer, once(thread, 'exit')]);
     expect(await check(advisor, 'a')).toMatchObject({ valid: true });
   });
 });
