@@ -4,6 +4,9 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { OperationResult, RecurringReport } from '../src/index.ts';
 import { AgentBed, isAlive, until } from './agent-bed.ts';
 
+/** The timeout of an agent that must have come to its last line by then, on a busy machine too. */
+const TIME_TO_BEGIN_MS = 3000;
+
 let bed: AgentBed;
 beforeEach(() => {
   bed = new AgentBed();
@@ -86,15 +89,17 @@ test.each([
   ['a line alone', 'echo "port 80 is taken" >&2; exit 1', 'port 80 is taken'],
   ['an exit code alone', 'exit 6', 'not configured'],
   ['nothing of a success', 'echo "ocf-exit-reason:it was not there" >&2; exit 0', ''],
-  [
-    'what was said until the time was up',
-    'echo "ERROR: no answer yet" >&2; sleep 600',
-    'it did not end within 500 ms: no answer yet',
-  ],
 ])('an agent without an exit reason gives %s', async (_, script, exitReason) => {
   bed.ocfAgent('Terse', script);
   const { executor } = bed.agents();
-  expect(await executor.execute(bed.request('Terse', 'start', { timeoutMs: 500 }))).toMatchObject({ exitReason });
+  expect(await executor.execute(bed.request('Terse', 'start'))).toMatchObject({ exitReason });
+});
+
+test('an agent without an exit reason gives what was said until the time was up', async () => {
+  bed.ocfAgent('Terse', 'echo "ERROR: no answer yet" >&2; sleep 600');
+  const { executor } = bed.agents();
+  const { exitReason } = await executor.execute(bed.request('Terse', 'start', { timeoutMs: TIME_TO_BEGIN_MS }));
+  expect(exitReason).toBe(`it did not end within ${TIME_TO_BEGIN_MS} ms: no answer yet`);
 });
 
 test('garbage of any length is bounded and made printable, and its agent still ends by itself', async () => {
@@ -109,8 +114,12 @@ test('garbage of any length is bounded and made printable, and its agent still e
 test('an agent that hangs, deaf to SIGTERM, is killed with every process of its group when its time is up', async () => {
   bed.ocfAgent('Hang', `trap '' TERM; sleep 600 & echo "$! $$" > ${bed.path('pids')}; while :; do wait; done`);
   const { executor } = bed.agents();
-  const result = await executor.execute(bed.request('Hang', 'start', { timeoutMs: 500 }));
-  expect(result).toMatchObject({ status: 'timed-out', exitCode: 1, exitReason: 'it did not end within 500 ms' });
+  const result = await executor.execute(bed.request('Hang', 'start', { timeoutMs: TIME_TO_BEGIN_MS }));
+  expect(result).toMatchObject({
+    status: 'timed-out',
+    exitCode: 1,
+    exitReason: `it did not end within ${TIME_TO_BEGIN_MS} ms`,
+  });
   const pids = bed.read('pids').trim().split(' ').map(Number);
   expect(pids).toHaveLength(2);
   await until('the whole group is gone', () => pids.every((pid) => !isAlive(pid)));
@@ -119,7 +128,8 @@ test('an agent that hangs, deaf to SIGTERM, is killed with every process of its 
 test('an agent that heeds SIGTERM may clean up within its time', async () => {
   bed.ocfAgent('Polite', `trap 'echo cleaned > ${bed.path('cleaned')}; exit 1' TERM; sleep 600 & wait`);
   const { executor } = bed.agents();
-  const result = await executor.execute(bed.request('Polite', 'start', { timeoutMs: 2000 }));
+  // A tenth of it is for cleaning up.
+  const result = await executor.execute(bed.request('Polite', 'start', { timeoutMs: 8000 }));
   expect(result.status).toBe('timed-out');
   expect(bed.read('cleaned')).toBe('cleaned\n');
 });

@@ -19,13 +19,14 @@ if (!hasGroups) console.log(`tests of control groups are skipped: ${root.missing
 let bed: AgentBed;
 beforeEach(() => {
   bed = new AgentBed();
+  // By their programs, not by a signal: that also reaches who is dead and was not waited for yet.
   bed.ocfAgent(
     'Daemon',
     `pid=${bed.path('pid')}
      case $1 in
        start) setsid sh -c 'sleep 600 & echo "$$ $!" > "$0"; wait' "$pid" & while [ ! -s "$pid" ]; do sleep 0.01; done;;
        stop) kill -9 $(cat "$pid");;
-       monitor) kill -0 $(cat "$pid") 2>/dev/null || exit 7;;
+       monitor) read -r parent child < "$pid"; [ -e /proc/$parent/exe ] || [ -e /proc/$child/exe ] || exit 7;;
      esac
      exit 0`,
   );
@@ -90,13 +91,14 @@ test.runIf(hasGroups)('a stop is no death, and a resource without processes is l
   expect(reports.map(({ request }) => request.resource)).toEqual(['res', 'address']);
 });
 
-/** An agent that knows of its main process alone; `worker` is the command of the other one. */
+/** An agent that knows of its main process alone; `worker` is the command of the other one, which has its name once the start has ended. */
 function carelessAgent(worker: string): void {
   bed.ocfAgent(
     'Careless',
     `pid=${bed.path('pid')}
      case $1 in
-       start) setsid sh -c '${worker} & echo "$$ $!" > "$0"; wait' "$pid" & while [ ! -s "$pid" ]; do sleep 0.01; done;;
+       start) setsid sh -c '${worker} & echo "$$ $!" > "$0"; wait' "$pid" & while [ ! -s "$pid" ]; do sleep 0.01; done
+              read -r main worker < "$pid"; while [ "$(cat /proc/$worker/comm)" = sh ]; do sleep 0.01; done;;
        stop) read -r main rest < "$pid"; kill -9 $main 2>/dev/null;;
        monitor) read -r main rest < "$pid"; readlink /proc/$main/exe || exit 7;;
      esac
