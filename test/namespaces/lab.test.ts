@@ -3,15 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bringUp } from '../lab/bring-up.ts';
-import { waitFor } from '../lab/deadline.ts';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import type { Lab } from '../lab/lab-client.ts';
 import { LabDirectory } from '../lab/lab-directory.ts';
 import { isRunning } from '../lab/processes.ts';
 import { canMakeNodes } from './permission.ts';
 
-const DEADLINE_MS = 15_000;
 /** Stands for nyxd where only the lab itself is tested: it notes each of its starts on the disk, and ends in order. */
-const SERVICE = `sh -c 'echo x >>/var/lib/nyx/starts; trap "echo asked >>/var/lib/nyx/starts; exit 0" TERM; while :; do sleep 1000 & wait; done'`;
+const SERVICE = `sh -c 'trap "echo asked >>/var/lib/nyx/starts; exit 0" TERM; echo x >>/var/lib/nyx/starts; while :; do sleep 1000 & wait; done'`;
 
 /** Echo requests answered out of `count`. */
 async function answered(lab: Lab, from: string, address: string, count = 3): Promise<number> {

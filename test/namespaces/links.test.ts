@@ -1,8 +1,17 @@
+import type { RingStatus } from '@nyx/membership/client';
 import { describe, expect, it } from 'vitest';
+import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
 import { AddressWatch } from './address-watch.ts';
 import { cutLinksFor, DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
+
+const untilRingIsWhole = (session: ClusterSession, node: string): Promise<unknown> =>
+  waitFor(`a ring of both on all links, by the word of ${node}`, DEADLINE_MS, async () => {
+    const ring = JSON.parse(await outputOf(session, node, 'nyxctl', 'ring', '--json')) as RingStatus;
+    const isWhole = ring.state === 'operational' && ring.membership.absent.length === 0;
+    return isWhole && ring.links.every(({ state }) => state === 'up');
+  });
 
 describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
   const cluster = useCluster();
@@ -33,11 +42,9 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     const active = await session.activeNode();
     const before = (await session.status())?.lastEvent ?? 0;
     await cutLinksFor(session, cutMs);
-    await session.untilStatus(
-      'both nodes together',
-      DEADLINE_MS,
-      ({ nodes, settled }) => settled && nodes.every(({ state }) => state === 'online'),
-    );
+    // When the cut ends the status may not tell of it yet, and the ring may only be about to fall apart.
+    for (const node of session.nodes) await untilRingIsWhole(session, node);
+    await session.untilStatus('both nodes together', DEADLINE_MS, isServing);
     expect(await session.activeNode()).toBe(active);
     const kinds = (await session.eventsAfter(before)).map(({ kind }) => kind);
     expect(kinds).not.toContain('fencing-started');

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ClusterSession } from '../lab/cluster-session.ts';
+import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
 import type { ClientLine } from '../soak/client.ts';
 import { DEADLINE_MS, outputOf, useCluster } from './bed.ts';
@@ -141,8 +141,14 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
       const now = await managerOf();
       return now !== '' && now !== former;
     });
-    await session.untilServing();
-    const own = await session.lab.api(second).status();
+    // Its peer may not have noticed yet that the former one is gone.
+    const own = await waitFor('the new manager takes part', DEADLINE_MS, async () => {
+      const status = await session.lab
+        .api(second)
+        .status()
+        .catch(() => null);
+      return status !== null && isServing(status) && status;
+    });
     expect(own.warnings.filter(({ code }) => code === 'NYX_CLUSTER_SETTINGS_DIFFER')).toEqual([]);
   });
 });

@@ -30,6 +30,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
   const property = (name: string, unit = 'web.service'): Promise<string> =>
     host.must(`systemctl show --value --property=${name} ${unit}`);
   const untilRuns = (): Promise<string> => host.until('systemctl is-active web.service');
+  const untilStarted = (): Promise<string> => host.until(`nyxctl status --json | grep -q '"state": "started"'`);
   const lastStop = (): string | undefined =>
     readFileSync(join(site().shared, 'stops'), 'utf8').trim().split('\n').at(-1);
 
@@ -65,9 +66,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
   });
 
   it('runs on while nyxd is restarted', async () => {
+    // The unit has its process before Nyx knows that the start has ended, and a start that is cut short is done again.
+    await untilStarted();
     const before = await property('MainPID');
     await host.must('systemctl restart nyxd.service');
-    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
+    await untilStarted();
     expect(await property('MainPID')).toBe(before);
   });
 

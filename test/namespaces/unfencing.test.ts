@@ -42,13 +42,14 @@ describe.skipIf(!canMakeNodes)('a disk that shuts nodes out, with real nodes', (
     const takenOver = (await session.status())?.lastEvent ?? before;
     await session.lab.request({ command: 'resume', node: frozen });
     // Whoever wakes up believes for a moment what was true when it froze.
-    await session.untilStatus(
+    const { seenBy } = await session.untilStatus(
       'both there, and the service still on the other node',
       DEADLINE_MS,
       (status) => isServing(status) && status.resources.every(({ node }) => node === other),
     );
     expect(await keysOf(session, other)).toEqual(['1', '2']);
-    const since = await session.eventsAfter(takenOver);
+    // By the journal of the node whose status that was: the other one may be a moment behind.
+    const { events: since } = await session.lab.api(seenBy).events(takenOver);
     const stops = since.filter(({ kind, data }) => kind === 'operation-started' && data.operation === 'stop');
     expect(stops.map(({ node }) => node)).not.toContain(other);
     expect(stops.map(({ resource }) => resource)).toContain('res_nginx');
