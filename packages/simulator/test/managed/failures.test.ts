@@ -34,6 +34,34 @@ describe('a failure', () => {
     expect(countOf(cluster, 'web')).toBe(1);
   });
 
+  it('counts once where its monitor first finds remains of the resource, and then nothing', () => {
+    const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: block } }') });
+    const monitor = cluster
+      .core('node-1')
+      .state.history.find(({ resource, node }) => resource === 'web' && node === 'node-1')
+      ?.operations.find(({ intervalMs }) => intervalMs > 0);
+    assert(monitor !== undefined, 'the resource is watched');
+    for (const exitCode of [1, 7]) {
+      cluster.host('node-1').manager?.take({
+        type: 'recurring-report',
+        operationId: monitor.id,
+        resource: 'web',
+        operation: 'monitor',
+        intervalMs: monitor.intervalMs,
+        expectedExitCode: 0,
+        durationMs: 5,
+        status: 'done',
+        exitCode,
+        exitReason: '',
+        trigger: 'interval',
+        detection: cluster.host('node-1').agents?.detection ?? null,
+      });
+      cluster.runFor(100);
+    }
+    expect(cluster.core('node-2').state.failures).toMatchObject([{ resource: 'web', exitCode: 7 }]);
+    expect(countOf(cluster, 'web')).toBe(1);
+  });
+
   it('with on-fail: stop leaves the resource stopped until a cleanup', () => {
     const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: stop } }') });
     cluster.crash('web');
