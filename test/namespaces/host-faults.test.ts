@@ -167,6 +167,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     'wait for each other after a power cut of both, unless a person says that one is off',
     { outage: true },
     async (holder, other) => {
+      // A change puts the state on the disks, and with it that the chat has had the news before: else that is told again.
+      await holder.must('nyxctl cleanup');
       await Promise.all([holder.powerOff(), other.powerOff()]);
       other.powerOn();
       await recover(other, holder);
