@@ -6,7 +6,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Page } from 'playwright-core';
+import type { BrowserContext, Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { withOwnLab } from '../lab/ownership.ts';
@@ -14,8 +14,8 @@ import { untilWhole, Visitor } from './visitor.ts';
 
 const SLOWER = 4;
 const LOADS = 7;
-/** By then the page has loaded all that it loads unasked. */
-const LOADED_MS = 3000;
+/** By then a window or a page has done all that it does unasked. */
+const SETTLED_MS = 2500;
 const PAGES = 50;
 const WATCHED_S = 40;
 
@@ -28,38 +28,46 @@ const STOPWATCH = `window.usable = new Promise((resolve) => {
   }).observe(document, { childList: true, subtree: true });
 })`;
 
-/** What the page loads with nothing in the cache, compressed as it travels, and when the sentence stands there. */
-async function firstLoad(
-  visitor: Visitor,
-  node: string,
-): Promise<{ readonly bytes: number; readonly usableMs: number }> {
-  const page = await visitor.enter(node);
-  const url = page.url();
-  await page.goto('about:blank');
+type Storage = Awaited<ReturnType<BrowserContext['storageState']>>;
+
+interface Load {
+  readonly bytes: number;
+  readonly usableMs: number;
+}
+
+/** Has a browser that knows nothing but the session load the page, or `instead` of it: how much travels, and when the sentence stands there. */
+async function firstLoad(visitor: Visitor, url: string, storageState: Storage, instead?: string): Promise<Load> {
+  const context = await visitor.browse({ storageState });
+  const page = await context.newPage();
   await page.addInitScript(STOPWATCH);
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Network.enable');
-  await devtools.send('Network.setCacheDisabled', { cacheDisabled: true });
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
-  let bytes = 0;
-  devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
-    bytes += encodedDataLength;
-  });
+  if (instead !== undefined)
+    await page.route(url, (route) => route.fulfill({ contentType: 'text/html', body: instead }));
+  // A new window is busy with itself at first.
+  await delay(SETTLED_MS);
+  await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
   await page.goto(url, { waitUntil: 'commit' });
-  await delay(LOADED_MS);
+  await delay(SETTLED_MS);
   const usableMs = await page.evaluate<number>('usable');
-  await page.context().close();
+  const bytes = await page.evaluate<number>(
+    'performance.getEntries().reduce((sum, { transferSize = 0 }) => sum + transferSize, 0)',
+  );
+  await context.close();
   return { bytes, usableMs };
 }
 
-/** The most bytes of some first loads, and their times from the shortest to the longest. */
+/** The most bytes of some first loads, and their times in order. In turn with them a page of one sentence, which is what the browser takes by itself. */
 async function firstLoads(visitor: Visitor, node: string) {
-  const loads = [];
-  for (let turn = 0; turn < LOADS; turn++) loads.push(await firstLoad(visitor, node));
-  return {
-    bytes: Math.max(...loads.map(({ bytes }) => bytes)),
-    usableMs: loads.map(({ usableMs }) => Math.round(usableMs)).toSorted((a, b) => a - b),
-  };
+  const entered = (await visitor.enter(node)).context();
+  const storage = await entered.storageState();
+  await entered.close();
+  const url = new URL(await visitor.urlOf(node)).href;
+  const [loads, bare]: [Load[], Load[]] = [[], []];
+  for (let turn = 0; turn < LOADS; turn++) {
+    loads.push(await firstLoad(visitor, url, storage));
+    bare.push(await firstLoad(visitor, url, storage, '<!doctype html><div class="verdict"><h1>Nyx</h1></div>'));
+  }
+  const times = (all: readonly Load[]) => all.map(({ usableMs }) => Math.round(usableMs)).toSorted((a, b) => a - b);
+  return { bytes: Math.max(...loads.map(({ bytes }) => bytes)), usableMs: times(loads), barePageMs: times(bare) };
 }
 
 const shows = (page: Page, node: string): Promise<number> =>
