@@ -8,7 +8,7 @@ import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, placesOf, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import { isProbed } from '../planning/safety.ts';
 import { makesRun, mayRunAt, mayRunOn } from '../replica/records.ts';
-import { FORGOTTEN, isCutOff } from '../replica/unfencing.ts';
+import { FORGOTTEN, isBeingIsolated, isCutOff } from '../replica/unfencing.ts';
 import { type ClusterState, counts, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 
 /** What the node's access depends on, as a text: with another one it must be unfenced anew. Empty where nothing can cut it off. */
@@ -47,9 +47,7 @@ function stillToStop(state: ClusterState, configuration: ClusterConfiguration, n
 /** Whether the node is to be unfenced now. After a failure that is tried again, when is not decided here. */
 export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfiguration, node: NodeRecord): boolean {
   const definition = definitionOf(configuration, node.name);
-  // Whoever is let in while an agent is about to cut it off would count as cut off, and could write.
-  const isBeingIsolated = state.fencing.some(({ target, phase }) => target === node.name && phase === 'running');
-  if (!counts(node) || node.leaving || isBeingIsolated) return false;
+  if (!counts(node) || node.leaving || isBeingIsolated(state, node.name)) return false;
   const record = accessRecord(state, node.name);
   // Also where its device is gone from the configuration since: then nothing but the stops was missing.
   if (record?.phase === 'cut-off') return stillToStop(state, configuration, node.name)?.length === 0;

@@ -15,6 +15,10 @@ function put(state: ClusterState, node: string, record: Omit<UnfencingRecord, 'n
   state.unfencing = record === null ? others : [...others, { node, ...record }];
 }
 
+/** Whoever is let in while an agent is about to cut it off would count as cut off, and could write. */
+export const isBeingIsolated = (state: ClusterState, node: string): boolean =>
+  state.fencing.some(({ target, phase }) => target === node && phase === 'running');
+
 export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   const { state, sender } = context;
   const node = findNode(state, step.node);
@@ -22,6 +26,8 @@ export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   const known = recordOf(state, node.name);
   if (step.step !== 'started') return applyEnd(context, step, known);
   if (step.epoch !== context.epoch || sender !== state.dc || known?.phase === 'running') return;
+  // Both may have been decided in one step.
+  if (isBeingIsolated(state, node.name)) return;
   const { incarnation, attempt, definition } = step;
   const isOfThisStart = known?.incarnation === incarnation;
   put(state, node.name, {
@@ -120,6 +126,13 @@ export function doubtAccess(state: ClusterState, node: string, definition = ''):
   if (!known || known.phase === 'cut-off') return;
   if (known.definition === FORGOTTEN) return;
   put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition });
+}
+
+/** An agent may have cut the node off. An unfencing that is under way stays on record, because it may still let the node in, and is followed by another. */
+export function doubtAfterAgent(state: ClusterState, node: string): void {
+  const known = recordOf(state, node);
+  if (known?.phase === 'running') put(state, node, { ...known, definition: '' });
+  else doubtAccess(state, node);
 }
 
 /** Nobody is left to tell how an unfencing has ended that was under way. */
