@@ -117,8 +117,10 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   const named = ENTRIES.filter((entry) => wordsOf(entry).every((word, index) => argv[start + index] === word));
   // `fence add` is no `fence` of a node of that name.
   const [entry] = named.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
-  if (entry) return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
   const known = translate(argv.slice(start));
+  // Likewise `quorum unblock` is no `quorum`.
+  if (entry && wordsOf(entry).length >= (known?.foreign.split(' ').length ?? 0))
+    return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
   if (known !== null)
     throw new UsageError(`There is no command ${known.foreign}.`, `Did you mean nyxctl ${known.own}?`);
   const verbError = findVerb(noun, argv[start + 1]);

@@ -1,6 +1,7 @@
 /** What people type who come from pcs, crmsh or kubectl, and what that is called here. It is offered and never run: the meanings differ in detail. */
 
-const OWN_WORDS: ReadonlyMap<string, string> = new Map(
+/** By the foreign words. */
+export const OWN_WORDS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status', 'resource list', 'node list'],
     events: ['log', 'logs', 'history'],
