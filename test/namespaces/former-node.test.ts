@@ -1,14 +1,11 @@
 /** A host that was the last of two to run is removed while it is off, and comes back with its files. */
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
 import { BOARD_USER } from './host-site.ts';
-import { reasonAgainstHosts } from './installed-hosts.ts';
+import { installUnconfigured, reasonAgainstHosts } from './installed-hosts.ts';
 import { canMakeNodes } from './permission.ts';
 import type { SystemdHost } from './systemd-host.ts';
 
-const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
 const SERVES = 'systemctl is-active web.service';
 
 const reason = reasonAgainstHosts();
@@ -25,17 +22,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itse
   const site = useHosts();
 
   beforeAll(async () => {
-    const { hosts, shared, first: former, second: staying } = site();
-    execFileSync(INSTALL, [shared]);
-    for (const host of hosts) host.powerOn();
-    for (const host of hosts) {
-      await host.until('systemctl is-system-running');
-      await host.must(`rm -rf /etc/nyx /var/lib/nyx
-        printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/web.service
-        cp -a /mnt/shared/usr/. /usr/
-        cp -a /mnt/shared/lib/systemd/system/. /lib/systemd/system/
-        systemctl daemon-reload`);
-    }
+    const { hosts, first: former, second: staying } = site();
+    await installUnconfigured(site());
     await former.must('nyxctl setup web && nyxctl resource add web systemd:web --yes');
     await staying.must(`echo ${await former.must('nyxctl invite 2>/dev/null')} | nyxctl join 10.77.1.1`);
     await former.until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = 2`);

@@ -1,4 +1,5 @@
 /** Two hosts on which Nyx was installed as the documentation says, with the example of the package as their configuration. */
+import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
@@ -26,6 +27,22 @@ const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/ny
 
 /** Switches the outlets of the site, at /mnt/shared/power. */
 const OUTLET_AGENT = join(import.meta.dirname, '..', 'lab', 'agents', 'fence_nyx_lab');
+
+const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
+
+/** Boots the hosts and gives them Nyx's files without a package or a configuration, and a unit `web.service` for a cluster to run. */
+export async function installUnconfigured({ hosts, shared }: HostSite): Promise<void> {
+  execFileSync(INSTALL, [shared]);
+  for (const host of hosts) host.powerOn();
+  for (const host of hosts) {
+    await host.until('systemctl is-system-running');
+    await host.must(`rm -rf /etc/nyx /var/lib/nyx
+        printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/web.service
+        cp -a /mnt/shared/usr/. /usr/
+        cp -a /mnt/shared/lib/systemd/system/. /lib/systemd/system/
+        systemctl daemon-reload`);
+  }
+}
 
 /** Boots both hosts and installs the package on them; `disk` is what the cluster mounts. Settles once the client gets its page. */
 export async function installOnHosts(site: HostSite, built: string, disk = '/srv/page'): Promise<void> {

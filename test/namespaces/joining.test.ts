@@ -1,12 +1,10 @@
 /** From hosts with nothing in /etc/nyx to a cluster and back, by the commands that the documents name. */
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
+import { installUnconfigured } from './installed-hosts.ts';
 import { canMakeNodes } from './permission.ts';
 import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
 
-const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
 const NAMES = ['nyx-primary', 'nyx-secondary', 'nyx-3'] as const;
 const FILES = 'cat /etc/nyx/nyx.yaml /etc/nyx/cluster.key';
 
@@ -26,19 +24,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
   const untilOnline = (count: number): Promise<string> =>
     on('nyx-primary').until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = ${count}`);
 
-  beforeAll(async () => {
-    const { hosts, shared } = site();
-    execFileSync(INSTALL, [shared]);
-    for (const host of hosts) host.powerOn();
-    for (const host of hosts) {
-      await host.until('systemctl is-system-running');
-      await host.must(`rm -rf /etc/nyx /var/lib/nyx
-        printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/web.service
-        cp -a /mnt/shared/usr/. /usr/
-        cp -a /mnt/shared/lib/systemd/system/. /lib/systemd/system/
-        systemctl daemon-reload`);
-    }
-  });
+  beforeAll(() => installUnconfigured(site()));
 
   it('is founded by one command, which can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
