@@ -91,8 +91,12 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
     expect(writer.acknowledged.filter((number) => !stored.has(number))).toEqual([]);
 
     await session.lab.start(first);
-    await session.untilStatus('the refusal of the former primary to start', DEADLINE_MS, ({ failures }) =>
-      failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
+    // A stop follows the refusal, and its agent must not have the data taken from under it.
+    await session.untilStatus(
+      'the refusal of the former primary to start',
+      DEADLINE_MS,
+      ({ failures, settled }) =>
+        settled && failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
     );
     await runOn(session, first, commands.at(-1) ?? '');
     await untilSynchronous(session, first);
