@@ -144,11 +144,10 @@ function addForInactive(cluster: Cluster, resource: Resource, place: Node | null
     const action = obtainAction(cluster, resource, key, operation.name, node, optional);
     action.expectedExitCode = 7;
     action.role = 'Stopped';
-    if (resource.managed) {
-      for (const probe of resource.actions) {
-        if (probe.task === 'monitor' && probe.intervalMs === 0 && probe.node === node) {
-          order(cluster, { action: probe }, { action }, ORDER.unrunnableFirstBlocks);
-        }
+    // Unmanaged too: until the probe has told, the resource may well run there, and the monitor would call that a failure.
+    for (const probe of resource.actions) {
+      if (probe.task === 'monitor' && probe.intervalMs === 0 && probe.node === node) {
+        order(cluster, { action: probe }, { action }, ORDER.unrunnableFirstBlocks);
       }
     }
     for (const stop of resource.actions) {

@@ -1,6 +1,6 @@
 /** Which recurring operations a plan begins, keeps and cancels. */
 import { describe, expect, it } from 'vitest';
-import { actionsOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
+import { actionsOf, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
 const web = (
   role: string,
@@ -39,6 +39,12 @@ describe('a monitor of the role Stopped', () => {
     expect(actionsOf(smallCib({ nodes: ['n1'], resources: web('Stopped'), history }))).toEqual([
       'web_cancel-monitor_11000@n1',
     ]);
+  });
+
+  it('waits for the probe, also of what is not managed: that may run there', () => {
+    const unmanaged = '<meta_attributes id="u"><nvpair id="i" name="is-managed" value="false"/></meta_attributes>';
+    const { edges } = planOf(smallCib({ nodes: ['n1'], resources: web('Stopped', unmanaged) })).graph;
+    expect(edges.map(({ first, then }) => [first, then])).toEqual([['web_monitor_0@n1', 'web_monitor_11000@n1']]);
   });
 
   it('does not concern instances of an anonymous clone', () => {
