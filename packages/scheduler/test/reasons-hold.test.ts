@@ -1,6 +1,6 @@
 /**
  * Explanations are true: the parts of a score add up to it, and what is called decisive is so: without all of it the plan
- * decides otherwise, without any part of it alike.
+ * decides otherwise, without any part of it alike. And they are whole: no node is passed over.
  *
  * Checked on generated clusters, and on the conformance cases where they are at hand: a sample of them, with
  * NYX_REASONS=all every one.
@@ -8,7 +8,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { allNodes, keptOff, whyNowhere } from '../src/explain/diagnosis/places.ts';
+import { plannedNodes } from '../src/explain/diagnosis/refusals.ts';
+import { Survey } from '../src/explain/diagnosis/survey.ts';
 import { addScores, type ClusterModel, readCib, schedule } from '../src/index.ts';
+import { stripInstance } from '../src/state/names.ts';
 import { clockMs } from '../tools/comparison-shape.ts';
 import { generateCluster } from '../tools/fuzz/generate.ts';
 import { checkDecisive, newReport } from './decisive-sets.ts';
@@ -55,6 +59,32 @@ it.skipIf(!hasCases)(
   },
   120_000,
 );
+
+/** The nodes that the explanation of a resource without a place passes over. */
+function unexplainedNodes(name: string, model: ClusterModel): readonly string[] {
+  if (model.options.stopAllResources) return [];
+  const plan = schedule(model);
+  return plan.assignment.resources.flatMap((member) => {
+    const survey = new Survey(model, plan);
+    const lineage = survey.lineage(member.resource);
+    const isConfigured = lineage.length > 0 && lineage.every(({ kind }) => kind !== 'bundle');
+    if (!isConfigured || !member.managed || plannedNodes(survey, stripInstance(member.resource)).length > 0) return [];
+    if (member.nextNode !== null || whyNowhere(survey, member.resource).some((each) => each.isEverywhere)) return [];
+    return allNodes(survey)
+      .filter((node) => keptOff(survey, member, node).length === 0)
+      .map((node) => `${name}: ${member.resource} on ${node}`);
+  });
+}
+
+it('of a resource that is to run nowhere every node has its reason', () => {
+  const generated = Array.from({ length: all ? 3000 : 250 }, (_, index) => {
+    const { cib, nowMs } = generateCluster(index + 1);
+    return unexplainedNodes(`seed ${index + 1}`, readCib(cib, { nowMs }));
+  });
+  const names = hasCases ? readdirSync(cases).filter((_, place) => place % SCORES_OF_EVERY === 0) : [];
+  const published = names.map((name) => unexplainedNodes(name, modelOf(name)));
+  expect([...generated, ...published].flat()).toEqual([]);
+}, 300_000);
 
 it.skipIf(!hasCases)(
   'decisive sets of the conformance cases are minimal',

@@ -58,6 +58,32 @@ describe('why', () => {
     expect(reasons(answer)).toEqual(['a', 'b'].map((id) => `constraint ${id} keeps nyx-service off nyx-primary`));
   });
 
+  it('says that a mild wish against the other node leaves nobody to take over', () => {
+    const locations = [{ id: 'small', resource: 'nyx-service', node: 'nyx-secondary', score: -50 }];
+    const model = twoNodes({ history: serviceOn('nyx-primary') });
+    const answer = why({ ...model, constraints: { ...model.constraints, locations } }, 'nyx-service');
+    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and no other node could take it over');
+    expect(reasons(answer)).toEqual([
+      'the score of nyx-secondary for res_filesystem is -50, and below 0 nothing runs on a node, even if no other is left',
+      'constraint small would rather not have nyx-service on nyx-secondary (-50)',
+    ]);
+  });
+
+  it('says that the other node lacks the software, although no failure is counted for that', () => {
+    const lacking = { exitCode: 5, exitReason: 'nginx binary not found' };
+    const history = serviceOn('nyx-primary').map((entry) =>
+      entry.node === 'nyx-secondary' && entry.resource === 'res_nginx'
+        ? { ...entry, operations: entry.operations.map((probe) => ({ ...probe, ...lacking })) }
+        : entry,
+    );
+    const answer = why(twoNodes({ history }), 'nyx-service');
+    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and no other node could take it over');
+    expect(reasons(answer)).toEqual([
+      'res_nginx cannot run on nyx-secondary: something that it needs is not installed there (probe: exit code 5, "nginx binary not found")',
+    ]);
+    expect(answer.advice).toMatchObject({ command: 'cleanup res_nginx' });
+  });
+
   it('names the fencing that a takeover waits for', () => {
     const nodes = [{ ...member('nyx-primary', '1'), presence: 'lost' as const }, member('nyx-secondary', '2')];
     const { actions } = why(twoNodes({ nodes, history: serviceOn('nyx-primary') }), 'res_ip');

@@ -83,12 +83,18 @@ export function resultWords({
   expectedExitCode,
   exitReason,
 }: Pick<OperationRecord, 'status' | 'exitCode' | 'expectedExitCode' | 'exitReason'>): string {
-  const due = expectedExitCode === 0 ? '' : ` where ${expectedExitCode} was due`;
-  const code = exitCode === OCF.notRunning ? 'not running' : `exit code ${exitCode}${due}`;
-  const how = STATUS_WORDS[status] ?? code;
+  const how = STATUS_WORDS[status] ?? exitCodeWords(exitCode, expectedExitCode);
   // An agent without a reason of its own says what its exit code means.
   if (exitReason?.startsWith(how)) return exitReason;
   return exitReason ? `${how}, ${exitReason}` : how;
+}
+
+/** A monitor fails also by finding a healthy resource in another role than it is to have. */
+function exitCodeWords(exitCode: number, expected: number): string {
+  if (exitCode === OCF.notRunning) return 'not running';
+  if (exitCode === expected || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return `exit code ${exitCode}`;
+  if (expected === OCF.notRunning) return 'running where it is to be stopped';
+  return exitCode === OCF.ok ? 'not promoted' : 'promoted where it is not to be';
 }
 
 type Place = { readonly role: string; readonly nodes: readonly string[] };

@@ -1,5 +1,5 @@
 /** What failed where, how often, and in the agent's own words. */
-import { judgeResult } from '../../history/result.ts';
+import { isProbe, judgeResult, OCF } from '../../history/result.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
@@ -102,5 +102,35 @@ export function failuresBehind(survey: Survey, member: ResourceAssignment, node:
   if (stopped.length > 0) return together(stopped);
   const own = failureOn(survey, member.resource, node);
   const all = own ? [own] : survey.members(member.top).map(({ resource }) => failureOn(survey, resource, node));
-  return together(all.flatMap((failure) => (failure && failure.count > 0 ? [tooManyFailures(survey, failure)] : [])));
+  const here = all.flatMap((failure) => (failure ? banOfNode(survey, failure) : []));
+  return together(here.length > 0 ? here : bansOfAllNodes(survey, member));
+}
+
+/** What an agent says with the exit codes after which it is not tried on the node again, however seldom it has failed. */
+const LACKS: Readonly<Record<number, string>> = {
+  [OCF.invalidParameter]: 'its parameters do not fit that node',
+  [OCF.unimplemented]: 'its agent cannot do that there',
+  [OCF.insufficientPrivileges]: 'its agent lacks the rights there',
+  [OCF.notInstalled]: 'something that it needs is not installed there',
+};
+
+function banOfNode(survey: Survey, failure: NodeFailure): readonly Cause[] {
+  const { resource, node, count, last } = failure;
+  const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
+  if (!lack) return count > 0 && last?.exitCode !== OCF.notConfigured ? [tooManyFailures(survey, failure)] : [];
+  const how = `${isProbe(last) ? 'probe' : last.operation}: ${quoted(last)}`;
+  return [{ ...failureCause(failure), say: () => `${resource} cannot run on ${node}: ${lack} (${how})` }];
+}
+
+/** An agent that finds fault with its configuration says so for every node. */
+function bansOfAllNodes(survey: Survey, { top }: ResourceAssignment): readonly Cause[] {
+  return survey
+    .members(top)
+    .flatMap(({ resource }) => survey.model.nodes.flatMap(({ name }) => failureOn(survey, resource, name) ?? []))
+    .filter(({ last }) => last?.exitCode === OCF.notConfigured)
+    .map((failure) => ({
+      ...failureCause(failure),
+      say: () => `${failureWords(failure)}: its agent finds fault with its configuration, so it is tried on no node`,
+      isEverywhere: true,
+    }));
 }

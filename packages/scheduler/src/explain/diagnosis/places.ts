@@ -4,24 +4,32 @@
  */
 import { listed } from '@nyx/foundation';
 import type { ColocationConstraint, ColocationSetConstraint } from '../../model/constraint.ts';
-import { formatScore, INFINITY } from '../../model/score.ts';
+import { addScores, formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { type Cause, plainCause, remedy, together } from './cause.ts';
+import { speaksFor } from './changes.ts';
 import { failuresBehind } from './failures.ts';
 import { whyIdle } from './idle.ts';
 import { forbiddingLocation } from './locations.ts';
 import { nodeTrouble } from './nodes.ts';
-import { cutOff, enoughInstances, notAllowed, plannedNodes, sick, ticketNotHeld, tooLittleRoom } from './refusals.ts';
+import {
+  asScored,
+  belowZero,
+  cutOff,
+  enoughInstances,
+  notAllowed,
+  plannedNodes,
+  sick,
+  ticketNotHeld,
+  tooLittleRoom,
+} from './refusals.ts';
 import { stoppedOnPurpose } from './requests.ts';
 import type { Survey } from './survey.ts';
 
 /** Nodes that can run resources at all, present or not. */
 export const allNodes = ({ model }: Survey): readonly string[] =>
   model.nodes.filter(({ kind }) => kind !== 'ping').map(({ name }) => name);
-
-const refusals = ({ contributions }: Candidate): readonly ScoreContribution[] =>
-  contributions.filter(({ score }) => score <= -INFINITY);
 
 /** What keeps the primitive or instance off the node; empty where nothing does. */
 export function keptOff(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
@@ -31,11 +39,50 @@ export function keptOff(survey: Survey, member: ResourceAssignment, node: string
     if (trouble && survey.verdict(node)?.online !== true) return [trouble];
     const candidate = member.candidates.find((each) => each.node === node);
     if (!candidate) return [...(trouble ? [trouble] : []), notAllowed(survey, member, node)];
-    const all = refusals(candidate);
-    const own = all.filter(({ kind }) => kind !== 'colocation' && kind !== 'clone-limit');
-    const found = (own.length > 0 || trouble ? own : all).flatMap((part) => causeOf(survey, member, node, part));
-    if (!trouble) return together(found);
-    return together([trouble, ...found.filter((cause) => !followsFrom(cause, trouble.key))]);
+    // What is against the node for the resource itself says more than what others have made of that.
+    const own = against(survey, member, candidate, isOwn);
+    if (trouble) return together([trouble, ...(own ?? []).filter((cause) => !followsFrom(cause, trouble.key))]);
+    return together(own ?? against(survey, member, candidate, () => true) ?? despiteScore(survey, member, candidate));
+  });
+}
+
+const isOwn = ({ kind }: ScoreContribution): boolean => kind !== 'colocation' && kind !== 'clone-limit';
+
+/** What those parts of its score have against the node; `null` where they would leave it to the resource. */
+function against(
+  survey: Survey,
+  member: ResourceAssignment,
+  { node, score, contributions }: Candidate,
+  counts: (part: ScoreContribution) => boolean,
+): readonly Cause[] | null {
+  const parts = contributions.filter(counts);
+  const refusals = parts.filter((part) => part.score <= -INFINITY);
+  if (refusals.length > 0) return refusals.flatMap((part) => causeOf(survey, member, node, part));
+  const sum = parts.reduce((all, part) => addScores(all, part.score), 0);
+  if (score >= 0 || sum >= 0 || member.nextNode === node) return null;
+  const behind = parts.filter((part) => part.score < 0).flatMap((part) => lowering(survey, member, node, part));
+  return [belowZero(member, node, sum, behind)];
+}
+
+function lowering(survey: Survey, member: ResourceAssignment, node: string, part: ScoreContribution): readonly Cause[] {
+  if (part.kind === 'health') return [sick(survey, node, part.source)];
+  return part.source.startsWith('#') ? besideMembers(survey, member, node) : speaksFor(survey, member, part, node);
+}
+
+/** What keeps a resource that is to be nowhere off a node whose score would do. */
+function despiteScore(survey: Survey, member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
+  if (member.nextNode !== null) return [];
+  if (!available) return [plainCause(`the connection to ${node} is to be stopped`)];
+  const clone = survey.cloneOf(member.resource)?.id;
+  if (clone === undefined || survey.setting(clone, 'interleave')?.value !== 'true') return [];
+  return survey.model.constraints.orders.flatMap((order) => {
+    if ('sets' in order || order.kind !== 'mandatory' || !survey.isMeant(order.then, member.resource)) return [];
+    const { id, first } = order;
+    if (survey.cloneOf(first) === null || plannedNodes(survey, first).includes(node)) return [];
+    const behind = fewest(survey.members(first).map((each) => whyNotTaken(survey, each, node)));
+    const say = (nodes: readonly string[]): string =>
+      `${clone} starts only after an instance of ${first} on the same node (constraint ${id}, interleave), and there is none on ${listed(nodes)}`;
+    return [{ ...plainCause(`${id} interleaved`, { behind }), nodes: [node], say }];
   });
 }
 
@@ -49,8 +96,10 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
   switch (kind) {
     case 'location':
       return forbiddingLocation(survey, source, member.resource, node);
-    case 'failures':
-      return failuresBehind(survey, member, node);
+    case 'failures': {
+      const failures = failuresBehind(survey, member, node);
+      return failures.length > 0 ? failures : [asScored(member, node, part)];
+    }
     case 'target-role':
       return [stoppedOnPurpose(survey, member.resource)];
     case 'colocation':
@@ -71,6 +120,8 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
           remedy: remedy({ words: `bring ${source} back`, command: 'status', assumption: `node ${source} up` }),
         }),
       ];
+    case 'other':
+      return [asScored(member, node, part)];
     default:
       return [];
   }
@@ -84,7 +135,7 @@ function besideMembers(survey: Survey, member: ResourceAssignment, node: string)
   const others = group.members
     .flatMap(({ id }) => survey.plan.assignment.resources.find(({ resource }) => resource === id + suffix) ?? [])
     .filter(({ resource }) => resource !== member.resource);
-  const kept = others.flatMap((each) => keptOff(survey, each, node));
+  const kept = others.flatMap((each) => (each.nextNode === null ? whyNotTaken : keptOff)(survey, each, node));
   if (kept.length > 0) return kept;
   const elsewhere = others.find(({ nextNode }) => nextNode !== null && nextNode !== node);
   return elsewhere

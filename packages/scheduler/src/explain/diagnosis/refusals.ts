@@ -1,7 +1,9 @@
 /** Causes that need no further explanation: limits, failures, tickets, room on a node, its health. */
 import { listed } from '@nyx/foundation';
-import type { ResourceAssignment } from '../../plan/schedule.ts';
+import { formatScore } from '../../model/score.ts';
+import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
+import { contributionWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { Survey } from './survey.ts';
 
@@ -31,6 +33,30 @@ export function notAllowed({ model }: Survey, { resource, top }: ResourceAssignm
     isEverywhere: true,
   };
 }
+
+/** That wishes against the node add up to a ban, which is seldom what their author had in mind. */
+export function belowZero(
+  { resource }: ResourceAssignment,
+  node: string,
+  sum: number,
+  behind: readonly Cause[],
+): Cause {
+  return plainCause(
+    `the score of ${node} for ${stripInstance(resource)} is ${formatScore(sum)}, and below 0 nothing runs on a node, even if no other is left`,
+    {
+      behind,
+      isWeighed: true,
+      remedy: remedy({ words: `to keep ${node} as a last resort, prefer the other nodes instead` }),
+    },
+  );
+}
+
+/** A ban of which no more is known than the plan has noted. */
+export const asScored = ({ resource }: ResourceAssignment, node: string, part: ScoreContribution): Cause => ({
+  ...plainCause(`${stripInstance(resource)} ${contributionWords(part)}`),
+  nodes: [node],
+  say: (nodes) => `${stripInstance(resource)} is kept off ${listed(nodes)}: ${contributionWords(part)}`,
+});
 
 export function enoughInstances(survey: Survey, { resource, top }: ResourceAssignment): Cause {
   const clone = survey.cloneOf(resource);

@@ -153,7 +153,10 @@ export function forbiddingRule(
   return {
     key: `rule ${id} ${where}`,
     nodes: [node],
-    say: (nodes) => `constraint ${id} ${forbids} ${where}; ${groundsWords(survey, rule.condition, nodes)}`,
+    say: (nodes) =>
+      [`constraint ${id} ${forbids} ${where}`, groundsWords(survey, rule.condition, nodes)]
+        .filter((clause) => clause !== '')
+        .join('; '),
     remedy: otherValue(survey, rule.condition, grounds, node),
     behind: [...read].flatMap((attribute) => attributeCauses(survey, attribute, node)),
     isEverywhere: isTimed,
