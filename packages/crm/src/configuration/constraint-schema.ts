@@ -28,7 +28,10 @@ const Location = Mapping(
     locate: Subjects,
     prefer: Type.Optional(Text('nodes', 'A node, or a condition such as `rack = a`, that it shall rather run on.')),
     avoid: Type.Optional(
-      Text('nodes', 'A node, or a condition such as `pingd < 1`, that it shall rather not run on; with `must`: never.'),
+      Text(
+        'nodes',
+        'A node, or a condition such as `pingd < 1`, that it does not run on unless preferences outweigh this; with `must`: never.',
+      ),
     ),
     score: Type.Optional(Score),
     'score-attribute': Type.Optional(

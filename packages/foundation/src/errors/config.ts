@@ -189,6 +189,10 @@ export const CONFIG_ERRORS = {
     meaning: 'Something is written that does nothing as the document is.',
     remedy: 'Add what it needs, which the message names, or remove it.',
   },
+  NYX_CONFIG_NO_LAST_RESORT: {
+    meaning: 'A node is avoided without `must`, and yet the resource would not start there: its score is below 0.',
+    remedy: 'Prefer the other nodes instead, or write `score: must` if it is never to run there.',
+  },
   NYX_CONFIG_PARAMETER_VALUE: {
     meaning: 'The value of a parameter is not of the kind that the agent asks for.',
     remedy: 'Write a value of the kind that the message names.',

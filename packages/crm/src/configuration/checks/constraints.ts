@@ -1,10 +1,12 @@
 /** Checks of the constraints: what they refer to, and that none contradicts another. */
 import { nearestWord } from '@nyx/foundation';
 import type { Condition } from '@nyx/scheduler';
+import { PREFERENCE_SCORE } from '../defaults.ts';
 import type { PartialDocument } from '../document-schema.ts';
 import { LIMITS } from '../limits.ts';
 import type { Path } from '../places.ts';
 import { instancesNamed, listedNames, nodesNamed, orderedStep, quoted, stagesOf } from '../text-forms.ts';
+import { scoreOf } from '../to-constraints.ts';
 import { type CheckContext, lineOf, pathName, readItems } from './check-context.ts';
 import { nodeProblem } from './fencing.ts';
 import { isPromotable, membersOf, resourceIds } from './found-resources.ts';
@@ -102,9 +104,37 @@ function checkLocation(checks: ConstraintChecks, path: Path, constraint: Partial
     if (problem) context.problems.report(context.places.value([...path, key]), problem);
   }
   for (const { text } of subjects) {
+    if (key === 'avoid' && constraint['score-attribute'] === undefined)
+      checkLastResort(context, path, text, constraint);
     const subject = ['location', instancesNamed(text), written, constraint['score-attribute']];
     checkOnce(checks, path, JSON.stringify(subject), 'the same resource and nodes');
   }
+}
+
+/** Nothing starts on a node whose score is below 0. Whoever avoids a node without `must` expects it to do when no other is left. */
+function checkLastResort(
+  context: CheckContext,
+  path: Path,
+  subject: string,
+  { avoid = '', score }: PartialLocation,
+): void {
+  const { document, places, problems } = context;
+  const named = instancesNamed(subject);
+  // For a promotion the agent's own score counts too.
+  if (score === 'must' || named === null || named.role !== null) return;
+  const preferred = readItems(document.constraints)
+    .map(([, constraint]) => constraint as PartialLocation)
+    .filter(({ locate, prefer }) => prefer !== undefined && [locate].flat().includes(subject))
+    .reduce((sum, each) => sum + scoreOf(each['score-attribute'] ? 'must' : (each.score ?? PREFERENCE_SCORE)), 0);
+  if (preferred >= (score ?? PREFERENCE_SCORE)) return;
+  const nodes = nodesNamed(avoid);
+  const example = nodes !== null && 'node' in nodes ? `, as with \`prefer: node != ${nodes.node}\`` : '';
+  problems.report(places.key([...path, 'avoid']), {
+    severity: 'warning',
+    code: 'NYX_CONFIG_NO_LAST_RESORT',
+    message: `${pathName(path)} keeps ${quoted(named.resource)} from starting there even if no other node is left: no \`prefer\` outweighs it`,
+    remedy: `For a last resort, prefer the other nodes instead${example}. For never, write \`score: must\`.`,
+  });
 }
 
 /** An attribute says how strongly, and by its sign whether the node is wanted. */

@@ -46,7 +46,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   })),
   [
     { constraints: '{ locate: service, prefer: node-2, score: must }' },
-    { constraints: '{ locate: service, avoid: node-2, score: 500 }' },
+    { constraints: '{ locate: service, prefer: node != node-2, score: 500 }' },
     { constraints: '{ locate: service, prefer: rack = a }', nodes: 'attributes: { rack: a }' },
     { constraints: '{ locate: service, prefer: weekdays 1-7 and node = node-2, score: 1000 }' },
   ],
