@@ -62,7 +62,10 @@ export class WhatIsSaidIsSo implements ManagedChecker {
   #resourceMistake(host: ManagedHost, id: string, state: string, activeOn: readonly string[]): readonly string[] {
     if (state !== 'stopped' && state !== 'started') return [];
     this.evaluations++;
-    const places = this.#cluster.hosts.filter((each) => each.agents?.active.has(id)).map(({ name }) => name);
+    const isOwn = (resource: string): boolean => resource === id || resource.startsWith(`${id}:`);
+    const places = this.#cluster.hosts
+      .filter(({ agents }) => [...(agents?.active ?? [])].some(isOwn))
+      .map(({ name }) => name);
     if (state === 'stopped' && places.length > 0) {
       return [`${host.name} says that ${id} is stopped, and it runs on ${places.join(' and ')}`];
     }

@@ -1,6 +1,15 @@
 /** Whether a managed cluster in which everything works again is as it should be. */
 import type { DocumentTerms } from '../world/documents.ts';
-import { agentOf, DATA, nameOfNode, parametersOf, SERVICE, SERVICE_MEMBERS } from '../world/documents.ts';
+import {
+  addedResources,
+  agentOf,
+  DATA,
+  nameOfNode,
+  parametersOf,
+  placesOf,
+  SERVICE,
+  SERVICE_MEMBERS,
+} from '../world/documents.ts';
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
@@ -19,12 +28,23 @@ const wayIn = (terms: DocumentTerms, resource: string): string =>
 function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): string | null {
   for (const { name, agents } of cluster.hosts) {
     for (const resource of agents?.active ?? []) {
-      if (!terms.resources.includes(resource)) return `${resource} runs on ${name} and is not configured`;
+      if (![...terms.resources, ...addedResources(terms)].includes(resource))
+        return `${resource} runs on ${name} and is not configured`;
       if (untouchable(terms).includes(resource)) continue;
       const wanted = wayIn(terms, resource);
       const other = agents?.waysOf(resource).find((way) => way !== wanted);
       if (other !== undefined) return `${resource} runs on ${name} as ${other}, and is configured as ${wanted}`;
     }
+  }
+  return null;
+}
+
+/** A clone that has fewer instances than it could. No node stands by in the worlds that have such clones. */
+function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { id: string; words: string } | null {
+  for (const resource of addedResources(terms)) {
+    const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
+    if (count < Math.min(placesOf(resource), terms.nodes.length))
+      return { id: resource.replace(/:\d+$/, ''), words: `${resource} runs on ${count} nodes` };
   }
   return null;
 }
@@ -57,6 +77,8 @@ export function whatIsMissing(
   const why = (id: string): string | undefined =>
     cluster.hosts[0]?.manager?.core.status().resources.find((resource) => resource.id === id)?.why;
   if (missing !== undefined) return `${missing} runs nowhere: ${why(missing)}`;
+  const short = whatRunsTooSeldom(cluster, terms);
+  if (short !== null) return `${short.words}: ${why(short.id)}`;
   // What is not managed may still run as it was configured before, where no monitor finds it.
   const isFound = (resource: string): boolean =>
     cluster.hosts.some(({ agents }) => {

@@ -28,8 +28,16 @@ export const SERVICE = 'service';
 export const SERVICE_MEMBERS: readonly string[] = ['disk', 'address', 'web'];
 /** Runs on every node and is promoted on one, where the service runs. */
 export const DATA = 'data';
-/** What runs on several nodes, by the names that tests use too. */
-export const CLONES: readonly string[] = [DATA, 'cache'];
+/** On how many nodes each clone may run at once, by the names that tests use too. */
+const CLONE_PLACES: Readonly<Record<string, number>> = {
+  [DATA]: Infinity,
+  cache: Infinity,
+  store: Infinity,
+  front: Infinity,
+  pair: 2,
+};
+/** On how many nodes the resource may run at once. An instance of a unique clone is a resource of its own. */
+export const placesOf = (resource: string): number => CLONE_PLACES[resource] ?? 1;
 /** It moves without a stop. */
 const MIGRATING = 'mail';
 /** Resources that stand alone. */
@@ -56,7 +64,11 @@ export const parametersOf = ({ variants }: DocumentTerms, resource: string): Rea
 const settingsAt = ({ settings = [] }: DocumentTerms, place: SettingPlace): readonly string[] =>
   settings.flatMap((setting) => setting[place] ?? []);
 
-/** The same, to follow other entries of a mapping or a list. */
+/** The names on record of what rare settings add to the resources. */
+export const addedResources = ({ settings = [] }: DocumentTerms): readonly string[] =>
+  settings.flatMap(({ runs = [] }) => runs);
+
+/** What is written at the place, to follow other entries of a mapping or a list. */
 const more = (terms: DocumentTerms, place: SettingPlace): string =>
   settingsAt(terms, place)
     .map((setting) => `, ${setting}`)
@@ -113,6 +125,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),
     ...singles.map((resource) => `  ${resourceLine(terms, resource)}`),
+    ...settingsAt(terms, 'resources').map((resource) => `  ${resource}`),
     ...(constraints.length > 0 ? ['constraints:', ...constraints] : []),
     ...settingsAt(terms, 'document'),
     `defaults: { stickiness: ${terms.stickiness}, failure-timeout: ${terms.failureTimeout}, is-managed: ${terms.unmanaged !== 'all'}${more(terms, 'defaults')} }`,

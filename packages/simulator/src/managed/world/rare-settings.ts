@@ -10,6 +10,7 @@ export type SettingPlace =
   | 'defaults'
   | 'nodes'
   | 'devices'
+  | 'resources'
   | 'constraints'
   /** Every resource that runs once. */
   | 'primitives'
@@ -20,7 +21,19 @@ export type SettingPlace =
   | 'its monitor';
 
 /** What is written, by place. */
-export type RareSetting = Partial<Readonly<Record<SettingPlace, string>>>;
+export interface RareSetting extends Partial<Readonly<Record<SettingPlace, string>>> {
+  /** The names on record of what `resources` adds. */
+  readonly runs?: readonly string[];
+}
+
+const DUMMY = '{ agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 10s } } }';
+
+/** A clone on every node, which the service needs in one way or another. */
+const cache = (settings: string, constraints: string): RareSetting => ({
+  resources: `cache: { clone: { ${settings} }, primitive: ${DUMMY} }`,
+  runs: ['cache'],
+  constraints,
+});
 
 const onFail = (place: SettingPlace, ...policies: readonly string[]): readonly RareSetting[] =>
   policies.map((policy) => ({ [place]: `on-fail: ${policy}` }));
@@ -38,6 +51,26 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   [{ primitives: 'critical: false' }, { primitives: 'priority: 10' }],
   [{ primitives: 'multiple-active: stop-unexpected' }],
   [{ promotable: 'ordered: true' }, { promotable: 'interleave: false' }, { promotable: 'minimum: 1' }],
+  [
+    cache('notify: true', '{ order: [cache, service] }'),
+    cache('ordered: true, interleave: false', '{ order: [cache, service] }'),
+    cache('minimum: 1', '{ order: [cache, service] }'),
+    cache('', '{ colocate: service, with: cache }'),
+  ],
+  ['instances: 2', 'instances: 2, notify: true', 'instances: 2, ordered: true'].map((settings) => ({
+    resources: `pair: { clone: { ${settings} }, primitive: ${DUMMY} }`,
+    runs: ['pair'],
+  })),
+  ['', ', notify: true'].map((more) => ({
+    resources: `shard: { clone: { instances: 3, per-node: 2, unique: true${more} }, primitive: ${DUMMY} }`,
+    runs: ['shard:0', 'shard:1', 'shard:2'],
+  })),
+  ['', 'notify: true', 'ordered: true'].map((settings) => ({
+    resources: `stack: { clone: { ${settings} }, group: { store: ${DUMMY}, front: ${DUMMY} } }`,
+    runs: ['store', 'front'],
+  })),
+  [{ defaults: 'without-quorum: freeze' }, { defaults: 'without-quorum: demote' }],
+  [{ defaults: 'start-failure-is-fatal: false' }],
   [{ devices: 'delay: 2s' }],
   ['utilization', 'balanced', 'minimal'].map((strategy) => ({
     document: `placement: { strategy: ${strategy} }`,
@@ -58,4 +91,4 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
 
 /** Whether the failure of a start or a monitor is to cost the node its power. */
 export const isolatesForFailures = (settings: readonly RareSetting[] = []): boolean =>
-  settings.some((setting) => Object.values(setting).some((written) => written.includes('on-fail: fence')));
+  settings.some((setting) => Object.values(setting).join().includes('on-fail: fence'));
