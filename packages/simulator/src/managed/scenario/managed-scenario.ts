@@ -184,6 +184,14 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     )(drawn),
     terms: { ...drawn.terms, fencing: 'disk' },
   }),
+  // The network comes and goes while slow devices are at work, mostly on nodes that are still there.
+  blinks: (drawn, random) => ({
+    ...withFaults('cutBriefly', 'blackout', 'cutPair', 'fence', 'move', 'crashResource')(drawn),
+    terms: { ...drawn.terms, fencing: random.chance(0.7) ? 'disk' : 'devices' },
+    deviceMs: drawn.deviceMs.map(() => random.pick([1000, 4000, 8000])),
+    failProbability: 0.1,
+    faultIntervalMs: [500, 5000],
+  }),
   recoveries: (drawn) => ({
     ...withFaults('losePower', 'losePowerEverywhere', 'leave', 'crashManager', 'cutOff')(drawn),
     faultIntervalMs: [3000, 25_000],
