@@ -19,6 +19,7 @@ import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contra
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
+import { recordsOf } from '../replica/records.ts';
 import { type ClusterState, counts, findNode, type OperationInFlight } from '../state/cluster-state.ts';
 import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
 import { askerWords, isoTime } from '../state/journal.ts';
@@ -81,7 +82,7 @@ function resourceStatus(
   const { state } = input;
   const { id, names, activity, operation } = subject;
   const seenOn = activity?.activeOn ?? [];
-  const isKnown = (node: string): boolean => subject.watchedOn.includes(node) && isHeard(input, node);
+  const isKnown = (node: string): boolean => subject.watchedOn.includes(node) && isHeard(input, subject, node);
   const activeOn = seenOn.filter(isKnown);
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
   const detections = names.flatMap((name) => state.detection[name] ?? []);
@@ -130,18 +131,22 @@ const instanceStatuses = (
     })),
   );
 
-/** Whether what is on record of a node is what it says now. */
-function isHeard({ isCurrent, state }: StatusInput, name: string): boolean {
+/** Whether what is on record of the resource on a node is what that says now. No monitor is begun on a node that is to be isolated. */
+function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: string): boolean {
   const node = findNode(state, name);
-  return isCurrent && node !== undefined && counts(node);
+  if (!isCurrent || node === undefined || !counts(node)) return false;
+  const isWatched = (resource: string): boolean =>
+    recordsOf(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
+  return state.fencing.every(({ target }) => target !== name) || names.some(isWatched);
 }
 
 const failureOf = (activity: PrimitiveActivity | undefined): ResourceActivity['failure'] =>
   activity?.instances.find(({ failure }) => failure !== null)?.failure ?? null;
 
 /** Where it was last seen, and what it runs there nobody can say now. Of a clone that matters once no other instance is heard of. */
-function unheardOf(input: StatusInput, { activity, isClone }: Subject): readonly string[] {
-  const unheard = activity?.activeOn.filter((node) => !isHeard(input, node)) ?? [];
+function unheardOf(input: StatusInput, subject: Subject): readonly string[] {
+  const { activity, isClone } = subject;
+  const unheard = activity?.activeOn.filter((node) => !isHeard(input, subject, node)) ?? [];
   return isClone && unheard.length < (activity?.activeOn.length ?? 0) ? [] : unheard;
 }
 
