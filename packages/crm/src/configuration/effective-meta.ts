@@ -23,6 +23,13 @@ export function managesSomething(configuration: ClusterConfiguration): boolean {
   return all.length === 0 || all.some(({ meta }) => meta.isManaged && !meta.maintenance);
 }
 
+/** Whether the primitive moves without a stop, at some time at least. */
+export function mayMigrate({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
+  const top = placed.clone ?? resources.find(({ id }) => id === placed.group);
+  const conditional = [defaults, top?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);
+  return placed.meta.liveMigration || conditional.some(({ settings }) => settings.liveMigration === true);
+}
+
 interface Placed {
   readonly all: readonly PlacedPrimitive[];
   readonly byId: ReadonlyMap<string, PlacedPrimitive>;

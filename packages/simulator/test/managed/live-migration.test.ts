@@ -73,3 +73,44 @@ describe('a resource that can migrate', () => {
     expect(nodeOf(cluster)).not.toBe(ends[end]);
   });
 });
+
+describe('a migration that arrives after its target was seen without the resource', () => {
+  type Ends = ReturnType<typeof move>;
+  const blink = (cluster: Scene, node: string): void => {
+    cluster.cut(node);
+    cluster.runFor(700);
+    cluster.heal();
+  };
+  const disturbances: Readonly<Record<string, (cluster: Scene, ends: Ends) => void>> = {
+    'the source is cut off for a moment': (cluster, { source }) => blink(cluster, source),
+    'the target is cut off for a moment': (cluster, { target }) => blink(cluster, target),
+    'the manager of the source ends': (cluster, { source }) => cluster.restartManager(source),
+    'the manager of the target ends': (cluster, { target }) => cluster.restartManager(target),
+    'all managers end': (cluster) => {
+      for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
+    },
+    'somebody cleans up': (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null }),
+    'the target is told to leave': (cluster, { target }) =>
+      cluster.submit(target, { type: 'leave', stopServices: true }),
+    'the source is to be isolated': (cluster, { source }) =>
+      cluster.ask('node-3', { type: 'fence', node: source, confirm: source }),
+  };
+
+  it.each(Object.entries(disturbances))('leaves it running once where %s', (_, disturb) => {
+    const late = ({ operation }: OperationInFlight) =>
+      operation === 'migrate_to' ? { durationMs: 4000, effectAt: 0.9 } : null;
+    const cluster = withGuest({ agent: late, deviceMs: 8000 });
+    const ends = move(cluster);
+    cluster.runUntil(() => cluster.log.some((line) => line.startsWith('migrate_to')), 10_000, 'a migration');
+    disturb(cluster, ends);
+    cluster.runFor(15_000);
+    cluster.settle();
+    const { hosts } = cluster.cluster;
+    const places = hosts.filter(({ agents }) => agents?.active.has('guest')).map(({ name }) => name);
+    const said = cluster
+      .core('node-3')
+      .status()
+      .resources.find(({ id }) => id === 'guest')?.activeOn;
+    expect([places.length, said]).toEqual([1, places]);
+  });
+});

@@ -18,6 +18,7 @@ import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
 import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
 import { enterComponent, promote } from './enter-component.ts';
+import { lookAfterSenders, sendersIn } from './migrations.ts';
 import { nameOfId } from './names.ts';
 import { oweAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
@@ -264,7 +265,9 @@ export class Replica {
     const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
     const context = this.context(sender);
     const recoveries = isWordTaken(context, body) ? 1 : 0;
+    const senders = sendersIn(this.state);
     applyMessage(context, body);
+    lookAfterSenders(context, senders);
     followRestarts(context);
     oweAlerts(context);
     if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
@@ -312,6 +315,7 @@ export class Replica {
     this.standing = agreement.standing;
     const wasSoleLast = source.twoNode && this.state.component.members.length === 1;
     const context = this.context({ name: agreement.source, epochMs: this.#summaryTimes.get(sourceId) ?? 0 });
+    const senders = sendersIn(this.state);
     enterComponent(context, {
       agreement,
       source,
@@ -320,6 +324,7 @@ export class Replica {
       recoveries,
       areOthersOff: this.#goingOn?.areOthersOff ?? false,
     });
+    lookAfterSenders(context, senders);
     oweAlerts(context);
     if (!agreement.live) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {

@@ -1,6 +1,6 @@
 /** One seed's managed cluster: its size, its configuration, how its agents and devices behave, and which faults strike it. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import { DATA, type DocumentTerms, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
+import { DATA, type DocumentTerms, MIGRATING, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
 import { RARE_SETTINGS } from '../world/rare-settings.ts';
 
 /** How often each fault strikes, as a weight among the others. */
@@ -192,6 +192,21 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     failProbability: 0.1,
     faultIntervalMs: [500, 5000],
   }),
+  // Slow live migrations, one after the other, and all that can come between their two ends.
+  migrations: (drawn) => {
+    const { faults } = withFaults(
+      ...(['cutBriefly', 'blackout', 'cutOff', 'crashManager', 'crashAllManagers', 'crashRing', 'losePower'] as const),
+      ...(['leave', 'fence', 'cleanup', 'maintenance', 'configure', 'stop', 'start'] as const),
+    )(drawn);
+    return {
+      ...drawn,
+      terms: { ...drawn.terms, resources: [...SERVICE_MEMBERS, MIGRATING] },
+      agentMs: [200, 3000],
+      faults: { ...faults, move: 60 },
+      faultIntervalMs: [300, 3000],
+      faultPhaseMs: 40_000,
+    };
+  },
   recoveries: (drawn) => ({
     ...withFaults('losePower', 'losePowerEverywhere', 'leave', 'crashManager', 'cutOff')(drawn),
     faultIntervalMs: [3000, 25_000],

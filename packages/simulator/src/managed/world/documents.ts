@@ -39,7 +39,7 @@ const CLONE_PLACES: Readonly<Record<string, number>> = {
 /** On how many nodes the resource may run at once. An instance of a unique clone is a resource of its own. */
 export const placesOf = (resource: string): number => CLONE_PLACES[resource] ?? 1;
 /** It moves without a stop. */
-const MIGRATING = 'mail';
+export const MIGRATING = 'mail';
 /** Resources that stand alone. */
 export const SINGLE_RESOURCES: readonly string[] = ['mail', 'backup', 'queue'];
 

@@ -1,0 +1,63 @@
+/**
+ * What is still believed of a resource that live migration may have brought to a node.
+ *
+ * All else that makes a resource run on a node is done there, one operation after the other. A migration is done by its source, and may
+ * arrive after a stop or a probe of the target has said that nothing runs. So such a word counts only from the moment on at which nobody can be
+ * sending any more; whatever was said or begun before is forgotten then, and the next plan asks again.
+ */
+import { mayMigrate, namesOnRecord, placedPrimitives } from '../../configuration/index.ts';
+import { type ClusterState, counts, type NodeRecord, type OperationInFlight } from '../state/cluster-state.ts';
+import { turn } from '../state/follow-ups.ts';
+import type { ApplyContext } from './context.ts';
+import { mayRun, recordsOf } from './records.ts';
+
+/** Who may be sending something. */
+export interface Senders {
+  readonly migrations: readonly OperationInFlight[];
+  /** Nodes whose agents may be at work unseen. One that catches up has waited for those of its former manager. */
+  readonly unseen: readonly string[];
+}
+
+const isUnseen = (node: NodeRecord): boolean =>
+  !counts(node) && !['fenced', 'left', 'never-seen'].includes(node.condition);
+
+export const sendersIn = ({ operations, nodes }: ClusterState): Senders => ({
+  migrations: operations.filter(({ kind }) => kind === 'migrateTo'),
+  unseen: nodes.filter(isUnseen).map(({ name }) => name),
+});
+
+/** Has it asked anew wherever something may have arrived from those of `before` that have ceased to send since. */
+export function lookAfterSenders({ state, configuration }: ApplyContext, before: Senders): void {
+  const now = sendersIn(state);
+  for (const { operationId, resource, migration } of before.migrations) {
+    const isOver = now.migrations.every((each) => each.operationId !== operationId);
+    if (isOver && migration !== null) doubtAbsence(state, resource, migration.target);
+  }
+  if (configuration === null || before.unseen.every((name) => now.unseen.includes(name))) return;
+  const adrift = placedPrimitives(configuration)
+    .filter((placed) => mayMigrate(configuration, placed))
+    .flatMap((placed) => namesOnRecord(configuration, placed).map((resource) => ({ resource, placed })))
+    .filter(({ resource, placed }) => placed.clone?.unique === false || !isInSight(state, resource));
+  for (const { resource } of adrift) {
+    for (const { name } of state.nodes.filter(counts)) doubtAbsence(state, resource, name);
+  }
+}
+
+/** Whether the resource is on a node that can be asked, and not on its way there: then nobody else has it to send. */
+const isInSight = (state: ClusterState, resource: string): boolean =>
+  state.nodes.filter(counts).some(({ name }) => {
+    const records = recordsOf(state, resource, name);
+    return mayRun(records) && records.every(({ status }) => status !== 'pending');
+  });
+
+/** Forgets that the resource does not run on the node, and the operations that are about to say so. */
+function doubtAbsence(state: ClusterState, resource: string, node: string): void {
+  const isThere = (entry: { readonly resource: string; readonly node: string }): boolean =>
+    entry.resource === resource && entry.node === node;
+  const { history, operations } = state;
+  state.operations = operations.filter((each) => !isThere(each) || (each.kind !== 'probe' && each.kind !== 'stop'));
+  state.history = history.filter((entry) => !isThere(entry) || mayRun(entry.operations));
+  if (state.operations.length === operations.length && state.history.length === history.length) return;
+  state.settled = false;
+  turn(state);
+}
