@@ -10,7 +10,7 @@ import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
 import { hasAccess } from './fencing/access.ts';
 import { PowerCheckDuty } from './fencing/power-check-duty.ts';
-import type { Observed, Unfencing } from './messages.ts';
+import type { Observed, Result, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
 import type { Consequence } from './replica/context.ts';
 import { makesRun, recordsOf } from './replica/records.ts';
@@ -64,6 +64,8 @@ export class LocalDuties {
   /** Fence agents that this node is running. Several may be at work on one target, each on the start of it that it was begun for. */
   readonly #fencing = new Map<number, BegunFencing>();
   #fencingCount = 0;
+  /** The live migrations that this node is carrying out, by the ids of their operations. */
+  readonly #sending = new Map<string, NonNullable<Result['sent']>>();
   /** The unfencing of this node that is under way, and the one that was ordered since. */
   #unfencing: BegunUnfencing | null = null;
   #nextUnfencing: UnfencingOrder | null = null;
@@ -83,6 +85,11 @@ export class LocalDuties {
       case 'execute': {
         if (consequence.node !== this.#self) return;
         const { operation } = consequence;
+        if (operation.kind === 'migrateTo' && operation.migration !== null)
+          this.#sending.set(operation.operationId, {
+            resource: operation.resource,
+            target: operation.migration.target,
+          });
         const recurring = operation.kind === 'monitor' && operation.intervalMs > 0;
         effects.agents.push({ type: recurring ? 'schedule' : 'execute', operation });
         return;
@@ -185,7 +192,9 @@ export class LocalDuties {
     switch (input.type) {
       case 'operation-ended': {
         const { type: _, ...result } = input;
-        effects.send.push({ type: 'result', ...result });
+        const sent = this.#sending.get(input.operationId);
+        this.#sending.delete(input.operationId);
+        effects.send.push({ type: 'result', ...result, ...(sent ? { sent } : {}) });
         return;
       }
       case 'recurring-report': {

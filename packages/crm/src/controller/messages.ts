@@ -275,6 +275,8 @@ export const Result = Type.Object({
   durationMs: Type.Number({ minimum: 0 }),
   detection: Nullable(Type.String()),
   implementation: Type.Optional(Type.String()),
+  /** Of a live migration, what it was to bring where: the state may have forgotten that since it began. */
+  sent: Type.Optional(Type.Object({ resource: Name, target: Name })),
 });
 export type Result = Static<typeof Result>;
 

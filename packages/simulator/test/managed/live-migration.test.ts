@@ -84,6 +84,10 @@ describe('a migration that arrives after its target was seen without the resourc
   const disturbances: Readonly<Record<string, (cluster: Scene, ends: Ends) => void>> = {
     'the source is cut off for a moment': (cluster, { source }) => blink(cluster, source),
     'the target is cut off for a moment': (cluster, { target }) => blink(cluster, target),
+    'the source is cut off for a moment, and the target stands by then': (cluster, { source, target }) => {
+      blink(cluster, source);
+      cluster.ask('node-3', { type: 'standby', nodes: [target], stopServices: true });
+    },
     'the manager of the source ends': (cluster, { source }) => cluster.restartManager(source),
     'the manager of the target ends': (cluster, { target }) => cluster.restartManager(target),
     'all managers end': (cluster) => {

@@ -14,7 +14,10 @@ import { mayRun, recordsOf } from './records.ts';
 /** Who may be sending something. */
 export interface Senders {
   readonly migrations: readonly OperationInFlight[];
-  /** Nodes whose agents may be at work unseen. One that catches up has waited for those of its former manager. */
+  /**
+   * Nodes whose agents may be at work unseen.
+   * One that catches up has waited for those of its former manager; of its own it tells with their result, which comes before that of its probe.
+   */
   readonly unseen: readonly string[];
 }
 
@@ -51,7 +54,7 @@ const isInSight = (state: ClusterState, resource: string): boolean =>
   });
 
 /** Forgets that the resource does not run on the node, and the operations that are about to say so. */
-function doubtAbsence(state: ClusterState, resource: string, node: string): void {
+export function doubtAbsence(state: ClusterState, resource: string, node: string): void {
   const isThere = (entry: { readonly resource: string; readonly node: string }): boolean =>
     entry.resource === resource && entry.node === node;
   const { history, operations } = state;

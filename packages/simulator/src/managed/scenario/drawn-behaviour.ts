@@ -26,8 +26,8 @@ export class DrawnBehaviour implements Behaviour {
 
   agent(_host: ManagedHost, { operation }: OperationInFlight): AgentRun {
     const random = this.#random;
-    const { agentMs, failProbability, hangProbability } = this.#scenario;
-    const [low, high] = agentMs;
+    const { agentMs, migrationMs = agentMs, failProbability, hangProbability } = this.#scenario;
+    const [low, high] = operation === 'migrate_to' ? migrationMs : agentMs;
     const durationMs = low + random.unit() * (high - low);
     const effectAt = random.unit();
     const works: AgentRun = { durationMs, effectAt, takesEffect: true, exitCode: null };

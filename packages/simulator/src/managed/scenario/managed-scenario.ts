@@ -51,6 +51,8 @@ export interface ManagedScenario {
   readonly hasOtherNetwork: boolean;
   /** How long agents take. */
   readonly agentMs: Range;
+  /** How long the source of a live migration takes, where that is longer. */
+  readonly migrationMs?: Range;
   /** Of one run of an agent, while faults strike. */
   readonly failProbability: number;
   readonly hangProbability: number;
@@ -193,20 +195,15 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     faultIntervalMs: [500, 5000],
   }),
   // Slow live migrations, one after the other, and all that can come between their two ends.
-  migrations: (drawn) => {
-    const { faults } = withFaults(
-      ...(['cutBriefly', 'blackout', 'cutOff', 'crashManager', 'crashAllManagers', 'crashRing', 'losePower'] as const),
-      ...(['leave', 'fence', 'cleanup', 'maintenance', 'configure', 'stop', 'start'] as const),
-    )(drawn);
-    return {
-      ...drawn,
-      terms: { ...drawn.terms, resources: [...SERVICE_MEMBERS, MIGRATING] },
-      agentMs: [200, 3000],
-      faults: { ...faults, move: 60 },
-      faultIntervalMs: [300, 3000],
-      faultPhaseMs: 40_000,
-    };
-  },
+  migrations: (drawn) => ({
+    ...drawn,
+    terms: { ...drawn.terms, resources: [...SERVICE_MEMBERS, MIGRATING] },
+    agentMs: [20, 300],
+    migrationMs: [3000, 12_000],
+    faults: { ...drawn.faults, move: 100 },
+    faultIntervalMs: [300, 3000],
+    faultPhaseMs: 60_000,
+  }),
   recoveries: (drawn) => ({
     ...withFaults('losePower', 'losePowerEverywhere', 'leave', 'crashManager', 'cutOff')(drawn),
     faultIntervalMs: [3000, 25_000],

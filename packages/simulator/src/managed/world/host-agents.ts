@@ -115,14 +115,14 @@ export class HostAgents {
   }
 
   /** An agent's action takes effect. */
-  #change(operation: OperationInFlight): void {
+  #change(operation: OperationInFlight, target: HostAgents | null): void {
     const { resource } = operation;
     switch (operation.operation) {
       case 'start':
       case 'stop':
         return this.#startOrStop(operation);
       case 'migrate_to':
-        return this.#handOver(operation);
+        return this.#handOver(operation, target);
       case 'promote':
       case 'demote':
         if (this.#finds(operation)) this.#setPromoted(resource, operation.operation === 'promote');
@@ -146,10 +146,9 @@ export class HostAgents {
     }
   }
 
-  /** What moves without a stop is at one end at any time. */
-  #handOver(operation: OperationInFlight): void {
-    const target = this.#ports.agentsOf(operation.migration?.target ?? '');
-    if (!target || !this.#finds(operation)) return;
+  /** What moves without a stop is at one end at any time. Its connection does not outlive a boot of the target. */
+  #handOver(operation: OperationInFlight, target: HostAgents | null): void {
+    if (target === null || !target.#isPowered || !this.#finds(operation)) return;
     this.#startOrStop({ ...operation, operation: 'stop' });
     target.#startOrStop({ ...operation, operation: 'start' });
   }
@@ -268,10 +267,11 @@ export class HostAgents {
     const { operation } = run;
     const { durationMs, effectAt, takesEffect, exitCode } = draw(operation);
     run.startedMs = queue.nowMs;
+    const target = operation.migration && this.#ports.agentsOf(operation.migration.target);
     const isRunning = (): boolean => this.#isPowered && run.state !== 'ended';
     if (takesEffect && durationMs * effectAt < operation.timeoutMs) {
       queue.after(durationMs * effectAt, () => {
-        if (isRunning()) this.#change(operation);
+        if (isRunning()) this.#change(operation, target);
       });
     }
     queue.after(Math.min(durationMs, operation.timeoutMs), () => {
