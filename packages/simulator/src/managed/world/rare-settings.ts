@@ -69,6 +69,7 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
     resources: `stack: { clone: { ${settings} }, group: { store: ${DUMMY}, front: ${DUMMY} } }`,
     runs: ['store', 'front'],
   })),
+  [{ defaults: 'live-migration: true' }],
   [{ defaults: 'without-quorum: freeze' }, { defaults: 'without-quorum: demote' }],
   [{ defaults: 'start-failure-is-fatal: false' }],
   [{ devices: 'delay: 2s' }],
