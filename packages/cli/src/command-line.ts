@@ -77,7 +77,7 @@ export interface FoundCommand {
 const wordsOf = (entry: TableEntry): readonly string[] => entry.words.split(' ');
 
 /** Where the words of the command begin: after the global options before it. */
-function commandStart(argv: readonly string[]): number {
+export function commandStart(argv: readonly string[]): number {
   let index = 0;
   for (let word = argv[index]; word?.startsWith('-'); word = argv[index]) {
     const description = GLOBAL_OPTIONS[word.replace(/^--/, '')];

@@ -1,49 +1,32 @@
 /** What can stand where somebody presses the tabulator: by the command table, and by the names that the cluster has. */
+import type { ApiClient } from '@nyx/api/client';
 import type { Command, CommandContext, OptionDescriptions } from './command.ts';
-import { GLOBAL_OPTIONS } from './command-line.ts';
+import { commandStart, GLOBAL_OPTIONS } from './command-line.ts';
 import { ENTRIES, type TableEntry } from './command-table.ts';
 
-/** The names of the cluster, asked for where they are needed. */
-interface KnownNames {
-  nodes(): Promise<readonly string[]>;
-  /** Groups and clones too. */
-  resources(): Promise<readonly string[]>;
-  users(): Promise<readonly string[]>;
+/** Where a word is asked for. */
+interface Place {
+  readonly api: CommandContext['api'];
+  /** The words of the command. */
+  readonly noun: string;
+  readonly verb: string;
+  /** Its arguments so far, without options. */
+  readonly given: readonly string[];
 }
 
-/** A cluster that does not answer has no names: everything else is completed all the same. */
-function namesOf(api: CommandContext['api']): KnownNames {
-  const status = () =>
-    api()
-      .status()
-      .catch(() => null);
-  return {
-    nodes: async () => (await status())?.nodes.map(({ name }) => name) ?? [],
-    resources: async () =>
-      (await status())?.resources.flatMap(({ id, group }) => (group === null ? [id] : [group, id])) ?? [],
-    users: () =>
-      api()
-        .users()
-        .then((users) => users.map(({ name }) => name))
-        .catch(() => []),
-  };
-}
+type Words = readonly string[];
 
 /** See `CommandContext`. */
-export async function completions(words: readonly string[], api: CommandContext['api']): Promise<readonly string[]> {
+export async function completions(words: Words, api: CommandContext['api']): Promise<Words> {
   const written = words.at(-1) ?? '';
-  const before = words.slice(0, -1);
-  const candidates = await candidatesAfter(before, written, namesOf(api));
+  const before = words.slice(commandStart(words.slice(0, -1)), -1);
+  const candidates = await candidatesAfter(before, written, api);
   return [...new Set(candidates)].filter((word) => word.startsWith(written));
 }
 
-const wordsOf = ({ words }: TableEntry): readonly string[] => words.split(' ');
+const wordsOf = ({ words }: TableEntry): Words => words.split(' ');
 
-async function candidatesAfter(
-  before: readonly string[],
-  written: string,
-  names: KnownNames,
-): Promise<readonly string[]> {
+async function candidatesAfter(before: Words, written: string, api: Place['api']): Promise<Words> {
   const fitting = ENTRIES.filter((entry) => wordsOf(entry).every((word, index) => before[index] === word));
   const [found] = fitting.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
   const begun = ENTRIES.map(wordsOf).filter(
@@ -51,31 +34,80 @@ async function candidatesAfter(
   );
   const next = begun.map((each) => each[before.length] ?? '');
   if (!found) return next;
-  const command = await found.load();
-  return [...next, ...(await argumentsOf(command, before.slice(wordsOf(found).length), written, names))];
+  const [noun = '', verb = ''] = wordsOf(found);
+  const place = { api, noun, verb, given: before.slice(wordsOf(found).length) };
+  return [...next, ...(await argumentsOf(await found.load(), place, written))];
 }
 
-async function argumentsOf(
-  command: Command,
-  given: readonly string[],
-  written: string,
-  names: KnownNames,
-): Promise<readonly string[]> {
+async function argumentsOf(command: Command, place: Place, written: string): Promise<Words> {
   const options: OptionDescriptions = { ...command.options, ...GLOBAL_OPTIONS };
-  const valueAfter = (word: string | undefined): string | undefined => options[(word ?? '').replace(/^--/, '')]?.value;
-  const awaited = given.at(-1)?.startsWith('--') ? valueAfter(given.at(-1)) : undefined;
-  if (awaited !== undefined) return namesFor(awaited, names);
+  const valueAfter = (word = ''): string | undefined =>
+    word.startsWith('-') ? options[word === '-m' ? 'message' : word.slice(2)]?.value : undefined;
+  const awaited = valueAfter(place.given.at(-1));
+  if (awaited !== undefined) return wordsFor(awaited, place);
+  const [, option] = /^(--.+)=/.exec(written) ?? [];
+  if (option) return (await wordsFor(valueAfter(option) ?? '', place)).map((word) => `${option}=${word}`);
   if (written.startsWith('-')) return Object.keys(options).map((name) => `--${name}`);
-  const position = given.filter(
-    (word, index) => !word.startsWith('-') && valueAfter(given[index - 1]) === undefined,
-  ).length;
-  const places = command.argumentsUsage.split(' ').filter((place) => place !== '');
-  return namesFor(places[position] ?? places.findLast((place) => place.includes('...')) ?? '', names);
+  const given = place.given.filter((word, index) => !word.startsWith('-') && !valueAfter(place.given[index - 1]));
+  const usages = command.argumentsUsage.split(' ');
+  const usage = usages[given.length] ?? usages.findLast((each) => each.includes('...')) ?? '';
+  const isNewName = place.verb === 'add' && given.length === 0 && !usage.includes('...');
+  return isNewName ? [] : wordsFor(usage, { ...place, given });
 }
 
-/** What a word of a usage line stands for: `[NODE|RESOURCE...]` for both. */
-async function namesFor(place: string, names: KnownNames): Promise<readonly string[]> {
-  if (/\bUSER\b/.test(place)) return names.users();
-  const nodes = /\bNODES?\b/.test(place) ? await names.nodes() : [];
-  return /\b(RESOURCE|GROUP)\b/.test(place) ? [...nodes, ...(await names.resources())] : nodes;
+/** What a word of a usage line stands for: `[NODE|RESOURCE...]` for both, `dot|json` for these. A cluster that does not answer has no names. */
+async function wordsFor(usage: string, place: Place): Promise<Words> {
+  const choices = usage.replace(/\[@\w+\]|[[\].]/g, '').split('|');
+  const found = choices.map(async (choice) => (/^[a-z]+$/.test(choice) ? [choice] : (WORDS[choice]?.(place) ?? [])));
+  return (await Promise.allSettled(found)).flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
 }
+
+const nodes = async ({ api }: Place): Promise<Words> => (await api().status()).nodes.map(({ name }) => name);
+
+/** Groups and clones too. */
+const resources = async ({ api }: Place): Promise<Words> =>
+  (await api().status()).resources.flatMap(({ id, group }) => (group === null ? [id] : [group, id]));
+
+const documentOf = async (api: ApiClient): Promise<string> => (await api.configuration()).document;
+
+/** Loaded where they are needed: most completions are quicker without. */
+const entries = () => import('./document-entries.ts');
+const settings = async () => (await import('@nyx/crm/configuration')).SETTINGS;
+
+async function keys({ noun }: Place): Promise<Words> {
+  const { resource, node, fenceDevice, alert, defaults } = await settings();
+  const byNoun: Readonly<Record<string, Words>> = { resource, node, fence: fenceDevice, alert, defaults };
+  return byNoun[noun] ?? [];
+}
+
+/** Of the agent that the command line names. */
+async function parameters({ api, verb, given: [, agent] }: Place): Promise<Words> {
+  if (verb !== 'add' || agent === undefined) return [];
+  return (await api().manualOf(agent)).parameters.map(({ name }) => name);
+}
+
+async function agents({ api, noun }: Place): Promise<Words> {
+  const { resourceAgents, fenceAgents } = await api().agents();
+  return [...(noun === 'fence' ? [] : resourceAgents), ...(noun === 'resource' ? [] : fenceAgents)];
+}
+
+const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
+  NODE: nodes,
+  NODES: nodes,
+  RESOURCE: resources,
+  GROUP: async ({ api }) => (await api().status()).resources.flatMap(({ group }) => group ?? []),
+  DEVICE: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'fence'),
+  ALERT: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'alert'),
+  TICKET: async ({ api }) => (await entries()).ticketNames(await documentOf(api())),
+  USER: async ({ api }) => (await api().users()).map(({ name }) => name),
+  VERSION: async ({ api }) => (await api().configurationHistory()).map(({ version }) => String(version)),
+  AGENT: agents,
+  SCOPE: async () => ['read', 'admin'],
+  KIND: async () => ['mattermost', 'webhook', 'mail', 'ocf'],
+  KEY: keys,
+  'KEY=VALUE': async (place) =>
+    [...(await keys(place)), ...(await parameters(place).catch(() => []))].map((key) => `${key}=`),
+  WORD: async (place) =>
+    place.noun === 'constraint' ? [...(await settings()).constraint, ...(await wordsFor('NODE|RESOURCE', place))] : [],
+  CHANGE: (place) => wordsFor('NODE|RESOURCE', place),
+};

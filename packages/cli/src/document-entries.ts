@@ -31,7 +31,14 @@ const UNKNOWN = {
   fence: 'NYX_CLUSTER_UNKNOWN_DEVICE',
   alert: 'NYX_CLUSTER_UNKNOWN_ALERT',
 } as const;
-const ABOUT_AGENT: readonly string[] = ['agent', 'template', 'parameters', 'operations'];
+const ABOUT_AGENT: readonly string[] = [
+  'agent',
+  'template',
+  'parameters',
+  'parameters-on',
+  'utilization',
+  'operations',
+];
 const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'group'];
 
 /** The settings of an entry at `own`, which has an agent there. */
@@ -220,7 +227,9 @@ const THEN = 'then';
 export function constraintText(words: readonly string[]): string {
   const parts: [key: string, value: string[]][] = [];
   for (const word of words.flatMap((each) => each.split(/\s+/))) {
-    if (SETTINGS.constraint.includes(word)) parts.push([word, []]);
+    // In a location it is a word of a condition: from 2030-01-31.
+    const isOfCondition = word === 'from' && parts[0]?.[0] === 'locate';
+    if (SETTINGS.constraint.includes(word) && !isOfCondition) parts.push([word, []]);
     else if (parts.length > 0) parts.at(-1)?.[1].push(word);
     else
       throw new UsageError(
@@ -235,13 +244,26 @@ export function constraintText(words: readonly string[]): string {
   return `{ ${entries.join(', ')} }`;
 }
 
+/** Lists and mappings as the file has them on one line. */
+function flowText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
+  if (!isTree(value)) return String(value);
+  const entries = Object.entries(value).map(([key, inner]) => `${key}: ${flowText(inner)}`);
+  return `{ ${entries.join(', ')} }`;
+}
+
+/** The names of the devices or alerts of a document. */
+export const entryNames = (document: string, noun: 'fence' | 'alert'): readonly string[] =>
+  Object.keys(below(readValue(document), SECTIONS[noun]));
+
+/** The tickets that constraints of the document are about. */
+export const ticketNames = (document: string): readonly string[] =>
+  constraintsIn(readValue(document)).flatMap((constraint) => (isTree(constraint) ? textsIn(constraint.ticket) : []));
+
 /** The constraints of a document in the words that {@link constraintText} understands. */
 export const constraintWords = (document: string): readonly string[] =>
   constraintsIn(readValue(document)).map((constraint) =>
     Object.entries(isTree(constraint) ? constraint : {})
-      .map(
-        ([key, value]) =>
-          `${key} ${Array.isArray(value) ? value.join(` ${THEN} `) : isTree(value) ? JSON.stringify(value) : value}`,
-      )
+      .map(([key, value]) => `${key} ${(key === 'order' ? [value].flat() : [value]).map(flowText).join(` ${THEN} `)}`)
       .join(' '),
   );

@@ -6,6 +6,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 
 const bed = nyxctlBed();
+const DOCUMENT = `fencing: { power: { agent: fence_apc } }
+constraints: [{ ticket: site, allows: nyx-service }]
+alerts: { chat: { to: mail } }
+`;
+bed.service.documents = [
+  { version: 4, at: '2026-01-01T12:00:00.000Z', by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT },
+];
 beforeAll(() => bed.startApi());
 afterAll(() => bed.remove());
 
@@ -40,6 +47,45 @@ describe('completion', () => {
     ],
     [['standby', '--a'], ['--all']],
     [['fence', 'un'], ['unset']],
+    [['--socket', '/run/x', 'standby', 'nyx-p'], ['nyx-primary']],
+    [['standby', '-m', 'why', 'nyx-p'], ['nyx-primary']],
+    [['stop', '-m', 'why', 'nyx-'], ['nyx-service']],
+    [['fence', 'nyx-primary', '--confirm=nyx-p'], ['--confirm=nyx-primary']],
+    [['fence', 'test', ''], ['power']],
+    [['alert', 'remove', ''], ['chat']],
+    [['ticket', 'grant', ''], ['site']],
+    [['simulate', '--ticket-revoke', ''], ['site']],
+    [
+      ['simulate', '--graph', ''],
+      ['dot', 'json'],
+    ],
+    [['simulate', '--op-fail', ''], []],
+    [['config', 'restore', ''], ['4']],
+    [
+      ['passwd', '--scope', ''],
+      ['read', 'admin'],
+    ],
+    [
+      ['agents', ''],
+      ['ocf:heartbeat:IPaddr2', 'fence_ipmilan'],
+    ],
+    [['resource', 'add', ''], []],
+    [['resource', 'add', 'vip', ''], ['ocf:heartbeat:IPaddr2']],
+    [
+      ['resource', 'add', 'vip', 'ocf:heartbeat:IPaddr2', 'i'],
+      ['is-managed=', 'ip='],
+    ],
+    [['fence', 'add', 'power', ''], ['fence_ipmilan']],
+    [
+      ['alert', 'add', 'chat', 'm'],
+      ['mattermost', 'mail'],
+    ],
+    [['resource', 'set', 'nyx-service', 'sti'], ['stickiness=']],
+    [['node', 'unset', 'nyx-primary', 'v'], ['votes']],
+    [['defaults', 'set', 'without'], ['without-quorum=']],
+    [['constraint', 'add', 'co'], ['colocate']],
+    [['constraint', 'add', 'locate', 'nyx-service', 'prefer', 'nyx-p'], ['nyx-primary']],
+    [['what-if', 'node', 'nyx-p'], ['nyx-primary']],
     [['config', 'apply', ''], []],
     [['frobnicate', ''], []],
   ])('of %j offers %j', async (words, expected) => {
@@ -51,11 +97,16 @@ describe('completion', () => {
     expect([code, stdout]).toEqual([0, '--timeout\n--token-file\n']);
   });
 
-  it('works in bash', async () => {
+  it.each([
+    ['nyxctl conf', 'conf', 'config'],
+    ['nyxctl maintenance ', '', 'on off'],
+    ['nyxctl agents ocf:h', 'h', 'heartbeat:IPaddr2'],
+    ['nyxctl recover --confirm=nyx-p', 'nyx-p', 'nyx-primary'],
+  ])('works in bash, which takes the end of "%s" for "%s"', async (line, last, expected) => {
     const program = fileURLToPath(new URL('../src/nyxctl.ts', import.meta.url));
-    const script = `nyxctl() { "${process.execPath}" "${program}" "$@"; }
+    const script = `nyxctl() { "${process.execPath}" "${program}" ${bed.sockets.join(' ')} "$@"; }
 source <(nyxctl completion)
-COMP_WORDS=(nyxctl conf); COMP_CWORD=1; _nyxctl; echo "\${COMPREPLY[*]}"`;
-    expect((await promisify(execFile)('bash', ['-c', script])).stdout).toBe('config\n');
+COMP_LINE='${line}'; COMP_POINT=${line.length}; _nyxctl nyxctl '${last}'; echo "\${COMPREPLY[*]}"`;
+    expect((await promisify(execFile)('bash', ['-c', script])).stdout).toBe(`${expected}\n`);
   });
 });

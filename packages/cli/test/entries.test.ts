@@ -64,6 +64,13 @@ describe('a change of an entry', () => {
       ],
     ],
     [
+      'resource set data utilization.memory=4 parameters-on.beta.drbd_resource=b',
+      [
+        '-    primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: nyx } }',
+        '+    primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: nyx }, utilization: { memory: 4 }, parameters-on: { beta: { drbd_resource: b } } }',
+      ],
+    ],
+    [
       'resource unset vip ip',
       [
         '-      vip: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 10.0.0.9 } }   # what clients know',
@@ -196,6 +203,23 @@ describe('a change of an entry', () => {
       '  3  locate mail avoid gamma',
       '',
     ]);
+  });
+
+  it.each([
+    'order data then [shop, mail]',
+    'order { any: [data, mail] } then shop kind optional',
+    'locate [shop, mail] avoid pingd < 1 or not defined pingd score must',
+    'locate mail prefer from 2030-01-31',
+    'separate mail from shop by rack',
+  ])('lists the constraint "%s" as it was added', async (words) => {
+    expect(await bed.ask('constraint', 'add', words.split(' ', 1).join(), words.replace(/^\S+ /, ''))).toMatchObject({
+      code: 0,
+    });
+    const command = bed.service.commands.pop();
+    const document = command?.type === 'configure' ? command.document : '';
+    expect(readConfiguration(document, 'nyx.yaml')).toMatchObject({ ok: true });
+    bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
+    expect((await bed.ask('constraint', 'list')).stdout).toContain(`  4  ${words}\n`);
   });
 
   it.each([

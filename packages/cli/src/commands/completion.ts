@@ -2,9 +2,14 @@
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 
+/** Bash breaks its words at colons and equals signs, which agents and settings have: so the line is read anew, and what bash keeps is cut off. */
 const SCRIPT = `_nyxctl() {
-  local IFS=$'\\n'
-  COMPREPLY=($(nyxctl completion -- "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null))
+  local words
+  read -ra words <<<"\${COMP_LINE:0:COMP_POINT}_"
+  words[-1]=\${words[-1]%_}
+  mapfile -t COMPREPLY < <(nyxctl completion -- "\${words[@]:1}" 2>/dev/null)
+  COMPREPLY=("\${COMPREPLY[@]#"\${words[-1]%"$2"}"}")
+  [[ \${COMPREPLY[*]} != *= ]] || compopt -o nospace 2>/dev/null
 }
 complete -o default -F _nyxctl nyxctl`;
 

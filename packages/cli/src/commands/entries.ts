@@ -133,7 +133,7 @@ const RESOURCE: Shape = {
   example: 'web',
   setting: 'stickiness=200',
 };
-const NODE: Shape = { noun: 'node', what: 'a node', name: 'NODE', example: 'nyx-third', setting: 'votes=2' };
+const NODE: Shape = { noun: 'node', what: 'a node', name: 'NODE', example: 'nyx-third', setting: 'attributes.rack=b' };
 const DEVICE: Shape = {
   noun: 'fence',
   what: 'a fence device',
@@ -273,6 +273,8 @@ export const constraintAdd: Command = {
     'nyxctl constraint add locate web prefer nyx-primary',
     'nyxctl constraint add colocate web with promoted data',
     'nyxctl constraint add order promote data then web',
+    "nyxctl constraint add locate web avoid 'pingd < 1' score must",
+    'nyxctl constraint add order disks then [web,mail]',
   ],
   async run(context, words, options) {
     return changeDocument(context, options, () => ({

@@ -426,5 +426,7 @@ export const SETTINGS = {
   resource: Object.keys(primitive),
   fenceDevice: Object.keys(FenceDevice.properties),
   alert: Object.keys(Alert.properties),
+  node: Object.keys(Node.properties),
+  defaults: Object.keys(Defaults.properties),
   constraint: [...new Set(Constraint.anyOf.flatMap(({ properties }) => Object.keys(properties)))],
 } as const;
