@@ -65,7 +65,7 @@ export const API_ERRORS = {
   },
   NYX_API_NOT_SIGNED_IN: {
     meaning: 'Only a user of the cluster who has signed in has a session and a password.',
-    remedy: 'Sign in, or manage users with: nyxctl user',
+    remedy: 'Sign in, or see the users with: nyxctl user list',
   },
   NYX_API_FORBIDDEN: {
     meaning: 'This token or user may read only.',

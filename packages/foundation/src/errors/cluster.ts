@@ -177,7 +177,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_FILE_DIFFERS: {
     meaning: "A node's configuration file differs from the configuration in force.",
     remedy:
-      'To keep what is in force: nyxctl config show > FILE; the file is compared when nyxd starts there the next time. To see what the file would change: nyxctl config plan FILE',
+      'To keep what is in force: nyxctl config show > FILE. To see what the file would change: nyxctl config plan FILE',
   },
   NYX_CLUSTER_LINKS_DIFFER: {
     meaning: 'The ring of a node uses other links than the configuration in force names.',

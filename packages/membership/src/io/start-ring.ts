@@ -310,7 +310,10 @@ class Ring implements RunningRing {
         ? `no cluster has more than ${EXPECTED_VOTES_MAX} votes`
         : quorumContradiction(votersOf(options), { ...quorumOptions(options), expectedVotes: votes });
     if (contradiction !== null) {
-      throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `The expected votes cannot be ${votes}: ${contradiction}.`);
+      throw new NyxError(
+        'NYX_RING_QUORUM_IMPOSSIBLE',
+        `The expected votes cannot be set to ${votes}: ${contradiction}.`,
+      );
     }
     this.#driver.step({ type: 'expect-votes', votes });
   }

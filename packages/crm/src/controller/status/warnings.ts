@@ -188,7 +188,7 @@ function configurationWarnings({ state, configuration }: StatusInput): Warning[]
     warning(
       'NYX_CLUSTER_FILE_DIFFERS',
       `${entry.path} of ${entry.node} differs from the configuration in force`,
-      `To keep what is in force, on ${entry.node}: nyxctl config show > ${entry.path}; the file is compared when nyxd starts there the next time. To see what the file would change: nyxctl config plan ${entry.path}`,
+      `To keep what is in force, on ${entry.node}: nyxctl config show > ${entry.path}. To see what the file would change: nyxctl config plan ${entry.path}`,
     ),
   );
   const divergences = state.divergences.map((entry) =>
