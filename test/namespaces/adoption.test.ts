@@ -2,6 +2,7 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Share } from '../documentation/shares.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
 import { LabDirectory } from '../lab/lab-directory.ts';
@@ -36,12 +37,16 @@ process.stdin.resume().on('end', () => {
 const SERVICE = `sh -c 'until [ -e /etc/nyx/begin ]; do sleep 0.1; done; exec nyxd'`;
 
 /** With time for a slow machine. */
-const ADOPT = ['adopt', '--timeout', `${3 * DEADLINE_MS}ms`];
+const PATIENCE = ['--timeout', `${3 * DEADLINE_MS}ms`];
+
+const pages = new Share('adoption');
 
 describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', () => {
   const parent = mkdtempSync(join(tmpdir(), 'nyx-adoption-test-'));
   let session: ClusterSession;
   const on = (node: string, ...command: readonly string[]): Promise<string> => outputOf(session, node, ...command);
+  const type = (node: string, line: string, ...more: readonly string[]): Promise<string> =>
+    on(node, 'sh', '-c', ['cd /etc/nyx &&', pages.take(line), ...more].join(' '));
 
   beforeAll(async () => {
     const options = { nodes: 2, fencingTakesSeconds: 0, owned: true, service: SERVICE };
@@ -49,10 +54,10 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     await beginPacemaker(session.lab, session.nodes);
     await waitFor('a page from Pacemaker', DEADLINE_MS, () => session.watch.firstPage(null, 0));
     await on('nyx-primary', 'crm_resource', '--wait');
-    await on('nyx-primary', 'nyxctl', 'import', '--beside', '--out', '/etc/nyx/import');
+    await type('nyx-primary', 'nyxctl import --beside');
     const diskOf = (node: string) => join(session.lab.directory.diskOf(node), 'etc-nyx');
     for (const node of session.nodes) {
-      copyFileSync(join(diskOf('nyx-primary'), 'import', 'nyx.yaml'), join(diskOf(node), 'nyx.yaml'));
+      copyFileSync(join(diskOf('nyx-primary'), 'nyx-import', 'nyx.yaml'), join(diskOf(node), 'nyx.yaml'));
       await on(node, 'touch', '/etc/nyx/begin');
     }
     await session.untilServing(3 * DEADLINE_MS);
@@ -62,11 +67,27 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     rmSync(parent, { recursive: true, force: true });
   });
 
+  it('is the same whether it is read from the cluster or from its files', async () => {
+    const imported = (): Promise<string> =>
+      on('nyx-secondary', 'sh', '-c', "cd /etc/nyx && grep -v '^#' nyx-import/nyx.yaml && rm -r nyx-import");
+    await type('nyx-secondary', 'nyxctl import');
+    const live = await imported();
+    expect(live).toContain('ocf:heartbeat:nginx');
+    await on(
+      'nyx-secondary',
+      'sh',
+      '-c',
+      'cd /etc/nyx && cibadmin --query >cib.xml && cp /etc/corosync/corosync.conf .',
+    );
+    await type('nyx-secondary', 'nyxctl import cib.xml --corosync corosync.conf');
+    expect(await imported()).toBe(live);
+  });
+
   it('stays with Pacemaker while that runs something that Nyx does not know', async () => {
     const resource = '<primitive id="unknown" class="ocf" provider="pacemaker" type="Dummy"/>';
     await on('nyx-primary', 'cibadmin', '--create', '--scope', 'resources', '--xml-text', resource);
     await on('nyx-primary', 'crm_resource', '--wait');
-    const { status, stderr } = await session.nyxctl('nyx-primary', ...ADOPT);
+    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...PATIENCE);
     expect(stderr).toContain('Pacemaker runs unknown on');
     expect(status).toBe(4);
     const maintenance = ['--name', 'maintenance-mode', '--query', '--quiet', '--default', 'false'];
@@ -80,16 +101,24 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     const program = [process.execPath, '--input-type=module', '--eval', ASKING, '--', SERVICE_ADDRESS];
     const client = await session.lab.spawnIn(CLIENT_NAME, program, { stdio: ['pipe', 'pipe', 'inherit'] });
     const told = new Promise<string>((resolve) => client.stdout?.once('data', (data) => resolve(String(data))));
-    await on('nyx-primary', 'nyxctl', ...ADOPT);
+    await type('nyx-primary', 'nyxctl adopt', ...PATIENCE);
     expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([true, true, true]);
-    await on('nyx-secondary', 'nyxctl', ...ADOPT, '--undo');
+    await type('nyx-secondary', 'nyxctl adopt --undo', ...PATIENCE);
     expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([false, false, false]);
-    await on('nyx-secondary', 'nyxctl', ...ADOPT);
+    await type('nyx-secondary', 'nyxctl adopt', ...PATIENCE);
+    for (const node of session.nodes) await type(node, 'nyxctl config show > /etc/nyx/nyx.yaml');
     await endPacemaker(session.lab, session.nodes);
     await session.untilServing();
     client.stdin?.end();
     const { asked, missed } = JSON.parse(await told) as { asked: number; missed: readonly string[] };
     expect(missed).toEqual([]);
     expect(asked).toBeGreaterThan(0);
+    await session.untilStatus('files that say what is in force', DEADLINE_MS, ({ warnings }) =>
+      warnings.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
+    );
+  });
+
+  it('has seen every line that the pages have about it', () => {
+    expect(pages.left).toEqual([]);
   });
 });

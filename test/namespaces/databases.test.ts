@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline';
 import type { StatusView } from '@nyx/crm/contract';
 import { describe, expect, it } from 'vitest';
+import { Share } from '../documentation/shares.ts';
 import { nodesConfiguration } from '../lab/cluster-files.ts';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import { waitFor } from '../lab/deadline.ts';
@@ -98,7 +99,9 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
       ({ failures, settled }) =>
         settled && failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
     );
-    await runOn(session, first, commands.at(-1) ?? '');
+    const pages = new Share('databases');
+    await runOn(session, first, pages.takeBlock(commands.at(-1) ?? ''));
+    expect(pages.left).toEqual([]);
     await untilSynchronous(session, first);
     expect(await untilWritable(session, 'postgresql')).toBe(second);
   });

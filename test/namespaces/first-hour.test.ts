@@ -2,12 +2,13 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { Share } from '../documentation/shares.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { WEBHOOK_URL } from '../lab/topology.ts';
 import { firstHourLines, typeFirstHour } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
 import { BOARD_USER } from './host-site.ts';
-import { untilServed, untilStatus } from './installed-hosts.ts';
+import { untilServed, untilStatus, webServer } from './installed-hosts.ts';
 import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
@@ -21,7 +22,12 @@ const SECRETS: Readonly<Record<string, string>> = { bmc: BOARD_USER.password, ma
 const asHere = (line: string): string =>
   line.replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx').replace('lanplus=1', 'lanplus=1 cipher=3');
 
-const type = (host: SystemdHost, title: string): Promise<string> => typeFirstHour(host, title, SECRETS, asHere);
+const pages = new Share('first-hour');
+
+const type = (host: SystemdHost, title: string): Promise<string> =>
+  typeFirstHour(host, title, SECRETS, (line) => asHere(pages.takeBlock(line)));
+
+const linesOf = (title: string): readonly string[] => firstHourLines(title).map((line) => pages.takeBlock(line));
 
 describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
   const site = useHosts();
@@ -41,24 +47,30 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
         await host.must('echo "served by $(hostname)" >/var/www/html/index.html');
       }
       const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
-      const joined = await second.must(`echo '${invitation}' | ${firstHourLines('on nyx-secondary')[0]}`);
+      const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
       expect(joined).toMatch(/nyx-primary and nyx-secondary see each other on \d links/);
       for (const host of hosts) await type(host, 'on both hosts, secrets');
       await type(first, 'on either host, fence devices');
+      await first.must(pages.take('nyxctl fence set power-primary cipher=3'));
+      await first.must(pages.take('nyxctl fence set power-primary ipmitool_timeout=10'));
       await type(second, 'on either host, the service');
       const holder = await untilServed(site());
+      const server = await webServer(holder);
+      await first.must(pages.take('nyxctl restart page'));
+      expect(await webServer(holder)).not.toBe(server);
       await untilStatus(holder, 'both boards work', ({ fencing: { devices } }) =>
         devices.every(({ state }) => state === 'working'),
       );
       const other = hosts.find((host) => host !== holder) as SystemdHost;
       await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
-      for (const line of firstHourLines('on either host, at the end')) await other.until(line);
-      const rehearsal = await other.must(`${firstHourLines('on the host that does not run the service')[0]} --yes`);
+      for (const line of linesOf('on either host, at the end')) await other.until(line);
+      const rehearsal = await other.must(`${linesOf('on the host that does not run the service')[0]} --yes`);
       expect(rehearsal).toContain(holder.name);
       expect(await untilServed(site())).toBe(other);
       await waitFor('the news', DEADLINE_MS, () =>
         site().chat.some((text) => text.includes(`site is back on ${other.name}`)),
       );
+      expect(pages.left).toEqual([]);
     },
     BUILD_DEADLINE_MS,
   );

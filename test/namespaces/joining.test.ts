@@ -1,5 +1,6 @@
 /** From hosts with nothing in /etc/nyx to a cluster and back, by the commands that the documents name. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured } from './installed-hosts.ts';
 import { canMakeNodes } from './permission.ts';
@@ -7,6 +8,8 @@ import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
 
 const NAMES = ['nyx-primary', 'nyx-secondary', 'nyx-3'] as const;
 const FILES = 'cat /etc/nyx/nyx.yaml /etc/nyx/cluster.key';
+
+const pages = new Share('joining');
 
 const reason = reasonAgainstSystemd();
 if (reason !== null) process.stderr.write(`the tests of joining are skipped: ${reason}\n`);
@@ -28,10 +31,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
 
   it('is founded by one command, which can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
-    expect(await alpha.must('nyxctl setup web')).toContain('The cluster web runs, with nyx-primary.');
+    expect(await alpha.must(pages.take('nyxctl setup web'))).toContain('The cluster web runs, with nyx-primary.');
     const before = await alpha.must(FILES);
     expect(before).toMatch(/links: \[.*10\.77\.1\.1\b/);
-    await alpha.must('nyxctl setup web');
+    await alpha.must(pages.take('nyxctl setup [CLUSTER]', { '[CLUSTER]': 'web' }));
+    await alpha.must(pages.take('nyxctl setup'));
     expect((await alpha.run('nyxctl setup other')).status).toBe(4);
     expect(await alpha.must(FILES)).toBe(before);
     await alpha.must('nyxctl resource add web systemd:web --yes');
@@ -60,7 +64,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
 
   it('grows through any of its nodes, and each takes the new one by itself', async () => {
     const web = await webProcess();
-    expect(await on('nyx-3').must(`echo ${await invite('nyx-secondary')} | nyxctl join 10.77.1.2`)).toMatch(
+    const join = pages.take('nyxctl join ADDRESS', { ADDRESS: '10.77.1.2' });
+    expect(await on('nyx-3').must(`echo ${await invite('nyx-secondary')} | ${join}`)).toMatch(
       /nyx-primary, nyx-secondary and nyx-3 see each other on \d links\./,
     );
     await untilOnline(3);
@@ -70,9 +75,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
 
   it('lets a node go once it has left, and takes it in again as a new one', async () => {
     const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
-    expect((await alpha.run('nyxctl remove nyx-3 --yes')).stderr).toContain('nyx-3 is there');
+    expect((await alpha.run(pages.take('nyxctl remove NODE', { NODE: 'nyx-3' }))).stderr).toContain('nyx-3 is there');
     await gamma.must('systemctl disable --now nyxd');
-    const removed = await alpha.must('nyxctl remove nyx-3 --yes');
+    const removed = await alpha.must(pages.take('nyxctl remove beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
     await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
     const forget = /on it: (.*)$/m.exec(removed)?.[1] ?? 'false';
@@ -83,10 +88,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
   });
 
   it('is founded anew from a backup when every host has lost everything', async () => {
-    const backup = await on('nyx-secondary').must('nyxctl backup - 2>/dev/null');
+    const backup = await on('nyx-secondary').must(pages.take('nyxctl backup FILE', { FILE: '-' }));
     const before = await on('nyx-primary').must(FILES);
     for (const name of NAMES) await on(name).must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
-    for (const name of NAMES) await on(name).must(`nyxctl restore - <<'END'\n${backup}\nEND`);
+    const restore = pages.take('nyxctl restore FILE', { FILE: '-' });
+    for (const name of NAMES) await on(name).must(`${restore} <<'END'\n${backup}\nEND`);
     await untilOnline(3);
     expect(await on('nyx-primary').must(FILES)).toBe(before);
     await on('nyx-primary').until(`nyxctl status --json | grep -q '"state": "started"'`);
@@ -94,11 +100,26 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
 
   it('tells a host that is restored from before the last key to get a new backup', async () => {
     const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
-    await alpha.must('nyxctl backup /mnt/shared/old && nyxctl key rotate && nyxctl backup /mnt/shared/new');
+    await alpha.must(
+      `cd /mnt/shared && nyxctl backup old && nyxctl key rotate && ${pages.take('nyxctl backup web.nyx-backup')}`,
+    );
     await gamma.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
     const { status, stderr } = await gamma.run('nyxctl restore /mnt/shared/old');
     expect([status, stderr]).toEqual([1, expect.stringContaining('the backup does not fit')]);
-    await gamma.must(`${/on this host: (.*)$/m.exec(stderr)?.[1]}; nyxctl restore /mnt/shared/new`);
+    await gamma.must(`${/on this host: (.*)$/m.exec(stderr)?.[1]}`);
+    await gamma.must(`cd /mnt/shared && ${pages.take('nyxctl restore web.nyx-backup')}`);
     await untilOnline(3);
+  });
+
+  it('lets a dead node go once somebody has seen it off', async () => {
+    const alpha = on('nyx-primary');
+    await on('nyx-3').powerOff();
+    await untilOnline(2);
+    await alpha.must(pages.take('nyxctl remove beta --confirm=beta', { beta: 'nyx-3' }));
+    await alpha.until("nyxctl quorum | grep -q '2 of 2'");
+  });
+
+  it('has seen every line that the pages have about it', () => {
+    expect(pages.left).toEqual([]);
   });
 });

@@ -1,0 +1,312 @@
+/**
+ * The command lines of the pages, typed into a shell of a real cluster: all that no other test has for its share (`test/documentation/shares.ts`).
+ * Each test goes on from where the one before it has ended.
+ */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
+import { Share } from '../documentation/shares.ts';
+import { clusterConfiguration } from '../lab/cluster-files.ts';
+import { isServing } from '../lab/cluster-session.ts';
+import { CLIENT_NAME } from '../lab/topology.ts';
+import { DEADLINE_MS, useCluster } from './bed.ts';
+import { canRunSoftware } from './permission.ts';
+
+const [PRIMARY, SECONDARY] = ['nyx-primary', 'nyx-secondary'];
+
+/** The lab's service, and what the pages name besides. */
+const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 }).replace(
+  'defaults:',
+  `  web: { group: { home: { agent: ocf:heartbeat:Dummy } } }
+  data: { promotable: {}, primitive: { agent: ocf:heartbeat:Stateful } }
+constraints:
+  - { locate: nyx-service, prefer: nyx-primary }
+defaults:`,
+);
+
+type Words = Readonly<Record<string, string>>;
+
+const pages = new Share('tour');
+
+// `fence add` looks at the agent, which is Debian's.
+describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
+  const cluster = useCluster({ configuration });
+
+  async function shell(script: string, machine = PRIMARY): Promise<string> {
+    // Without the cache most of the time goes into reading the sources of nyxctl again.
+    const command = [
+      'env',
+      'NODE_COMPILE_CACHE=/var/cache/node',
+      'bash',
+      '-o',
+      'pipefail',
+      '-ec',
+      `cd /srv\n${script}`,
+    ];
+    const { status, stdout, stderr } = await cluster().lab.exec(machine, command);
+    expect(status, `${script}\n${stdout}${stderr}`).toBe(0);
+    return stdout;
+  }
+  const type = (line: string, here: Words = {}, machine = PRIMARY) => shell(pages.take(line, here), machine);
+  /** Types a line whose output must say something. */
+  const says = async (line: string, expected: string | RegExp, here: Words = {}): Promise<void> =>
+    expect(await type(line, here), line).toMatch(expected);
+  /** Types a line that goes on until Ctrl-C, which comes once it has said something. */
+  const goesOn = (line: string, expected: string, meanwhile = ''): Promise<string> =>
+    shell(`set -m; ${pages.take(line)} >seen & ${meanwhile}
+      timeout ${DEADLINE_MS / 1000} sh -c "until grep -q '${expected}' seen; do sleep 0.1; done"
+      kill -INT $!; wait $!`);
+
+  const api = () => cluster().lab.api(PRIMARY);
+  const inForce = async (): Promise<string> => (await api().configuration()).document;
+  const placeOf = async (id: string) => (await api().status()).resources.find((each) => each.id === id)?.node;
+  const untilWell = () =>
+    cluster().untilStatus('all is well', DEADLINE_MS, (status) => isServing(status) && status.warnings.length === 0);
+
+  beforeAll(async () => {
+    for (const node of cluster().nodes) await shell('echo x | install -m 0600 /dev/stdin /etc/nyx/secrets/bmc', node);
+  });
+
+  it('show the cluster and its ring', async () => {
+    await says('nyxctl --help', 'Usage  nyxctl COMMAND');
+    await says('nyxctl COMMAND --help', 'Usage  nyxctl move', { COMMAND: 'move' });
+    await says('nyxctl status', /nyx-service +on nyx-primary/);
+    expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
+    await goesOn('nyxctl status --watch', 'res_nginx');
+    await says('nyxctl events', 'res_nginx');
+    await says('nyxctl events --since 0', 'founded');
+    await says('nyxctl ring', SECONDARY);
+    await says('nyxctl links', /nyx-secondary +1 +up/);
+    await says('nyxctl quorum', '2 of 2');
+    await says('nyxctl groups', 'nyx.manager');
+    await says('nyxctl attributes', 'master-data');
+    await says('nyxctl agents [AGENT]', 'cidr_netmask', { '[AGENT]': 'ocf:heartbeat:IPaddr2' });
+    await says('nyxctl fence test DEVICE', /nyx-secondary.* on/, { DEVICE: 'power-nyx-secondary' });
+  });
+
+  it('say why, and what would follow', async () => {
+    await says('nyxctl why nyx-service', /^nyx-service runs on nyx-primary/);
+    await says('nyxctl why data', 'promoted on');
+    await says('nyxctl why RESOURCE', /^res_ip runs on nyx-primary/, { RESOURCE: 'res_ip' });
+    await says('nyxctl why WEB', /^web runs on/, { WEB: 'web' });
+    await says('nyxctl why-not RESOURCE NODE', SECONDARY, { RESOURCE: 'nyx-service', NODE: SECONDARY });
+    await says('nyxctl what-if CHANGE...', SECONDARY, { 'CHANGE...': 'node nyx-primary lost' });
+    await says('nyxctl simulate', 'Nothing changes');
+    await says('nyxctl simulate --help', '--node-unclean');
+    await says('nyxctl simulate --node-unclean nyx-primary --run', /res_nginx .*Started nyx-secondary/);
+    expect(await placeOf('res_nginx')).toBe(PRIMARY);
+  });
+
+  it('change entries without an editor, one after the other', async () => {
+    const block = /^```\nnyxctl resource add.*?^```/ms.exec(pageAt('docs/nyxctl.md'))?.[0] ?? '';
+    for (const line of commandLinesIn(block)) {
+      const before = await inForce();
+      await type(line);
+      expect((await inForce()) === before, line).toBe(line.endsWith(' list'));
+    }
+    expect(await inForce()).not.toMatch(/vip|third|chat/);
+    await shell(`nyxctl defaults set is-managed=false; nyxctl resource set web is-managed=false`);
+    await type('nyxctl resource unset WEB is-managed', { WEB: 'web' });
+    await type('nyxctl defaults unset is-managed');
+    expect(await inForce()).not.toContain('is-managed');
+    await type('nyxctl constraint add locate web prefer nyx-primary', { web: 'data' });
+    await type('nyxctl constraint remove 3');
+    expect(await inForce()).not.toContain('locate: data');
+  });
+
+  it('check a file, plan it and put it in force', async () => {
+    const change = (from: number, to: number) => `sed -i 's/threshold: ${from}/threshold: ${to}/'`;
+    await says('nyxctl config check', 'is valid');
+    await says('nyxctl config check /etc/nyx/nyx.yaml', 'is valid');
+    await says('nyxctl config show', 'cluster: nyx-lab');
+    await type('nyxctl config show > nyx.yaml');
+    await shell(`${change(3, 4)} nyx.yaml`);
+    await says('nyxctl config check nyx.yaml', 'is valid');
+    await says('nyxctl config check FILE', 'is valid', { FILE: 'nyx.yaml' });
+    await says('nyxctl config plan nyx.yaml', /^\+.*threshold: 4/m);
+    await says('nyxctl config plan FILE', /^\+.*threshold: 4/m, { FILE: 'nyx.yaml' });
+    await type('nyxctl config apply nyx.yaml -m "more memory for nginx"');
+    await shell(`EDITOR="${change(4, 5)}" ${pages.take('nyxctl edit')}`);
+    await says('nyxctl config history', 'more memory for nginx');
+    await says('nyxctl config diff 4', /^\+.*threshold: 5/m);
+    await says('nyxctl config diff VERSION', /^-.*threshold: 3/m, { VERSION: '1' });
+    expect(JSON.parse(await type('nyxctl config schema'))).toHaveProperty('properties.constraints');
+    await type('nyxctl config schema > nyx.schema.json');
+  });
+
+  it('go back to earlier versions', async () => {
+    await type('nyxctl config restore 4');
+    expect(await inForce()).toContain('vip');
+    await type('nyxctl config restore VERSION', { VERSION: '1' });
+    expect(await inForce()).toBe(configuration);
+  });
+
+  it('end the warning of a file that a person has changed', async () => {
+    await shell("echo 'maintenance: true' >>/etc/nyx/nyx.yaml");
+    await cluster().untilStatus('the warning', DEADLINE_MS, ({ warnings }) =>
+      warnings.some(({ code }) => code === 'NYX_CLUSTER_FILE_DIFFERS'),
+    );
+    await type('nyxctl config show > /etc/nyx/nyx.yaml');
+    await untilWell();
+  });
+
+  it('grant a ticket and take it back', async () => {
+    const ticket = '  - { ticket: site, allows: web }';
+    await type('nyxctl maintenance on');
+    await shell(`nyxctl config show | sed '/^constraints:/a\\${ticket}' >nyx.yaml`);
+    await type('nyxctl config apply FILE', { FILE: 'nyx.yaml' });
+    await type('nyxctl ticket grant NAME', { NAME: 'site' });
+    await says('nyxctl maintenance off', 'nothing moved');
+    for (const [line, runs] of [
+      ['nyxctl ticket standby TICKET', false],
+      ['nyxctl ticket activate TICKET', true],
+      ['nyxctl ticket revoke TICKET', false],
+      ['nyxctl ticket grant TICKET', true],
+    ] as const) {
+      await type(line, { TICKET: 'site' });
+      expect((await placeOf('home')) !== null, line).toBe(runs);
+    }
+  });
+
+  it('send a test message', async () => {
+    await type("nyxctl alert add chat mattermost webhook='{ secret: mattermost }'");
+    await says('nyxctl alert test chat', 'chat');
+    await says('nyxctl alert test ALERT', 'chat', { ALERT: 'chat' });
+  });
+
+  it('empty a node and move a service', async () => {
+    const inStandby = async () => (await api().status()).nodes.filter((node) => node.state === 'standby').length;
+    await says('nyxctl standby nyx-primary', /res_nginx +nyx-primary → nyx-secondary/);
+    await type('nyxctl unstandby nyx-primary');
+    expect(await placeOf('res_nginx')).toBe(SECONDARY);
+    await type('nyxctl move RESOURCE [NODE]', { RESOURCE: 'nyx-service', '[NODE]': PRIMARY });
+    expect(await placeOf('res_nginx')).toBe(PRIMARY);
+    for (const [there, back, word] of [
+      ['nyxctl standby NODE', 'nyxctl unstandby NODE', 'NODE'],
+      ['nyxctl standby NODE...', 'nyxctl unstandby NODE...', 'NODE...'],
+      ['nyxctl standby alpha', 'nyxctl unstandby alpha', 'alpha'],
+      ['nyxctl standby secondary', 'nyxctl unstandby --all', 'secondary'],
+    ] as const) {
+      await type(there, { [word]: SECONDARY });
+      expect(await inStandby(), there).toBe(1);
+      await type(back, back.endsWith(word) ? { [word]: SECONDARY } : {});
+      expect(await inStandby(), back).toBe(0);
+    }
+  });
+
+  it('stop a resource, start it, and leave everything alone', async () => {
+    await type('nyxctl stop RESOURCE', { RESOURCE: 'web' });
+    expect(await placeOf('home')).toBeNull();
+    await type('nyxctl start RESOURCE', { RESOURCE: 'web' });
+    await says('nyxctl restart RESOURCE', /home +restarted/, { RESOURCE: 'web' });
+    await type('nyxctl maintenance on -m "upgrade of the database"');
+    await says('nyxctl status', /^[^\n]*maintenance.*upgrade\s+of\s+the\s+database/s);
+    await type('nyxctl maintenance off');
+    await untilWell();
+  });
+
+  it('have failures forgotten', async () => {
+    await shell('kill "$(cat /run/nginx.pid)"');
+    await cluster().untilStatus(
+      'the failure',
+      DEADLINE_MS,
+      (status) => isServing(status) && status.failures.length > 0,
+    );
+    await type('nyxctl cleanup res_nginx');
+    expect((await api().status()).failures).toEqual([]);
+    await type('nyxctl cleanup RESOURCE', { RESOURCE: 'web' });
+    await type('nyxctl cleanup [RESOURCE]', { '[RESOURCE]': 'data' });
+    await goesOn('nyxctl events --follow', 'on trial', `${pages.take('nyxctl cleanup')} -m 'on trial'`);
+    await says('nyxctl events --since 1min', 'on trial');
+  });
+
+  it('let people sign in, and no more', async () => {
+    const setPassword = (line: string, here: Words = {}) => shell(`echo 'long enough' | ${pages.take(line, here)}`);
+    await setPassword('nyxctl passwd');
+    await setPassword('nyxctl passwd alice --scope read');
+    await setPassword('nyxctl passwd [USER]', { '[USER]': 'bob' });
+    await says('nyxctl console', 'https://nyx-primary:2224/');
+    await says('nyxctl console [USER]', 'https://nyx-primary:2224/', { '[USER]': 'bob' });
+    await type('nyxctl user sign-out USER', { USER: 'alice' });
+    await type('nyxctl user sign-out NAME', { NAME: 'bob' });
+    await type('nyxctl user remove USER', { USER: 'bob' });
+    await says('nyxctl user list', /\nhacluster +admin\nalice +read\n$/);
+  });
+
+  it('let another machine in by a token', async () => {
+    await type('(umask 077; nyxctl token create alice --scope admin > alice.token)');
+    const fingerprint = (await type('nyxctl token fingerprint')).split(' ')[0] ?? '';
+    await shell(`echo ${(await shell('cat alice.token')).trim()} >alice.token`, CLIENT_NAME);
+    const line = 'nyxctl status --url https://nyx-primary:2224 --token-file alice.token --fingerprint 667C8F7C…';
+    expect(await type(line, { '667C8F7C…': fingerprint }, CLIENT_NAME)).toContain('res_nginx');
+    const token = (await type('nyxctl token create prometheus --scope read')).trim();
+    await says('nyxctl certificate', 'BEGIN CERTIFICATE');
+    await type('nyxctl certificate > nyx-authority.pem');
+    const scrape = `curl -sSf --cacert nyx-authority.pem -H 'Authorization: Bearer ${token}' https://${PRIMARY}:2224/metrics`;
+    expect(await shell(scrape)).toContain('nyx_');
+    await type('nyxctl token revoke NAME', { NAME: 'alice' });
+    expect((await type('nyxctl token list')).match(/alice|prometheus/g)).toEqual(['prometheus']);
+  });
+
+  it('have bash complete', async () => {
+    const tabulator = 'COMP_LINE="nyxctl why res_n"; COMP_POINT=16; _nyxctl nyxctl res_n; echo "$COMPREPLY"';
+    expect(await shell(`${pages.take('source <(nyxctl completion)')}; ${tabulator}`)).toBe('res_nginx\n');
+    await shell('mkdir -p /etc/bash_completion.d');
+    await type('nyxctl completion > /etc/bash_completion.d/nyxctl');
+    expect(await shell(`source /etc/bash_completion.d/nyxctl; ${tabulator}`)).toBe('res_nginx\n');
+  });
+
+  it('make a key, and replace the one in use', async () => {
+    await type('nyxctl keygen', {}, CLIENT_NAME);
+    expect(await shell('stat --format=%a /etc/nyx/cluster.key', CLIENT_NAME)).toBe('600\n');
+    const before = await shell('cat /etc/nyx/cluster.key', SECONDARY);
+    await type('nyxctl key rotate');
+    expect(await shell('cat /etc/nyx/cluster.key', SECONDARY)).not.toBe(before);
+    await says('nyxctl reload', 'Nothing has changed');
+  });
+
+  it('set the expected votes where a majority decides', async () => {
+    await type('nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]', { 'id=3': 'id=4 votes=0' });
+    for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).not.toContain('two-node');
+    const outvoted = await cluster().nyxctl(PRIMARY, 'node', 'set', 'nyx-third', 'votes=2');
+    expect(outvoted).toMatchObject({ status: 4, stderr: expect.stringContaining('Start the nodes that are missing') });
+    await type('nyxctl votes expect VOTES', { VOTES: '3' });
+    await says('nyxctl quorum', '2 of 3');
+    await type('nyxctl votes expect VOTES', { VOTES: '2' });
+    await type('nyxctl node remove nyx-third');
+    for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).toContain('two-node');
+  });
+
+  it('isolate a node', async () => {
+    await type('nyxctl fence NODE --confirm=NODE', { NODE: SECONDARY });
+    expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'off' });
+    await cluster().bringBack(SECONDARY);
+  });
+
+  it.each([
+    ['nyxctl recover --confirm=nyx-primary', PRIMARY, SECONDARY, {}],
+    ['nyxctl recover --confirm=NAME', SECONDARY, PRIMARY, { NAME: SECONDARY }],
+  ])('go on without a node whose power control died with it: %s', async (line, dead, survivor, here) => {
+    const { lab } = cluster();
+    await lab.request({ command: 'fencing', works: false });
+    await lab.kill(dead);
+    await expect.poll(() => type('nyxctl recover', {}, survivor)).toContain(`nyxctl recover --confirm=${dead}`);
+    await type(line, here, survivor);
+    expect(await cluster().activeNode()).toBe(survivor);
+    await lab.request({ command: 'fencing', works: true });
+    await cluster().bringBack(dead);
+  });
+
+  it('tell of the outages', async () => {
+    await expect.poll(() => type('nyxctl outages')).toContain('nyx-primary stopped answering');
+  });
+
+  it('announce a restart, and leave', async () => {
+    await type('nyxctl announce-restart');
+    await says('nyxctl leave', 'has left');
+    await expect.poll(() => cluster().activeNode().catch(String)).toBe(SECONDARY);
+  });
+
+  it('have all been typed', () => {
+    expect(pages.left).toEqual([]);
+  });
+});

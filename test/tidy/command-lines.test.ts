@@ -1,0 +1,90 @@
+/** The command lines of the pages and of the help are understood, and each line of a page has a test that runs it: `test/documentation/shares.ts`. */
+import { describe, expect, test } from 'vitest';
+import { findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
+import { ENTRIES } from '../../packages/cli/src/command-table.ts';
+import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
+import { NAMES, RUN_APART, RUNNERS, Share } from '../documentation/shares.ts';
+
+const LINES = [...documentedLines().keys()];
+
+/** What a shell gives to `nyxctl`. */
+function argumentsOf(line: string): readonly string[] {
+  const [, own = ''] = /nyxctl ((?:[^'"<>|&;)]|'[^']*'|"[^"]*")*)/.exec(line) ?? [];
+  return [...own.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) => word.replaceAll(/['"]/g, ''));
+}
+
+/** Whether it names a command, with options that it has and as many arguments as it takes. Rejects with the reason where `nyxctl` has one. */
+async function isComplete(line: string): Promise<boolean> {
+  const found = findCommand(argumentsOf(line));
+  if (found === null) return false;
+  const { options, argumentCount } = await found.entry.load();
+  const { length } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...options }).positionals;
+  return length >= argumentCount[0] && length <= argumentCount[1];
+}
+
+test('command lines are found wherever a page can have them', () => {
+  const page = [
+    'Type `nyxctl a`, or `nyxctl` alone.',
+    '| `nyxctl b NODE` | `docker exec one nyxctl c` |',
+    '    nyxctl d -m "why"   # a comment',
+    '    nyxctl e     an explanation',
+    '```',
+    '$ nyxctl f',
+    'Next: nyxctl g',
+    '(umask 077; nyxctl h > file)',
+    'key: value # made by nyxctl keygen',
+    '```',
+  ];
+  expect(commandLinesIn(page.join('\n'))).toEqual([
+    ...['a', 'b NODE', 'c', 'd -m "why"', 'e', 'f', 'g'].map((words) => `nyxctl ${words}`),
+    '(umask 077; nyxctl h > file)',
+  ]);
+});
+
+describe('the pages', () => {
+  test('show lines that are understood, and the names of commands pass for no more than that', async () => {
+    for (const line of LINES.filter((each) => !each.endsWith(' --help'))) {
+      const isName = NAMES.includes(line);
+      const verdict = await isComplete(line).catch((error) => (isName ? false : String(error)));
+      expect.soft(verdict, line).toBe(!isName);
+    }
+    expect(NAMES.filter((name) => !LINES.includes(name))).toEqual([]);
+    expect(NAMES.filter((name) => findCommand(argumentsOf(name)) === null)).toEqual([]);
+  });
+
+  test('have a line for every command', () => {
+    const complete = LINES.filter((line) => !NAMES.includes(line) && !line.endsWith(' --help'));
+    const shown = complete.map((line) => findCommand(argumentsOf(line))?.entry.words);
+    expect(ENTRIES.map(({ words }) => words).filter((words) => !shown.includes(words))).toEqual([]);
+  });
+
+  test('of errors name commands and options that there are', async () => {
+    for (const [line] of pageAt('docs/errors.md').matchAll(/(?<=: )nyxctl [a-z][^.,;|]+/g)) {
+      const verdict = await isComplete(line).then(() => true, String);
+      expect.soft(verdict, line).toBe(true);
+    }
+  });
+});
+
+test('the examples of the help are understood', async () => {
+  for (const { load } of ENTRIES) {
+    for (const line of (await load()).examples) expect.soft(await isComplete(line).catch(String), line).toBe(true);
+  }
+});
+
+test.each(RUNNERS)('the test %s has lines to run, and sees that none is left', (runner) => {
+  expect(new Share(runner).left).not.toEqual([]);
+  const source = pageAt(`test/namespaces/${runner}.test.ts`);
+  expect(source).toContain(`const pages = new Share('${runner}');`);
+  expect(source).toContain('expect(pages.left).toEqual([]);');
+});
+
+test.each(RUN_APART)(
+  'what is left to $by, because $because, stands in the first hour, which that types',
+  ({ lines, by }) => {
+    const typed = commandLinesIn(pageAt('docs/first-hour.md')).filter((line) => lines.test(line));
+    expect(typed).toHaveLength(1);
+    expect(LINES.filter((line) => lines.test(line) && !line.includes(' DISK '))).toEqual(typed);
+    expect(JSON.parse(pageAt('package.json')).scripts).toHaveProperty([by]);
+  },
+);
