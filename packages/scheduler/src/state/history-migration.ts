@@ -75,12 +75,12 @@ export function replayMigrateTo(cluster: Cluster, migrating: Migrating, record: 
   }
   if (target?.online && isUnknownOn(cluster, ends.name, ends.target)) return;
   if (activeOnTarget && target) {
-    addRunning(cluster, resource, target);
     const source = cluster.nodeByName.get(ends.source);
     if (source?.online) {
       resource.partialTarget = target;
       resource.partialSource = source;
     }
+    addRunning(cluster, resource, target);
   } else if (!sourceChanged) failAndRecover(resource);
 }
 

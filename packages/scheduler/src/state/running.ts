@@ -27,6 +27,8 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
 }
 
 function recoverMultiplyActive(cluster: Cluster, resource: Resource): void {
+  // In the middle of a live migration it is at both ends on purpose.
+  if (resource.runningOn.every((node) => node === resource.partialSource || node === resource.partialTarget)) return;
   if (resource.multipleActive === 'stop_only') {
     resource.scores = new Map(
       cluster.nodes.map((node) => [

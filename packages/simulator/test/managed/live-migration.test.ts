@@ -25,18 +25,22 @@ const logSince = (cluster: Scene, before: number): readonly string[] =>
   cluster.log.slice(before).filter((line) => line.includes('guest'));
 
 describe('a resource that can migrate', () => {
-  it('goes over to the other node without a stop in between', () => {
-    const cluster = withGuest();
-    const before = cluster.log.length;
-    const { source, target } = move(cluster);
-    cluster.settle();
-    expect(nodeOf(cluster)).toBe(target);
-    expect(logSince(cluster, before)).toEqual([
-      `migrate_to guest ${source}`,
-      `migrate_from guest ${target}`,
-      `stop guest ${source}`,
-    ]);
-  });
+  it.each(['stop-start', 'stop-unexpected', 'stop-only', 'block'])(
+    'goes over without a stop in between, with multiple-active %s',
+    (setting) => {
+      const guest = GUEST.replace('live-migration', `multiple-active: ${setting}, $&`);
+      const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
+      const before = cluster.log.length;
+      const { source, target } = move(cluster);
+      cluster.settle();
+      expect(nodeOf(cluster)).toBe(target);
+      expect(logSince(cluster, before)).toEqual([
+        `migrate_to guest ${source}`,
+        `migrate_from guest ${target}`,
+        `stop guest ${source}`,
+      ]);
+    },
+  );
 
   it('leaves a node that is put into standby in the same manner', () => {
     const cluster = withGuest();
