@@ -209,7 +209,7 @@ export const CommandOutcome = Type.Object(
         resource: Type.String(),
         why: Type.String(),
         wasBefore: Type.Boolean({
-          description: 'It did not run before the command either, which has not tried to change that.',
+          description: 'It was so before the command too, which has not tried to change that.',
         }),
       }),
       { description: 'Resources that should run and do not.' },

@@ -38,8 +38,8 @@ export function outcomeSince(
       ({ resource }) => !moved.some((move) => move.resource === resource),
     ),
     blocked: state.blocked.map(({ resource, why }) => {
-      const idle = before.of.get(resource)?.idle ?? null;
-      return { resource, why, wasBefore: idle !== null && idle === now.of.get(resource)?.idle };
+      const { idle = null, isBlocked = false } = before.of.get(resource) ?? {};
+      return { resource, why, wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle };
     }),
   };
 }

@@ -8,6 +8,7 @@ import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import type { PresentFailure } from '../status/resource-activity.ts';
 import { told } from './diagnosis/cause.ts';
+import { blockedWithoutFailure } from './diagnosis/idle.ts';
 import { whyNowhere } from './diagnosis/places.ts';
 import { Survey } from './diagnosis/survey.ts';
 import { contributionWords, resultWords } from './words.ts';
@@ -17,7 +18,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return 'it is blocked: an operation failed that nothing can make good but a cleanup or a fencing';
+  if (blocked) return `it is blocked: ${blockedWords(model, plan, assignment)}`;
   if (!managed) return 'it is not managed: it is watched, and neither started nor stopped';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
@@ -28,6 +29,11 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   return parts.length === 0
     ? `${nextNode} can run it and no other node is preferred`
     : `${nextNode} is preferred: ${parts.join(', ')}`;
+}
+
+function blockedWords(model: ClusterModel, plan: Schedule, assignment: ResourceAssignment): string {
+  const cause = blockedWithoutFailure(new Survey(model, plan), assignment);
+  return cause?.say(cause.nodes) ?? 'an operation failed that nothing can make good but a cleanup or a fencing';
 }
 
 const NO_QUORUM = 'it is not started, because the nodes that are here have no quorum';

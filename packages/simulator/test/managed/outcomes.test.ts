@@ -109,6 +109,30 @@ describe('the outcome of a command', () => {
     ]);
   });
 
+  it.each([
+    [
+      'was found twice',
+      'multiple-active: block',
+      [],
+      'found running on node-1 and node-2, and multiple-active is block',
+    ],
+    [
+      'is frozen with its ticket',
+      'critical: true',
+      ['{ ticket: site, allows: single, on-loss: freeze }'],
+      'ticket site',
+    ],
+  ])('says what blocks a resource that runs and %s, and blames no later command', (_, setting, constraints, reason) => {
+    const single = `single: { agent: "ocf:heartbeat:Dummy", ${setting} }`;
+    const cluster = Scene.started({ document: withMore([single]), isUnjudged: true });
+    const idle = cluster.placeOf('single') === 'node-1' ? 'node-2' : 'node-1';
+    if (constraints.length === 0) cluster.host(idle).agents?.startByHand('single');
+    const change = constraints.length === 0 ? CLEANUP : configure(withMore([single], constraints));
+    const blocked = { resource: 'single', why: expect.stringContaining(reason) };
+    expect(outcomeOf(cluster, change).blocked).toEqual([{ ...blocked, wasBefore: false }]);
+    expect(outcomeOf(cluster, { type: 'unstandby', nodes: 'all' }).blocked).toEqual([{ ...blocked, wasBefore: true }]);
+  });
+
   it('of going on without a dead node names what was taken over from it', () => {
     const cluster = Scene.started({ document: withMore(), deviceWorks: () => false });
     cluster.kill('node-1');

@@ -70,6 +70,8 @@ export interface Whereabout {
   readonly outOfReach: readonly string[];
   /** Null where it runs, and is promoted if it can be. */
   readonly idle: Idleness | null;
+  /** The last plan could do nothing about it, although it may run. */
+  readonly isBlocked: boolean;
   /** It has failed somewhere, and that is remembered. */
   readonly hasFailed: boolean;
 }

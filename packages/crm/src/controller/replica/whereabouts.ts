@@ -57,6 +57,7 @@ function whereaboutOf(
     promoted,
     outOfReach,
     idle: isUp ? null : outOfReach.length > 0 ? 'out-of-reach' : idlenessOf(state, configuration, placed),
+    isBlocked: state.blocked.some(({ resource }) => resource === placed.primitive.id),
     hasFailed: hasFailed(state, names),
   };
 }
@@ -91,7 +92,7 @@ export function withoutRetried(before: Whereabouts, state: ClusterState): Wherea
     const found = before.of.get(id);
     if (!found) return [];
     const isRetried = found.hasFailed && !hasFailed(state, namesOnRecord(configuration, placed));
-    return [[id, isRetried ? { ...found, idle: null } : found]];
+    return [[id, isRetried ? { ...found, idle: null, isBlocked: false } : found]];
   });
   return { configuration, of: new Map(of) };
 }

@@ -88,13 +88,35 @@ export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Ca
   const found = [...kept, ...unmanaged(survey, resource)];
   if (found.length > 0) return found;
   if (!blocked) return [withoutFencing()];
-  const [need] = model.constraints.tickets.filter((each) => survey.isMeant(each.resource, resource));
-  const failures = failuresOf(survey, member);
-  if (need && failures.length === 0) return [ticketNotHeld(survey, need.ticket, stripInstance(resource))];
-  return failures.map((failure) => {
+  const cause = blockedWithoutFailure(survey, member);
+  if (cause) return [cause];
+  return failuresOf(survey, member).map((failure) => {
     const setting = onFail(survey, failure);
     const why = setting === '' ? 'without fencing nobody can make sure that it has stopped' : setting;
     return plainCause(`${why}, so that a person must look at it first`, { behind: [failureCause(failure)] });
+  });
+}
+
+/** Why a resource is blocked that has not failed; `null` where it has. */
+export function blockedWithoutFailure(survey: Survey, member: ResourceAssignment): Cause | null {
+  if (failuresOf(survey, member).length > 0) return null;
+  const { resource } = member;
+  const need = survey.model.constraints.tickets.find((each) => survey.isMeant(each.resource, resource));
+  return foundTwice(survey, member) ?? (need ? ticketNotHeld(survey, need.ticket, stripInstance(resource)) : null);
+}
+
+/** What `multiple-active` has blocked: the resource itself, or another member of its group. */
+function foundTwice(survey: Survey, member: ResourceAssignment): Cause | null {
+  const group = survey.lineage(member.resource).find(({ kind }) => kind === 'group');
+  const found = [member, ...(group ? survey.members(group.id) : [])].find(
+    (each) => each.blocked && each.currentNodes.length > 1 && failuresOf(survey, each).length === 0,
+  );
+  if (!found) return null;
+  const name = stripInstance(found.resource);
+  return plainCause(`${name} was found running on ${found.currentNodes.join(' and ')}, and multiple-active is block`, {
+    remedy: remedy({
+      words: `stop ${name} by hand where it should not run, then have it looked at anew with a cleanup`,
+    }),
   });
 }
 
