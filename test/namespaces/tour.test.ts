@@ -156,6 +156,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await type('nyxctl config apply FILE', { FILE: 'nyx.yaml' });
     await type('nyxctl ticket grant NAME', { NAME: 'site' });
     await says('nyxctl maintenance off', 'nothing moved');
+    await says('nyxctl status', /^Tickets +site granted$/m);
     for (const [line, runs] of [
       ['nyxctl ticket standby TICKET', false],
       ['nyxctl ticket activate TICKET', true],

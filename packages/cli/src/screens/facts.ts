@@ -116,6 +116,14 @@ function holdFact(act: StatusView['holds'], now: string, columns: number, styles
   );
 }
 
+function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styles): string[] {
+  const words = tickets.map(
+    ({ id, granted, standby }) =>
+      `${printable(id)} ${granted ? 'granted' : 'not granted'}${standby ? ', in standby' : ''}`,
+  );
+  return words.length === 0 ? [] : fact('Tickets', words.join('; '), columns, styles);
+}
+
 /** Where the latest data are, while the others have older ones. */
 function claimFact(
   { node, resource, at }: Pick<StatusView['holds'][number], 'node' | 'resource' | 'at'>,
@@ -180,6 +188,7 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
     ...holdActs(status.holds).flatMap((act) => holdFact(act, status.at, columns, styles)),
+    ...ticketFacts(status, columns, styles),
     ...copyFacts(status, columns, styles),
     ...fencingFacts(status, columns, styles),
     ...takeoverFact(status, columns, styles),

@@ -265,6 +265,11 @@ export const StatusView = Type.Object(
       author: Type.String({ description: 'Who asked for it: a user, a token or a node.' }),
     }),
     holds: Type.Array(Type.Ref('Hold'), { description: 'What people want to be left alone or kept stopped.' }),
+    tickets: Type.Optional(
+      Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
+        description: 'The tickets that constraints are about; absent where there is none.',
+      }),
+    ),
     fencing: Type.Ref('FencingStatus'),
     nodes: Type.Array(Type.Ref('NodeStatus')),
     resources: Type.Array(Type.Ref('ResourceStatus')),

@@ -151,6 +151,7 @@ describe('a ticket', () => {
     cluster.expectService('node-1');
     bring('site-a', 'standby');
     cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');
+    expect(cluster.core('node-1').status().tickets).toEqual([{ id: 'site-a', granted: true, standby: true }]);
     bring('site-a', 'active');
     cluster.settle();
     cluster.expectService('node-1');

@@ -7,6 +7,7 @@ import { knownNodes } from '../replica/records.ts';
 import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
+import { ticketModels } from '../state/tickets.ts';
 import { copyStatuses } from './copies.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { resourceStatuses } from './resource-status.ts';
@@ -50,6 +51,7 @@ export function statusView(input: StatusInput): StatusView {
     holds: (input.configuration ? effectiveHolds(state, input.configuration) : state.holds).map((hold) => ({
       ...hold,
     })),
+    ...ticketStatuses(input),
     fencing: fencingStatus(input),
     nodes: nodeStatuses(input),
     resources,
@@ -62,6 +64,17 @@ export function statusView(input: StatusInput): StatusView {
     warnings: warningsOf(input, resources),
     lastEvent: state.lastSeq,
   };
+}
+
+function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView, 'tickets'> {
+  const ids = new Set(configuration?.constraints.flatMap((each) => (each.kind === 'ticket' ? [each.ticket] : [])));
+  if (ids.size === 0) return {};
+  const known = ticketModels(state.agentAttributes);
+  const tickets = [...ids].map((id) => {
+    const { granted = false, standby = false } = known.find((each) => each.id === id) ?? {};
+    return { id, granted, standby };
+  });
+  return { tickets };
 }
 
 function quorumReason({ membership, isRecovered }: StatusInput): string {
