@@ -41,9 +41,15 @@ async function changeDocument(
 }
 
 const MANY = 1000;
-const SETTINGS_HELP =
-  'KEY is a setting as in the file, such as stickiness or operations.start.timeout; any other KEY is a parameter of the agent. ' +
-  'VALUE may be { ... } or [ ... ], as in the file.';
+const KEYS: Readonly<Record<Noun, string>> = {
+  resource: 'stickiness or operations.start.timeout; any other KEY is a parameter of the agent',
+  fence: 'targets, delay or with; any other KEY is a parameter of the agent',
+  alert: 'events or timeout; any other KEY is a parameter of the alert agent',
+  node: 'votes, attributes.NAME or capacity.NAME',
+  defaults: 'stickiness, migration-threshold or without-quorum',
+};
+const settingsHelp = (noun: Noun): string =>
+  `KEY is a setting as in the file, such as ${KEYS[noun]}. VALUE may be { ... } or [ ... ], as in the file.`;
 
 const WHEN: OptionDescriptions = {
   when: { value: 'CONDITION', help: 'Only while this holds, such as "weekdays 6 and hours 22-23"' },
@@ -75,7 +81,7 @@ const setting = (shape: Shape): Command => {
     argumentsUsage: `${isNamed ? `${name} ` : ''}KEY=VALUE...`,
     argumentCount: [isNamed ? 2 : 1, MANY],
     options: optionsOf(shape),
-    details: [SETTINGS_HELP],
+    details: [settingsHelp(noun)],
     examples: [['nyxctl', noun, 'set', ...(isNamed ? [example] : []), given].join(' ')],
     async run(context, given, options) {
       const [id, words] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', given];
@@ -155,7 +161,7 @@ export const resourceAdd: Command = {
   argumentsUsage: 'RESOURCE AGENT [KEY=VALUE...]',
   argumentCount: [2, MANY],
   options: { ...PLACES, ...DRAFT_OPTIONS },
-  details: [SETTINGS_HELP],
+  details: [settingsHelp('resource')],
   examples: [
     'nyxctl resource add vip ocf:heartbeat:IPaddr2 ip=192.168.2.9 --group web',
     'nyxctl resource add cache ocf:heartbeat:redis --clone stickiness=200',
@@ -214,7 +220,7 @@ export const fenceAdd: Command = {
   argumentsUsage: 'DEVICE AGENT KEY=VALUE...',
   argumentCount: [3, MANY],
   options: DRAFT_OPTIONS,
-  details: [SETTINGS_HELP],
+  details: [settingsHelp('fence')],
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
   async run(context, [id = '', agent = '', ...words], options) {
     const entry = plainEntry('fence', ['fencing', id]);

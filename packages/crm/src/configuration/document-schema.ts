@@ -151,11 +151,13 @@ const Monitor = Mapping({
 });
 
 const Operations = Mapping({
-  start: Type.Optional(Operation),
-  stop: Type.Optional(Stop),
-  promote: Type.Optional(Operation),
-  demote: Type.Optional(Operation),
-  notify: Type.Optional(Mapping({ timeout: Type.Optional(OperationTimeout) })),
+  start: Type.Optional(Mapping(Operation.properties, { description: 'The start.' })),
+  stop: Type.Optional(Mapping(Stop.properties, { description: 'The stop.' })),
+  promote: Type.Optional(Mapping(Operation.properties, { description: 'The promotion of an instance.' })),
+  demote: Type.Optional(Mapping(Operation.properties, { description: 'The demotion of an instance.' })),
+  notify: Type.Optional(
+    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Telling an instance what others do.' }),
+  ),
   monitor: Type.Optional(
     Type.Union([
       Type.Array(Monitor, {
@@ -178,7 +180,9 @@ const settings = {
   utilization: Type.Optional(
     Entries('attribute-name', Quantity, 'What it uses of the capacity of its node, by name: `{ memory: 4000 }`.'),
   ),
-  operations: Type.Optional(Operations),
+  operations: Type.Optional(
+    Mapping(Operations.properties, { description: 'Timeouts, monitors, and what follows a failure.' }),
+  ),
 };
 const agent = {
   agent: Text('agent', 'The agent: ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME.'),
@@ -373,14 +377,23 @@ export const DocumentSchema = Mapping({
     ),
   ),
   ports: Type.Optional(
-    Mapping({
-      ring: Type.Optional(Port('The UDP port of the first link; each further link has the next one. 5405 by default.')),
-      api: Type.Optional(Port('The TCP port of the API and the console. 2224 by default.')),
-    }),
+    Mapping(
+      {
+        ring: Type.Optional(
+          Port('The UDP port of the first link; each further link has the next one. 5405 by default.'),
+        ),
+        api: Type.Optional(Port('The TCP port of the API and the console. 2224 by default.')),
+      },
+      { description: 'The ports of the ring and of the API.' },
+    ),
   ),
   timing: Type.Optional(Timing),
-  quorum: Type.Optional(Quorum),
-  watchdog: Type.Optional(Watchdog),
+  quorum: Type.Optional(
+    Mapping(Quorum.properties, { description: 'When the nodes that are there may decide for the cluster.' }),
+  ),
+  watchdog: Type.Optional(
+    Mapping(Watchdog.properties, { description: 'The device that resets a host whose ring process hangs.' }),
+  ),
   fencing: Type.Optional(Fencing),
   templates: Type.Optional(
     Entries(
@@ -394,11 +407,15 @@ export const DocumentSchema = Mapping({
   constraints: Type.Optional(
     Type.Array(Constraint, { description: 'Where resources run, and in which order.', maxItems: LIMITS.constraints }),
   ),
-  placement: Type.Optional(Placement),
+  placement: Type.Optional(
+    Mapping(Placement.properties, { description: 'How nodes are chosen where no constraint decides.' }),
+  ),
   maintenance: Type.Optional(
     Type.Boolean({ description: 'True: everything is left alone, neither started, stopped nor watched.' }),
   ),
-  defaults: Type.Optional(Defaults),
+  defaults: Type.Optional(
+    Mapping(Defaults.properties, { description: 'What holds for all resources that do not say otherwise.' }),
+  ),
   alerts: Type.Optional(Entries('identifier', Alert, 'Who is told of events, by id.', LIMITS.alerts)),
   clients: Type.Optional(
     Entries(

@@ -21,15 +21,18 @@ export const Placement = Mapping({
     ),
   ),
   health: Type.Optional(
-    Mapping({
-      strategy: OneOf(
-        ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
-        'What attributes that begin with `#health` do, whose values are `red`, `yellow`, `green` or a score.',
-      ),
-      base: HealthScore('What is added for each node, with `progressive`. 0 by default.'),
-      green: HealthScore('The score of `green`. 0 by default.'),
-      yellow: HealthScore('The score of `yellow`. 0 by default.'),
-      red: HealthScore('The score of `red`. `never` by default.'),
-    }),
+    Mapping(
+      {
+        strategy: OneOf(
+          ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
+          'What attributes that begin with `#health` do, whose values are `red`, `yellow`, `green` or a score.',
+        ),
+        base: HealthScore('What is added for each node, with `progressive`. 0 by default.'),
+        green: HealthScore('The score of `green`. 0 by default.'),
+        yellow: HealthScore('The score of `yellow`. 0 by default.'),
+        red: HealthScore('The score of `red`. `never` by default.'),
+      },
+      { description: 'What attributes that begin with #health do.' },
+    ),
   ),
 });

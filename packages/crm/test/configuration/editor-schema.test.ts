@@ -19,6 +19,16 @@ describe('the schema for editors', () => {
     );
   });
 
+  test('explains every key', () => {
+    const unexplained = (value: unknown): readonly string[] => {
+      if (typeof value !== 'object' || value === null) return [];
+      const keys = Object.entries<object>(('properties' in value && value.properties) || {});
+      const own = keys.filter(([, schema]) => !('description' in schema || 'anyOf' in schema)).map(([key]) => key);
+      return [...own, ...Object.values(value).flatMap(unexplained)];
+    };
+    expect(unexplained(editorSchema())).toEqual([]);
+  });
+
   test.each([
     ['a key that is not known', 'cluster: nyx\nnodes: { a: { id: 1, links: [10.0.0.1] } }\ncolour: blue\n'],
     [
