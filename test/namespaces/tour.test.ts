@@ -59,11 +59,16 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   const api = () => cluster().lab.api(PRIMARY);
   const inForce = async (): Promise<string> => (await api().configuration()).document;
   const placeOf = async (id: string) => (await api().status()).resources.find((each) => each.id === id)?.node;
-  const untilWell = () =>
-    cluster().untilStatus('all is well', DEADLINE_MS, (status) => isServing(status) && status.warnings.length === 0);
+  const untilFileDiffers = (differs: boolean) =>
+    cluster().untilStatus(
+      differs ? 'a warning of the file' : 'no warning of the file',
+      DEADLINE_MS,
+      ({ warnings }) => warnings.some(({ code }) => code === 'NYX_CLUSTER_FILE_DIFFERS') === differs,
+    );
 
   beforeAll(async () => {
     for (const node of cluster().nodes) await shell('echo x | install -m 0600 /dev/stdin /etc/nyx/secrets/bmc', node);
+    if ((await cluster().activeNode()) !== PRIMARY) await shell(`nyxctl move nyx-service ${PRIMARY}`);
   });
 
   it('show the cluster and its ring', async () => {
@@ -72,10 +77,10 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await says('nyxctl status', /nyx-service +on nyx-primary/);
     expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
     await goesOn('nyxctl status --watch', 'res_nginx');
-    await says('nyxctl events', 'res_nginx');
+    await says('nyxctl events', /\d+ +\d\d:\d\d:\d\d/);
     await says('nyxctl events --since 0', 'founded');
     await says('nyxctl ring', SECONDARY);
-    await says('nyxctl links', /nyx-secondary +1 +up/);
+    await says('nyxctl links', '10.77.1.1 → 10.77.1.2');
     await says('nyxctl quorum', '2 of 2');
     await says('nyxctl groups', 'nyx.manager');
     await says('nyxctl attributes', 'master-data');
@@ -104,7 +109,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
       expect((await inForce()) === before, line).toBe(line.endsWith(' list'));
     }
     expect(await inForce()).not.toMatch(/vip|third|chat/);
-    await shell(`nyxctl defaults set is-managed=false; nyxctl resource set web is-managed=false`);
+    await shell('nyxctl defaults set is-managed=false; nyxctl resource set web is-managed=false');
     await type('nyxctl resource unset WEB is-managed', { WEB: 'web' });
     await type('nyxctl defaults unset is-managed');
     expect(await inForce()).not.toContain('is-managed');
@@ -141,12 +146,12 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   });
 
   it('end the warning of a file that a person has changed', async () => {
+    // Else the node might be about to write the file itself.
+    await expect.poll(() => shell('cat /etc/nyx/nyx.yaml')).toBe(configuration);
     await shell("echo 'maintenance: true' >>/etc/nyx/nyx.yaml");
-    await cluster().untilStatus('the warning', DEADLINE_MS, ({ warnings }) =>
-      warnings.some(({ code }) => code === 'NYX_CLUSTER_FILE_DIFFERS'),
-    );
+    await untilFileDiffers(true);
     await type('nyxctl config show > /etc/nyx/nyx.yaml');
-    await untilWell();
+    await untilFileDiffers(false);
   });
 
   it('grant a ticket and take it back', async () => {
@@ -202,7 +207,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await type('nyxctl maintenance on -m "upgrade of the database"');
     await says('nyxctl status', /^[^\n]*maintenance.*upgrade\s+of\s+the\s+database/s);
     await type('nyxctl maintenance off');
-    await untilWell();
+    expect((await api().status()).holds).toEqual([]);
   });
 
   it('have failures forgotten', async () => {

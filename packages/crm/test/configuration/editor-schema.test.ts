@@ -22,7 +22,7 @@ describe('the schema for editors', () => {
   test('explains every key', () => {
     const unexplained = (value: unknown): readonly string[] => {
       if (typeof value !== 'object' || value === null) return [];
-      const keys = Object.entries<object>(('properties' in value && value.properties) || {});
+      const keys = Object.entries((value as { properties?: Record<string, object> }).properties ?? {});
       const own = keys.filter(([, schema]) => !('description' in schema || 'anyOf' in schema)).map(([key]) => key);
       return [...own, ...Object.values(value).flatMap(unexplained)];
     };
