@@ -60,6 +60,9 @@ function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }
 
+/** What the arrow has said already. */
+const NOWHERE = /^it (runs|is promoted) nowhere: /;
+
 export function tellMoves(context: CommandContext, outcome: Outcome): void {
   const { terminal } = context;
   const { bad, dim } = terminal.styles;
@@ -76,7 +79,11 @@ export function tellMoves(context: CommandContext, outcome: Outcome): void {
     const { resource, to, isRemoved } = move;
     const why = to === null ? reasons.get(resource) : undefined;
     const isBad = isRemoved ? to !== null : to === null;
-    tell(resource, `${moveWords(move)}${why === undefined ? '' : `: ${why}`}`, isBad ? bad : plain);
+    tell(
+      resource,
+      `${moveWords(move)}${why === undefined ? '' : `: ${why.replace(NOWHERE, '')}`}`,
+      isBad ? bad : plain,
+    );
     if (why !== undefined) reasons.delete(resource);
   }
   for (const { resource, on } of outcome.restarted) tell(resource, `restarted on ${on}`, plain);

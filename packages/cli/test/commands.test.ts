@@ -103,7 +103,11 @@ describe('a change', () => {
     bed.service.outcome = {
       ...NOTHING,
       moved: MOVES.map((move) => ({ ...move, to: null })),
-      blocked: MOVES.map(({ resource }) => ({ resource, why: 'there is no node for it', wasBefore: false })),
+      blocked: MOVES.map(({ resource }) => ({
+        resource,
+        why: 'it runs nowhere: there is no node for it',
+        wasBefore: false,
+      })),
     };
     const { code, stdout } = await bed.ask('standby', '--all', '--yes');
     expect(code).toBe(0);
