@@ -2,11 +2,14 @@
  * The command lines of the pages, typed into a shell of a real cluster: all that no other test has for its share (`test/documentation/shares.ts`).
  * Each test goes on from where the one before it has ended.
  */
-import { beforeAll, describe, expect, it } from 'vitest';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { Share } from '../documentation/shares.ts';
 import { clusterConfiguration } from '../lab/cluster-files.ts';
 import { isServing } from '../lab/cluster-session.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
 import { CLIENT_NAME } from '../lab/topology.ts';
 import { DEADLINE_MS, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
@@ -29,19 +32,18 @@ const pages = new Share('tour');
 
 // `fence add` looks at the agent, which is Debian's.
 describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
-  const cluster = useCluster({ configuration });
+  // As hosts have it, nyxctl starts in a third of the time that its sources need.
+  const options = { configuration, installed: '' };
+  beforeAll(async () => {
+    options.installed = await layOutInstalled();
+  });
+  afterAll(() => {
+    if (options.installed !== '') rmSync(join(options.installed, '..', '..'), { recursive: true });
+  });
+  const cluster = useCluster(options);
 
   async function shell(script: string, machine = PRIMARY): Promise<string> {
-    // Without the cache most of the time goes into reading the sources of nyxctl again.
-    const command = [
-      'env',
-      'NODE_COMPILE_CACHE=/var/cache/node',
-      'bash',
-      '-o',
-      'pipefail',
-      '-ec',
-      `cd /srv\n${script}`,
-    ];
+    const command = ['bash', '-o', 'pipefail', '-ec', `cd /srv\n${script}`];
     const { status, stdout, stderr } = await cluster().lab.exec(machine, command);
     expect(status, `${script}\n${stdout}${stderr}`).toBe(0);
     return stdout;
