@@ -104,12 +104,34 @@ describe('a migration that arrives after its target was seen without the resourc
       cluster.ask('node-3', { type: 'fence', node: source, confirm: source }),
   };
 
-  it.each(Object.entries(disturbances))('leaves it running once where %s', (_, disturb) => {
+  function migrating(): readonly [Scene, Ends] {
     const late = ({ operation }: OperationInFlight) =>
       operation === 'migrate_to' ? { durationMs: 4000, effectAt: 0.9 } : null;
     const cluster = withGuest({ agent: late, deviceMs: 8000 });
     const ends = move(cluster);
     cluster.runUntil(() => cluster.log.some((line) => line.startsWith('migrate_to')), 10_000, 'a migration');
+    return [cluster, ends];
+  }
+
+  it('is followed by its stop where it was taken out of the configuration meanwhile', () => {
+    const [cluster, { target }] = migrating();
+    cluster.restartManager(target);
+    cluster.runFor(2000);
+    cluster.ask('node-3', { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
+    cluster.runFor(15_000);
+    expect(nodeOf(cluster)).toBe('nowhere');
+  });
+
+  it('is ended as it was begun, and restarted then, where its parameters have changed meanwhile', () => {
+    const [cluster] = migrating();
+    const changed = GUEST.replace('live-migration', 'parameters: { state: other }, live-migration');
+    cluster.ask('node-3', { type: 'configure', document: document(`  ${changed}\n`, 3), origin: 'nyx.yaml' });
+    cluster.runFor(15_000);
+    expect(cluster.host(nodeOf(cluster)).agents?.waysOf('guest')).toEqual([expect.stringContaining('other')]);
+  });
+
+  it.each(Object.entries(disturbances))('leaves it running once where %s', (_, disturb) => {
+    const [cluster, ends] = migrating();
     disturb(cluster, ends);
     cluster.runFor(15_000);
     cluster.settle();

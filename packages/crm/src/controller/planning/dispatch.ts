@@ -184,7 +184,8 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
     secrets: { ...what.secrets },
     meta: { ...what.meta, ...action.meta },
     checkLevel: placed ? checkLevelOf(placed.primitive, action) : null,
-    digest: (asStarted ? start : configured)?.digest ?? null,
+    // What arrives runs as it was sent: with parameters that have changed on the way it is restarted afterwards.
+    digest: (asStarted || action.kind === 'migrateFrom' ? what : configured)?.digest ?? null,
     asStarted,
     migration:
       action.migrateSource !== null && action.migrateTarget !== null
@@ -245,6 +246,7 @@ const KINDS_AS_STARTED: ReadonlySet<GraphAction['kind']> = new Set([
   'demote',
   'notify',
   'migrateTo',
+  'migrateFrom',
 ]);
 
 function asConfigured(

@@ -23,7 +23,7 @@ import { noteRecorded } from './enter-component.ts';
 import { applyFencing } from './fencing.ts';
 import { isHolding } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
-import { doubtAbsence } from './migrations.ts';
+import { noteSent } from './migrations.ts';
 import { applyAlertsDelivered, applyNews } from './news.ts';
 import { applyDescribed, applyDiverged, applyObserved } from './observations.ts';
 import { applyDispatch, applyReport, applyResult, applySettled } from './operations.ts';
@@ -73,7 +73,7 @@ function apply(context: ApplyContext, body: MessageBody): void {
     case 'dispatch':
       return applyDispatch(context, body);
     case 'result':
-      if (body.sent) doubtAbsence(context.state, body.sent.resource, body.sent.target);
+      if (body.sent) noteSent(context, body.sent);
       return applyResult(context, body);
     case 'report':
       return applyReport(context, body);

@@ -6,10 +6,19 @@
  * sending any more; whatever was said or begun before is forgotten then, and the next plan asks again.
  */
 import { mayMigrate, namesOnRecord, placedPrimitives } from '../../configuration/index.ts';
-import { type ClusterState, counts, type NodeRecord, type OperationInFlight } from '../state/cluster-state.ts';
+import type { Result } from '../messages.ts';
+import {
+  type ClusterState,
+  counts,
+  findNode,
+  type NodeRecord,
+  type OperationInFlight,
+  type StartRecord,
+} from '../state/cluster-state.ts';
 import { turn } from '../state/follow-ups.ts';
 import type { ApplyContext } from './context.ts';
 import { mayRun, recordsOf } from './records.ts';
+import { noteStart, startOf } from './starts.ts';
 
 /** Who may be sending something. */
 export interface Senders {
@@ -21,20 +30,20 @@ export interface Senders {
   readonly unseen: readonly string[];
 }
 
-const isUnseen = (node: NodeRecord): boolean =>
-  !counts(node) && !['fenced', 'left', 'never-seen'].includes(node.condition);
+const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
 
 export const sendersIn = ({ operations, nodes }: ClusterState): Senders => ({
   migrations: operations.filter(({ kind }) => kind === 'migrateTo'),
-  unseen: nodes.filter(isUnseen).map(({ name }) => name),
+  unseen: nodes.filter((node) => !counts(node) && !isGone(node)).map(({ name }) => name),
 });
 
 /** Has it asked anew wherever something may have arrived from those of `before` that have ceased to send since. */
 export function lookAfterSenders({ state, configuration }: ApplyContext, before: Senders): void {
   const now = sendersIn(state);
-  for (const { operationId, resource, migration } of before.migrations) {
+  for (const operation of before.migrations) {
+    const { operationId, migration } = operation;
     const isOver = now.migrations.every((each) => each.operationId !== operationId);
-    if (isOver && migration !== null) doubtAbsence(state, resource, migration.target);
+    if (isOver && migration !== null) expectAt(state, operation, migration.target);
   }
   if (configuration === null || before.unseen.every((name) => now.unseen.includes(name))) return;
   const adrift = placedPrimitives(configuration)
@@ -46,6 +55,21 @@ export function lookAfterSenders({ state, configuration }: ApplyContext, before:
   }
 }
 
+/** The sender's migration has ended, whether the state still knew of it or not. */
+export function noteSent({ state, sender }: ApplyContext, { resource, target }: NonNullable<Result['sent']>): void {
+  const start = startOf(state, resource, sender);
+  if (start) expectAt(state, start, target);
+  else doubtAbsence(state, resource, target);
+}
+
+/** What was sent is looked for, and stopped, as it was started: the configuration may say otherwise by now, or nothing. */
+function expectAt(state: ClusterState, sent: Omit<StartRecord, 'stopTimeoutMs'>, target: string): void {
+  const node = findNode(state, target);
+  if (!node || isGone(node)) return;
+  doubtAbsence(state, sent.resource, target);
+  if (!startOf(state, sent.resource, target)) noteStart(state, { ...sent, node: target });
+}
+
 /** Whether the resource is on a node that can be asked, and not on its way there: then nobody else has it to send. */
 const isInSight = (state: ClusterState, resource: string): boolean =>
   state.nodes.filter(counts).some(({ name }) => {
@@ -54,7 +78,7 @@ const isInSight = (state: ClusterState, resource: string): boolean =>
   });
 
 /** Forgets that the resource does not run on the node, and the operations that are about to say so. */
-export function doubtAbsence(state: ClusterState, resource: string, node: string): void {
+function doubtAbsence(state: ClusterState, resource: string, node: string): void {
   const isThere = (entry: { readonly resource: string; readonly node: string }): boolean =>
     entry.resource === resource && entry.node === node;
   const { history, operations } = state;

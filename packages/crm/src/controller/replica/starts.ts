@@ -9,7 +9,6 @@ import {
   placedPrimitives,
   primitiveOf,
 } from '../../configuration/index.ts';
-import type { DispatchedOperation } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ClusterState, OperationInFlight, StartRecord } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
@@ -37,7 +36,7 @@ export const readDigests = (text: string): ParameterDigests => {
 };
 
 /** From now on the resource may run on the node as this operation says. */
-export function noteStart(state: ClusterState, operation: DispatchedOperation): void {
+export function noteStart(state: ClusterState, operation: Omit<StartRecord, 'stopTimeoutMs'>): void {
   const { resource, node, agent, parameters, secrets, meta, digest } = operation;
   const start = { resource, node, agent, parameters, secrets, meta, digest, stopTimeoutMs: null };
   state.starts = [...state.starts.filter((other) => !isAt(operation)(other)), start];
