@@ -55,6 +55,9 @@ type Verdict =
   | { readonly kind: 'refused' | 'crashed' | 'failed'; readonly message: string };
 
 const pacemaker = new Pacemaker();
+const version = await pacemaker.version();
+/** From 3.0 on Pacemaker has the rules that Nyx follows, so that older ones excuse nothing. */
+const isOlder = Number.parseInt(version ?? '', 10) < 3;
 
 async function judge(root: Element, cib: string, nowMs: number): Promise<Verdict> {
   const theirs = await pacemaker.plan(root, cib);
@@ -64,7 +67,7 @@ async function judge(root: Element, cib: string, nowMs: number): Promise<Verdict
       comparePlans(theirs.facts, ownPlan(root, cib, nowMs, placementRules));
     const difference = compare();
     if (agrees(difference)) return { kind: isEmpty(difference.orders) ? 'same' : 'order', difference };
-    const rules = changedRulesBehind((older) => agrees(compare(older)));
+    const rules = isOlder ? changedRulesBehind((older) => agrees(compare(older))) : null;
     return rules ? { kind: 'changed', difference, rules } : { kind: 'different', difference };
   } catch (error) {
     return { kind: 'failed', message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
@@ -138,7 +141,6 @@ async function printShrunk(cluster: GeneratedCluster, verdict: Verdict): Promise
 }
 
 async function main(): Promise<number> {
-  const version = await pacemaker.version();
   if (version === null) {
     console.error('crm_simulate is not installed; install the Debian package pacemaker-cli-utils.');
     return 2;

@@ -132,7 +132,7 @@ class Histories implements Activity {
     if (!target || !draw.feature('migration under way', 20)) return;
     const ends = { migrate_source: home.name, migrate_target: target.name };
     const on = (node: LaidNode, operation: string, outcome: Outcome): void =>
-      this.#record(node, id, primitive, operation, { ...outcome, extra: ends, secondsAgo: 60 });
+      this.#record(node, id, primitive, operation, { ...outcome, extra: ends, secondsAgo: 50 });
     const stage = draw.pick([
       'to pending',
       'to failed',
@@ -202,6 +202,7 @@ class Histories implements Activity {
     const expected = role === 'Promoted' ? 8 : 0;
     const outcome = { code, expected, intervalMs: monitor.intervalMs };
     this.#recordFailure(id, primitive, node, 'monitor', outcome);
+    if (draw.special('pending after failure', 60)) this.#leavePending(id, primitive, node);
   }
 
   #failOperation(id: string, primitive: LaidPrimitive, node: LaidNode, operation: string, code: number): void {

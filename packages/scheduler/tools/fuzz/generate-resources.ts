@@ -15,6 +15,7 @@ export function makeResources(layout: Layout, placement: boolean): readonly Elem
   if (layout.fencing && !draw.feature('no fence device', 5, 100)) makeFenceDevices(layout);
   if (draw.feature('remote node', 12, 100)) makeRemoteNode(layout, placement);
   if (draw.feature('guest node', 12, 100)) makeGuestNode(layout, placement);
+  if (draw.special('long chain', 100)) for (let link = 0; link < 3; link += 1) makeClone(layout, placement, true);
   const count = draw.pick([1, 2, 2, 3, 3, 4, 5, 7]);
   for (let number = 0; number < count; number += 1) {
     if (draw.feature('group', 35)) makeGroup(layout, placement);
@@ -190,8 +191,9 @@ function makeBundle(layout: Layout, placement: boolean): void {
     });
   }
   const promotedMax = promotable ? { 'promoted-max': 1 } : {};
+  const perHost = draw.special('several replicas a host', 60) ? { 'replicas-per-host': 2 } : {};
   const written = element('bundle', { id }, [
-    element('docker', { image: `${id}:latest`, replicas, ...promotedMax }),
+    element('docker', { image: `${id}:latest`, replicas, ...promotedMax, ...perHost }),
     element('network', addresses ? { 'ip-range-start': '192.168.122.131' } : { 'control-port': 3121 }),
     ...(made ? [made.written] : []),
   ]);
@@ -224,7 +226,8 @@ function makeRemoteNode(layout: Layout, placement: boolean): void {
     }),
     element('operations', {}, operations.elements),
   ]);
-  const laid = { id, agent, parameters, monitors: operations.monitors, migratable: false, provides: node };
+  const migratable = draw.special('connection may be half moved', 100);
+  const laid = { id, agent, parameters, monitors: operations.monitors, migratable, provides: node };
   layout.resources.push({ id, kind: 'primitive', members: [laid], element: written });
   if (placement) capacityOf(draw);
 }

@@ -43,9 +43,20 @@ function stateOf(layout: Layout, node: LaidNode, histories: ReadonlyMap<string, 
     ...(history ? [history.written()] : []),
     ...(attributes.length > 0 ? [element('transient_attributes', { id: node.id }, attributes)] : []),
   ];
-  const presence = node.kind === 'member' ? PRESENCE[node.state] : { remote_node: 'true' };
+  const presence = node.kind === 'member' ? presenceOf(layout, node) : { remote_node: 'true' };
   if (node.kind !== 'member' && children.length === 0) return [];
   return [element('node_state', { id: node.id, uname: node.name, ...presence }, children)];
+}
+
+/** On its way in or out a node passes through states that have no name. */
+function presenceOf({ draw }: Layout, { state }: LaidNode): Readonly<Record<string, string | undefined>> {
+  if (state === 'online' || !draw.special('any presence', 70)) return PRESENCE[state];
+  return {
+    in_ccm: draw.pick(['true', 'true', 'false']),
+    crmd: draw.pick(['online', 'offline']),
+    join: draw.pick(['down', 'pending', 'member', 'banned']),
+    expected: draw.pick(['member', 'down', undefined]),
+  };
 }
 
 function ticketStates(layout: Layout, tickets: readonly string[]): readonly Element[] {

@@ -9,28 +9,52 @@ const PROMOTION: Rates = { 'promotable clone': 100, 'chain of promotions': 100, 
 
 export const THEMES = {
   /** Promotable clones of which each is promoted after, or with, the one before it. */
-  promotion: { ...PROMOTION, interleave: 40, notify: 30, 'node offline': 20, unmanaged: 20 },
+  promotion: { ...PROMOTION, 'long chain': 50, interleave: 70, notify: 30, 'node offline': 20, unmanaged: 20 },
   /** Operations without a result, recurring ones too. */
   pending: {
     'operation in flight': 100,
     'pending anywhere': 100,
+    'pending after failure': 100,
+    failure: 50,
+    'failure timeout': 30,
+    'node unclean': 25,
     'promotable clone': 50,
     'live migration': 50,
     notify: 30,
     'remote node': 20,
   },
   /** Nodes that are about to join, or to be fenced, and devices that must unfence them. */
-  joining: { 'node pending': 80, 'node about to join': 60, 'node unclean': 40, unfencing: 50, requires: 30, clone: 50 },
+  joining: {
+    'node pending': 80,
+    'node about to join': 60,
+    'any presence': 60,
+    'node unclean': 40,
+    'node terminate': 20,
+    unfencing: 50,
+    requires: 30,
+    clone: 50,
+  },
   /** Capacity of nodes, and what bundles need of it. */
   capacity: {
     'placement strategy': 100,
     bundle: 100,
     'need inside a bundle': 70,
     'bundle addresses': 50,
-    colocation: 50,
+    'several replicas a host': 40,
+    colocation: 70,
   },
   /** Remote nodes whose connection moves while instances run there. */
-  remote: { ...PROMOTION, 'remote node': 100, 'connection moves': 100, notify: 40, 'live migration': 30, clone: 30 },
+  remote: {
+    ...PROMOTION,
+    'remote node': 100,
+    'guest node': 30,
+    'connection moves': 100,
+    'connection may be half moved': 100,
+    'migration under way': 40,
+    notify: 40,
+    'live migration': 30,
+    clone: 30,
+  },
 } satisfies Readonly<Record<string, Rates>>;
 
 export type Theme = keyof typeof THEMES;
