@@ -44,14 +44,14 @@ function presenceWithFencing(state: XmlElement, shutdown: boolean, terminate: bo
   const online = readOnlineSince(state.attributes.crmd);
   if (shutdown) return { presence: online > 0 ? 'member' : 'left' };
   if (member < 0) return { presence: 'lost' };
-  if (join === 'nack') return { presence: member > 0 ? 'failed' : 'lost' };
+  if (join === 'banned') return { presence: member > 0 ? 'failed' : 'lost' };
   const inMembership: NodePresence = member > 0 ? 'failed' : 'lost';
   if (terminate) {
     if (member <= 0 && online <= 0 && join === 'down') return { presence: 'left' };
     return { presence: inMembership, fenceRequested: 'fencing was requested' };
   }
   if (expected === undefined || expected === 'down') {
-    if (member <= 0 && online <= 0) return { presence: 'left' };
+    if (member <= 0) return { presence: 'left' };
     return { presence: 'joining', ...(member > 1 && online <= 0 ? { joiningSinceMs: member * 1000 } : {}) };
   }
   if (member <= 0) return { presence: 'lost' };

@@ -1,6 +1,6 @@
 /** When a node needs fencing or unfencing although nothing of it failed. */
 import { describe, expect, it } from 'vitest';
-import { changesOf, did, PROBED, smallCib } from '../small-cib.ts';
+import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 
 const DEVICE = '<primitive id="power" class="stonith" type="fence_dummy"/>';
 const FENCING = { 'stonith-enabled': 'true' };
@@ -75,5 +75,29 @@ describe('a remote node that was never seen', () => {
       otherNodes: '<node id="far" uname="far" type="remote"/>',
     });
     expect(changesOf(cib)).toEqual(['Start power n1']);
+  });
+});
+
+describe('a node that is about to join', () => {
+  const changes = (state: string, history = ''): readonly string[] =>
+    changesOf(
+      smallCib({
+        nodes: ['n1'],
+        options: FENCING,
+        resources: `${DEVICE}<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>`,
+        otherNodes: '<node id="2" uname="n2"/>',
+        otherStates: `<node_state id="2" uname="n2" ${state} expected="down"><lrm id="2"><lrm_resources>${history}</lrm_resources></lrm></node_state>`,
+      }),
+    );
+
+  it('is fenced once it has been refused', () => {
+    expect(changes('in_ccm="true" crmd="online" join="pending"')).not.toContain('Fence reboot n2');
+    expect(changes('in_ccm="true" crmd="online" join="banned"')).toContain('Fence reboot n2');
+  });
+
+  it('is fenced for what runs there once it has left the membership, although its process is still listed', () => {
+    expect(changes('in_ccm="false" crmd="online" join="pending"', did('web', [PROBED, STARTED]))).toEqual(
+      expect.arrayContaining(['Fence reboot n2', 'Move web n2 n1']),
+    );
   });
 });
