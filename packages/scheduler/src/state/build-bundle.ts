@@ -28,7 +28,7 @@ export function buildBundle(cluster: Cluster, model: BundleModel): Resource {
     model,
     replicas: [],
     inner: null,
-    perHost: model.container.replicasPerHost,
+    perHost: perHostOf(model),
     promotedMax: model.container.promotedMax,
   };
   bundle.bundle = state;
@@ -50,6 +50,10 @@ export function buildBundle(cluster: Cluster, model: BundleModel): Resource {
 const hasNetwork = (model: BundleModel): boolean =>
   model.network.ipRangeStart !== undefined || model.network.controlPort !== undefined;
 
+/** A control port is a port of the host, on which only one container can listen. */
+const perHostOf = (model: BundleModel): number =>
+  hasInside(model) && model.network.controlPort !== undefined ? 1 : model.container.replicasPerHost;
+
 /** Meta attributes of the bundle that its parts share. */
 function sharedMeta(model: BundleModel): Record<string, string> {
   return { ...model.meta };
@@ -59,11 +63,11 @@ function buildInner(cluster: Cluster, bundle: Resource, model: BundleModel, prim
   const meta = { 'resource-stickiness': '1', ...cluster.model.resourceDefaults, ...sharedMeta(model) };
   const promotable = model.container.promotedMax > 0 || metaFlag(meta, 'promotable', false);
   const clone = newResource(cluster, { id: `${model.id}-clone`, kind: 'clone', model: null, meta, parent: bundle });
-  clone.unique = model.container.replicasPerHost > 1;
+  clone.unique = perHostOf(model) > 1;
   clone.clone = {
     model: { kind: 'clone', id: clone.id, meta, child: primitive },
     max: model.container.replicas,
-    nodeMax: model.container.replicasPerHost,
+    nodeMax: perHostOf(model),
     min: 0,
     promotable,
     promotedMax: promotable ? model.container.promotedMax || metaNumber(meta, 'promoted-max', 1) : 0,

@@ -42,3 +42,31 @@ it('what runs in a bundle takes its capacity from the host of its container', ()
   expect(planned(2, 8)).toEqual(expect.arrayContaining(['Start b-docker-0 n2', 'Start app:0 b-0']));
   expect(planned(2, 3)).not.toContainEqual(expect.stringMatching(/^Start b-docker-0 n\d$/));
 });
+
+const bundle = (container: string, network: string): string =>
+  `<bundle id="b"><docker image="i" ${container}/><network ${network}/>
+    <primitive id="app" ${DUMMY}>${capacity('app', 3)}</primitive></bundle>`;
+
+it.each([
+  ['b', 'disk'],
+  ['disk', 'b'],
+])('for one container of a bundle, where %s must be with %s', (dependent, primary) => {
+  const cib = smallCib({
+    nodes: ['n1', 'n2', 'n3'],
+    options: { 'placement-strategy': 'minimal' },
+    resources: `<primitive id="disk" ${DUMMY}>${capacity('disk', 1)}</primitive>${bundle('replicas="1"', 'control-port="3121"')}`,
+    constraints: `<rsc_colocation id="c" rsc="${dependent}" with-rsc="${primary}" score="INFINITY"/>`,
+  })
+    .replace('uname="n1"/>', `uname="n1">${capacity('n1', 3)}</node>`)
+    .replace('uname="n2"/>', `uname="n2">${capacity('n2', 4)}</node>`)
+    .replace('uname="n3"/>', `uname="n3">${capacity('n3', 8)}</node>`);
+  expect(changesOf(cib)).toEqual(expect.arrayContaining(['Start disk n2', 'Start b-docker-0 n2']));
+});
+
+it.each([
+  ['control-port="3121"', ['Start b-docker-0 n1']],
+  ['ip-range-start="192.0.2.1"', ['Start b-docker-0 n1', 'Start b-docker-1 n1']],
+])('a host has several containers of a bundle only where they share no control port (%s)', (network, expected) => {
+  const cib = smallCib({ nodes: ['n1'], resources: bundle('replicas="2" replicas-per-host="2"', network) });
+  expect(changesOf(cib).filter((change) => change.includes('docker'))).toEqual(expected);
+});
