@@ -128,7 +128,9 @@ export function addPrimitiveActions(cluster: Cluster, resource: Resource): void 
 function checkPartialMigration(resource: Resource, all: number, clean: number, current: Node | null): boolean {
   const { partialSource, partialTarget, assignedTo } = resource;
   if (!partialSource && !partialTarget) return false;
-  if (all === 2 && clean === 2 && assignedTo && current === partialSource && assignedTo === partialTarget) return false;
+  const isOnItsWay =
+    all === 2 && clean === 2 && assignedTo && current === partialSource && assignedTo === partialTarget;
+  if (isOnItsWay && resource.migratable) return false;
   resource.partialSource = null;
   resource.partialTarget = null;
   return true;

@@ -51,3 +51,14 @@ it('stops what may have come to the target before it starts it there, where the 
   expect(changesOf(cib)).toContain('Move vm n2 n1');
   expect(actionsOf(cib)).toContain('vm_stop_0@n1');
 });
+
+it('stops a resource on both ends of a migration under way that is no longer allowed', () => {
+  const migrated: Done = { operation: 'migrate_to', more: 'migrate_source="n1" migrate_target="n2"' };
+  const cib = smallCib({
+    nodes: ['n1', 'n2'],
+    resources: '<primitive id="vm" class="ocf" provider="heartbeat" type="Dummy"/>',
+    constraints: '<rsc_location id="l" rsc="vm" node="n2" score="100"/>',
+    history: { n1: did('vm', [STARTED, migrated]), n2: did('vm', [PROBED]) },
+  });
+  expect(actionsOf(cib)).toEqual(['vm_start_0@n2', 'vm_stop_0@n1', 'vm_stop_0@n2']);
+});
