@@ -246,7 +246,7 @@ describe('which record of an operation is later', () => {
 });
 
 describe('which of two orders between the same operations counts', () => {
-  it('falls to the one written first', () => {
+  it('falls to both, whichever is written first', () => {
     const orders = [
       {
         id: 'o1',
@@ -269,6 +269,6 @@ describe('which of two orders between the same operations counts', () => {
       schedule(
         cluster([dummy('a', { 'target-role': 'Stopped' }), dummy('b')], { ...constrained({ orders: written }) }),
       ).graph.actions.some(({ kind, resource }) => kind === 'start' && resource === 'b');
-    expect([starts(orders), starts(orders.toReversed())]).toEqual([true, false]);
+    expect([starts(orders), starts(orders.toReversed())]).toEqual([false, false]);
   });
 });

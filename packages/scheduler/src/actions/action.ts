@@ -3,7 +3,7 @@
  * `obtain.ts`, which actions there are elsewhere.
  */
 import { type Action, type Cluster, type Node, noteChange, type Resource } from '../state/cluster.ts';
-import { ACTION } from './flags.ts';
+import { ACTION, ORDER } from './flags.ts';
 
 export const has = (action: Action, flag: number): boolean => (action.flags & flag) !== 0;
 export const setFlag = (action: Action, flag: number): void => setFlags(action, action.flags | flag);
@@ -129,12 +129,16 @@ function isOrdered(first: Action, then: Action): boolean {
 
 const isAfter = (first: Action, then: Action): boolean => first.after.some((relation) => relation.action === then);
 
+/** Whether an order adds nothing to a `known` one. That both have one action wait says little: an optional order is no mandatory one. */
+const covers = (known: number, flags: number): boolean =>
+  (known & flags) === flags || (known & flags & ~ORDER.ordered) !== 0;
+
 /** Adds an order; false where the same (or a stronger one of the same kind) is there already. */
 export function orderActions(first: Action | null, then: Action | null, flags: number): boolean {
   if (flags === 0 || !first || !then || first === then) return false;
   if (isOrdered(first, then)) {
     for (const relation of first.after) {
-      if (relation.action === then && (relation.flags & flags) !== 0) return false;
+      if (relation.action === then && covers(relation.flags, flags)) return false;
     }
   }
   first.after.push({ action: then, flags, settledAt: null });

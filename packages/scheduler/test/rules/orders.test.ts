@@ -203,9 +203,10 @@ describe('of two orders between the same resources', () => {
       }),
     );
 
-  it('the one written first says whether what follows stops too', () => {
+  it('the weaker one takes nothing from the other, whichever is written first', () => {
+    expect(changes(UP_ONLY)).toEqual(['Stop a n1']);
     expect(changes(BOTH_WAYS + UP_ONLY)).toEqual(['Stop a n1', 'Stop b n1']);
-    expect(changes(UP_ONLY + BOTH_WAYS)).toEqual(['Stop a n1']);
+    expect(changes(UP_ONLY + BOTH_WAYS)).toEqual(['Stop a n1', 'Stop b n1']);
   });
 });
 
