@@ -38,21 +38,25 @@ export function applyColocation(
       return;
     default:
   }
-  const effect = effectOf(dependent, primary, colocation);
+  const effect = effectOf(cluster, dependent, primary, colocation);
   if (effect === 'location') applyToScores(dependent, primary, colocation);
   else if (effect === 'role') applyToPromotion(cluster, dependent, primary, colocation);
 }
 
 /** What the primary's node decides for the dependent: its node, its role, or nothing yet. */
-function effectOf(dependent: Resource, primary: Resource, colocation: Colocation): 'nothing' | 'location' | 'role' {
+function effectOf(
+  cluster: Cluster,
+  dependent: Resource,
+  primary: Resource,
+  colocation: Colocation,
+): 'nothing' | 'location' | 'role' {
   if (primary.provisional) return 'nothing';
   if (colocation.dependentRole >= ROLE.unpromoted && isPlacedInstance(dependent)) return 'role';
   if (!dependent.provisional) return 'nothing';
   const mismatch = (role: number, resource: Resource): boolean =>
     role !== ROLE.unknown && role !== nextRoleOf(roleHolder(resource));
-  // "Never promoted beside web" must keep an instance off web's node before roles are chosen. A resource inside a container is on a
-  // node of its own: there the colocation acts on its role instead.
-  const avoids = colocation.score < 0 && roleHolder(dependent) === dependent;
+  // A resource inside a container is on a node of its own: there the colocation acts on its role alone.
+  const avoids = cluster.placementRules.placesInAnyRole(colocation) && roleHolder(dependent) === dependent;
   if (!avoids && mismatch(colocation.dependentRole, dependent)) return 'nothing';
   if (mismatch(colocation.primaryRole, primary)) return 'nothing';
   return 'location';

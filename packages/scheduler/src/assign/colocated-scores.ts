@@ -14,8 +14,6 @@ import { additionOf, ScoreAdditions } from './score-additions.ts';
 
 /** How the scores of a colocated resource are added. */
 export interface AddingOptions {
-  /** The resource whose scores grow. */
-  readonly target: Resource;
   /** Whether an addition that would make a score negative is left out. */
   readonly onlyNonNegative: boolean;
   /** Whether the additions are undone where they leave no node. */
@@ -24,7 +22,6 @@ export interface AddingOptions {
 
 /** What is the same for one colocated resource and all beyond it, but for the colocation over which their scores come. */
 interface Adding {
-  readonly target: Resource | null;
   readonly colocation: Colocation | null;
   /** Whether the sum goes on from a resource to its primaries, instead of its dependents. */
   readonly towardsPrimaries: boolean;
@@ -43,7 +40,7 @@ class Sum {
   readonly cluster: Cluster;
   /** The resources on the present path: no path visits one twice. */
   readonly onPath: Set<Resource>;
-  /** Additions known by resource, strength and attribute of the colocation; `null` where colocations lead back in a circle. */
+  /** Additions known by resource, strength and what of the colocation counts; `null` where colocations lead back in a circle. */
   readonly additions = new Map<Resource, Map<string, ScoreAdditions | null>>();
   /** Whether resources count that are colocated with the target only through others. */
   readonly isFar: boolean;
@@ -87,7 +84,7 @@ function sumUp(
 /** Adds the scores of the colocations' dependents, and of theirs, to those of the resource. */
 export function addDependentScores(cluster: Cluster, resource: Resource, colocations: readonly Colocation[]): void {
   if (colocations.length === 0) return;
-  const options = { target: resource, onlyNonNegative: resource.kind === 'clone', undoable: true };
+  const options = { onlyNonNegative: resource.kind === 'clone', undoable: true };
   const result = sumUp(cluster, [], (sum) => {
     let scores = resource.scores;
     for (const colocation of colocations) {
@@ -111,15 +108,19 @@ export const withNeighbour = (
 ): NodeScores => sumUp(cluster, [owner], (sum) => addNeighbour(sum, neighbour, scores, options)) ?? scores;
 
 /** Adds the scores of the neighbour to those of the target, whose own are not added once more where colocations lead back to it. */
-export function addNeighbourScores(cluster: Cluster, neighbour: Neighbour, options: AddingOptions): void {
-  const { target } = options;
+export function addNeighbourScores(
+  cluster: Cluster,
+  target: Resource,
+  neighbour: Neighbour,
+  options: AddingOptions,
+): void {
   const result = sumUp(cluster, [target], (sum) => addNeighbour(sum, neighbour, target.scores, options));
   if (result) target.scores = result;
 }
 
 /** The scores of the resource with those of its primaries, and of theirs, added. */
 export function withPrimaries(cluster: Cluster, resource: Resource): NodeScores {
-  const adding = { target: null, colocation: null, towardsPrimaries: true, onlyNonNegative: false, undoable: false };
+  const adding = { colocation: null, towardsPrimaries: true, onlyNonNegative: false, undoable: false };
   return sumUp(cluster, [], (sum) => add(sum, resource, null, 1, adding)) ?? resource.scores;
 }
 
@@ -127,9 +128,9 @@ function addNeighbour(
   sum: Sum,
   { colocation, other }: Neighbour,
   scores: NodeScores,
-  { target, onlyNonNegative, undoable }: AddingOptions,
+  { onlyNonNegative, undoable }: AddingOptions,
 ): NodeScores | null {
-  const adding = { target, colocation, towardsPrimaries: false, onlyNonNegative, undoable };
+  const adding = { colocation, towardsPrimaries: false, onlyNonNegative, undoable };
   return add(sum, other, scores, colocation.score / INFINITY, adding);
 }
 
@@ -170,8 +171,8 @@ function add(
 }
 
 function addOwnScores(sum: Sum, source: Resource, scores: NodeScores, strength: number, adding: Adding): void {
-  const { colocation, onlyNonNegative, target } = adding;
-  const additionFor = additionOf(sum.cluster, source, strength, colocation, target);
+  const { colocation, onlyNonNegative } = adding;
+  const additionFor = additionOf(sum.cluster, source, strength, colocation);
   for (const [node, score] of scores) {
     if (score.value === LEFT_POSITIVE) continue;
     const addition = additionFor(node);
@@ -241,7 +242,7 @@ function additionsFrom(
   if (sum.onPath.has(source) || sum.isTooLong) return null;
   const known = sum.additions.get(source) ?? new Map<string, ScoreAdditions | null>();
   sum.additions.set(source, known);
-  const key = `${strength} ${adding.colocation?.nodeAttribute}`;
+  const key = `${strength} ${adding.colocation?.nodeAttribute} ${adding.colocation?.primary.stickiness}`;
   const found = known.get(key);
   if (found !== undefined) return found;
   sum.countStep();
@@ -264,9 +265,7 @@ function ownAdditionsAndBeyond(
   adding: Adding,
 ): ScoreAdditions | null {
   const { strengthOver } = sum.cluster.placementRules;
-  const additions = new ScoreAdditions(
-    nodes.map(additionOf(sum.cluster, source, strength, adding.colocation, adding.target)),
-  );
+  const additions = new ScoreAdditions(nodes.map(additionOf(sum.cluster, source, strength, adding.colocation)));
   for (const { colocation, other } of neighboursOf(sum.cluster, source, adding.towardsPrimaries)) {
     const next = distinct(strengthOver(strength, colocation.score));
     const beyond = additionsFrom(sum, other, nodes, next, { ...adding, colocation });

@@ -86,7 +86,8 @@ export interface Neighbour {
 export function dependentNeighbour({ placementRules }: Cluster, colocation: Colocation): Neighbour {
   const { dependent } = colocation;
   const group = dependent.parent?.kind === 'group' ? dependent.parent : null;
-  const takesGroup = group !== null && placementRules.memberColocations(group).includes(colocation);
+  const takesGroup =
+    group !== null && colocation.score >= INFINITY && placementRules.memberColocations(group).includes(colocation);
   return { colocation, other: takesGroup ? group : dependent };
 }
 

@@ -119,7 +119,7 @@ function colocatedScore(cluster: Cluster, instance: Resource): number {
   const node = currentNode(instance);
   const clone = instance.parent;
   if (!node || !clone) return -INFINITY;
-  const options = { target: instance, onlyNonNegative: false, undoable: false };
+  const options = { onlyNonNegative: false, undoable: false };
   let scores: NodeScores = new Map([[node, newScore()]]);
   for (const colocation of colocationsOf(cluster, clone)) {
     scores = withNeighbour(cluster, clone, { colocation, other: colocation.primary }, scores, options);

@@ -200,13 +200,13 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
 function addRoleColocations(cluster: Cluster, clone: Resource): void {
   for (const colocation of colocationsOf(cluster, clone)) {
     if (colocation.dependentRole !== ROLE.promoted || !cluster.placementRules.promotesByScores(colocation)) continue;
-    const options = { target: clone, onlyNonNegative: false, undoable: colocation.score < INFINITY };
-    addNeighbourScores(cluster, { colocation, other: colocation.primary }, options);
+    const options = { onlyNonNegative: false, undoable: colocation.score < INFINITY };
+    addNeighbourScores(cluster, clone, { colocation, other: colocation.primary }, options);
   }
   for (const colocation of dependentsOf(clone)) {
     if (colocation.primaryRole !== ROLE.promoted || !hasInfluence(colocation)) continue;
-    const options = { target: clone, onlyNonNegative: true, undoable: true };
-    addNeighbourScores(cluster, dependentNeighbour(cluster, colocation), options);
+    const options = { onlyNonNegative: true, undoable: true };
+    addNeighbourScores(cluster, clone, dependentNeighbour(cluster, colocation), options);
   }
 }
 

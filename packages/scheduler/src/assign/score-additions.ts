@@ -22,7 +22,7 @@ function bestScores(
 }
 
 /**
- * The function that tells what `source` adds to the score of a node for `target` over a colocation of that strength (1 is an infinite
+ * The function that tells what `source` adds to the score of a node over a colocation of that strength (1 is an infinite
  * score, -0.5 one of minus 500,000). However weak the colocation is, a score of the source adds at least 1 for or against the node.
  */
 export function additionOf(
@@ -30,16 +30,17 @@ export function additionOf(
   source: Resource,
   strength: number,
   colocation: Colocation | null,
-  target: Resource | null,
 ): (node: Node) => number {
   const placeIn = (node: Node): string | null => (colocation ? placeOf(colocation, node) : node.name);
   const best = bestScores(source, placeIn);
   const { attractsToAvoidedNodes } = cluster.placementRules;
   return (node) => {
     const score = best.get(placeIn(node)) ?? -INFINITY;
-    if (strength < 0 && score < 0 && !attractsToAvoidedNodes(source, target)) return 0;
     const exact = strength * score;
     const rounded = Math.trunc(exact < 0 ? exact - 0.5 : exact + 0.5);
+    if (strength < 0 && score < 0) {
+      return colocation && attractsToAvoidedNodes(source, score, colocation.primary) ? Math.max(1, rounded) : 0;
+    }
     return rounded === 0 && score !== 0 ? Math.sign(strength) : rounded;
   };
 }

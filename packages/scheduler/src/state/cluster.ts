@@ -311,8 +311,10 @@ export interface PlacementRules {
   readonly passesOnScores: (resource: Resource) => boolean;
   /** The strength of a score that has come over colocations at `strength`, after one more colocation with `score`. */
   readonly strengthOver: (strength: number, score: number) => number;
-  /** Whether the nodes that `dependent` avoids attract `primary`, from which it must be apart. */
-  readonly attractsToAvoidedNodes: (dependent: Resource, primary: Resource | null) => boolean;
+  /** Whether a node that `dependent` avoids with that `score` attracts `primary`, from which it must be apart. */
+  readonly attractsToAvoidedNodes: (dependent: Resource, score: number, primary: Resource) => boolean;
+  /** Whether a colocation for one role of its dependent acts on the node of an instance that does not have that role yet. */
+  readonly placesInAnyRole: (colocation: Colocation) => boolean;
   /** Whether a colocation by promoted role is decided by the scores of the primary, too, and not only by its node. */
   readonly promotesByScores: (colocation: Colocation) => boolean;
   /** What is added to the promotion score of an instance that is on the node of its colocation's primary. */

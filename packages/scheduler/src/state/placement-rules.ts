@@ -8,10 +8,10 @@ import { isPlacedInstance, unplaceResource } from './place.ts';
 
 const isOptional = (colocation: Colocation): boolean => !isMandatory(colocation);
 
-/** How many nodes the resource is not banned from. */
+/** How many nodes the resource can be assigned to by its scores. */
 function countAllowedNodes(resource: Resource): number {
   let allowed = 0;
-  for (const score of resource.scores.values()) if (score.value > -INFINITY) allowed += 1;
+  for (const score of resource.scores.values()) if (score.value >= 0) allowed += 1;
   return allowed;
 }
 
@@ -22,13 +22,13 @@ export const PLACEMENT_RULES: PlacementRules = {
     { asDependent: asDependent.filter(isOptional), asPrimary: asPrimary.filter(isOptional) },
   ],
 
-  // The members of a group are together: where the third must be with a database, the first must be, too. The colocations of the
+  // The members of a group are together: where the third is to be with a database, or apart from it, the first is, too. The colocations of the
   // first member bind the group anyway.
   memberColocations: (group) =>
     group.children
       .slice(1)
       .flatMap((member) => member.colocationsAsDependent)
-      .filter((each) => each.score >= INFINITY && each.primary.parent !== group),
+      .filter((each) => each.primary.parent !== group),
 
   passesOnScores: () => true,
 
@@ -36,9 +36,13 @@ export const PLACEMENT_RULES: PlacementRules = {
   strengthOver: (strength, score) => (strength * score) / INFINITY,
 
   // A dependent that avoids n1 must not lure the primary there, unless the dependent has only one node left, for which the primary
-  // makes room. A primary with stickiness stays where it is.
-  attractsToAvoidedNodes: (dependent, primary) =>
-    !(primary && primary.stickiness > 0) && countAllowedNodes(dependent) === 1,
+  // makes room. A primary that sticks to its node as much as the dependent avoids n1 stays where it is.
+  attractsToAvoidedNodes: (dependent, score, primary) =>
+    primary.stickiness < -score && countAllowedNodes(dependent) === 1,
+
+  // "Never promoted beside web" leaves room for an unpromoted instance there. "Never unpromoted beside web" leaves none: every
+  // instance is unpromoted at first.
+  placesInAnyRole: ({ score, dependentRole }) => score < 0 && dependentRole !== ROLE.promoted,
 
   // An instance that must be with the primary is promoted where the primary would like to run.
   promotesByScores: ({ score }) => score >= INFINITY,

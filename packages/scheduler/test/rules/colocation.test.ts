@@ -72,15 +72,27 @@ it('an instance of a cloned group pairs with the one instance on its node, as an
 });
 
 it('a resource makes room for one that has no other place, unless it is to stay where it is', () => {
-  const changes = (stickiness: string): readonly string[] =>
+  const changes = (stickiness: string, dislike = '-INFINITY'): readonly string[] =>
     plan({
-      resources: primitive('first') + primitive('second'),
-      constraints: together('second', 'first', '-5000') + likes('second', 'n1', '-INFINITY'),
+      resources: primitive('first', { 'resource-stickiness': stickiness }) + primitive('second'),
+      constraints: together('second', 'first', '-INFINITY') + likes('second', 'n1', dislike),
       history: { n1: on('second'), n2: on('first') },
-      defaults: { 'resource-stickiness': stickiness },
     });
-  expect(changes('0')).toEqual(['Move first n2 n1', 'Move second n1 n2']);
-  expect(changes('1')).toEqual(['Move second n1 n2']);
+  const exchange = ['Move first n2 n1', 'Move second n1 n2'];
+  expect([changes('0'), changes('100'), changes('99', '-100')]).toEqual([exchange, exchange, exchange]);
+  expect([changes('INFINITY'), changes('100', '-100')]).toEqual([['Stop second n1'], ['Stop second n1']]);
+});
+
+it.each([
+  ['50', 'n2'],
+  ['-INFINITY', 'n1'],
+])('a colocation of a later member with a score of %s places its whole group', (score, node) => {
+  const changes = plan({
+    resources: `${primitive('db')}<group id="g">${primitive('ip')}${primitive('web')}</group>`,
+    constraints:
+      likes('db', 'n2', '1000') + likes('g', node === 'n1' ? 'n2' : 'n1', '1') + together('web', 'db', score),
+  });
+  expect(changes).toEqual(['Start db n2', `Start ip ${node}`, `Start web ${node}`]);
 });
 
 it('what an instance is worth itself counts once where it is promoted with another clone', () => {

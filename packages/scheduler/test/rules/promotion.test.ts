@@ -163,3 +163,10 @@ it('of stopped instances with equal promotion scores, the one that got its node 
   );
   expect(planned).toEqual(['Start a:1 n2', 'Promote a:2 Stopped Promoted n3']);
 });
+
+it('what must not be promoted beside another resource runs there unpromoted', () => {
+  const constraints = `${preference('c', 'n1', 10)}${preference('c', 'n2', 10)}<rsc_location id="l" rsc="p" node="n2" score="INFINITY"/>
+    <rsc_colocation id="col" rsc="c" rsc-role="Promoted" with-rsc="p" score="-INFINITY"/>`;
+  const resources = promotable('c', stateful('a')) + stateful('p');
+  expect(plan({ resources, constraints })).toEqual(['Promote a:0 Stopped Promoted n1', 'Start a:1 n2', 'Start p n2']);
+});

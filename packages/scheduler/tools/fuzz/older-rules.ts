@@ -29,6 +29,8 @@ export const OLDER_RULES: PlacementRules = {
   // A score that comes over several colocations counts at the strength of the last one.
   strengthOver: (strength, score) => (strength < 0 ? -score : score) / INFINITY,
   attractsToAvoidedNodes: () => false,
+  // "Never promoted beside web" keeps every instance off web's node.
+  placesInAnyRole: ({ score }) => score < 0,
   promotesByScores: () => true,
   // An optional colocation by role promotes by the scores of the primary, and not by its node. One that asks for an unpromoted instance
   // beside the primary keeps none from being promoted there.
