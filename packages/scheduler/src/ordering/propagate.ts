@@ -8,7 +8,7 @@ import { ACTION, ORDER } from '../actions/flags.ts';
 import { type Action, type Cluster, outermost, type Relation, type Resource } from '../state/cluster.ts';
 import { locationOf } from '../state/place.ts';
 import { blockColocated } from './block-colocated.ts';
-import { actionForOrdering, flagsForOrdering, isBegunAnewEverywhere } from './collective.ts';
+import { actionForOrdering, flagsForOrdering, isBegunAnewEverywhere, originalTask } from './collective.ts';
 import { type Propagation, revisitAfter } from './propagation.ts';
 import { type Changes, updateOrdered } from './update.ts';
 
@@ -110,6 +110,8 @@ function update(propagation: Propagation, then: Action): void {
     }
   }
   if (counting) changes.then = before !== then.flags;
+  // A marker takes on by itself that none of its instances can be promoted any more; what waits for it must learn that.
+  if (before & ~then.flags & ACTION.runnable && originalTask(then) === 'promote') changes.then = true;
   if (changes.then) {
     blockColocated(propagation, then);
     propagation.revisit(then);

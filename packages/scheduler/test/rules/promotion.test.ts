@@ -170,3 +170,21 @@ it('what must not be promoted beside another resource runs there unpromoted', ()
   const resources = promotable('c', stateful('a')) + stateful('p');
   expect(plan({ resources, constraints })).toEqual(['Promote a:0 Stopped Promoted n1', 'Start a:1 n2', 'Start p n2']);
 });
+
+describe('a chain of interleaved clones whose first is never promoted', () => {
+  const link = (id: string): string =>
+    promotable(`${id}s`, stateful(id)).replace('</meta', `<nvpair id="${id}-i" name="interleave" value="true"/></meta`);
+  const after = (first: string, then: string, action: string): string =>
+    `<rsc_order id="${first}-${then}" first="${first}" first-action="promote" then="${then}" then-action="${action}"/>`;
+
+  it.each(['promote', 'start'])('holds back what waits at its end, where each waits with its %s', (action) => {
+    const running = ['a', 'b', 'c'].map((id) => did(id, [PROBED, STARTED], STATEFUL)).join('');
+    const parts = {
+      resources: link('a') + link('b') + link('c') + stateful('ip'),
+      constraints: after('as', 'bs', action) + after('bs', 'cs', action) + after('cs', 'ip', 'start'),
+      history: { n1: running + did('ip', [PROBED], STATEFUL) },
+      transient: { n1: { 'master-b': '5', 'master-c': '5' } },
+    };
+    expect(plan(parts, ['n1'])).toContain('Start ip n1 blocked');
+  });
+});
