@@ -34,9 +34,8 @@ const roleOf = (role: string | undefined): RoleRank | null => {
   return rank === ROLE.unknown || rank === ROLE.started || rank === ROLE.unpromoted ? null : rank;
 };
 
-/** As {@link roleOf}. A rule that names the role `Started` means that very role, which no resource has while it gets its node. */
-const roleOfRule = (role: string | undefined): RoleRank | null =>
-  rankOf(role) === ROLE.started ? ROLE.started : roleOf(role);
+const roleOfRule = ({ placementRules }: Cluster, role: string): RoleRank | null =>
+  rankOf(role) === ROLE.started ? placementRules.roleOfStartedRule : roleOf(role);
 
 function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Resource): readonly Location[] {
   const shared = { resource, discovery: constraint.discovery ?? ('always' as const) };
@@ -64,7 +63,7 @@ function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Reso
     return {
       ...shared,
       id: constraint.id,
-      role: rule.role === undefined ? roleOf(constraint.role) : roleOfRule(rule.role),
+      role: rule.role === undefined ? roleOf(constraint.role) : roleOfRule(cluster, rule.role),
       scores,
     };
   });

@@ -313,6 +313,8 @@ export interface PlacementRules {
   readonly strengthOver: (strength: number, score: number) => number;
   /** Whether a node that `dependent` avoids with that `score` attracts `primary`, from which it must be apart. */
   readonly attractsToAvoidedNodes: (dependent: Resource, score: number, primary: Resource) => boolean;
+  /** The role to which a location rule that names `Started` is limited; `null` for any. */
+  readonly roleOfStartedRule: RoleRank | null;
   /** Whether a colocation for one role of its dependent acts on the node of an instance that does not have that role yet. */
   readonly placesInAnyRole: (colocation: Colocation) => boolean;
   /** Whether a colocation by promoted role is decided by the scores of the primary, too, and not only by its node. */

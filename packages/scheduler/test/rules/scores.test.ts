@@ -98,7 +98,7 @@ it.each(['#cluster-name', '#site-name'])('a rule knows the name of the cluster a
 
 it.each([
   ['on the constraint counts for any role', 'role="Started"', '', 'Start web n2'],
-  ['on its rule asks for a role that nothing has before it has a place', '', 'role="Started"', 'Start web n1'],
+  ['on its rule counts for any role', '', 'role="Started"', 'Start web n2'],
 ])('the role Started %s', (_, ofConstraint, ofRule, change) => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],

@@ -29,6 +29,8 @@ export const OLDER_RULES: PlacementRules = {
   // A score that comes over several colocations counts at the strength of the last one.
   strengthOver: (strength, score) => (strength < 0 ? -score : score) / INFINITY,
   attractsToAvoidedNodes: () => false,
+  // No resource has that very role while it gets its node, so that the rule places nothing.
+  roleOfStartedRule: ROLE.started,
   // "Never promoted beside web" keeps every instance off web's node.
   placesInAnyRole: ({ score }) => score < 0,
   promotesByScores: () => true,
