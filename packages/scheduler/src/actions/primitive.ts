@@ -130,7 +130,7 @@ function checkPartialMigration(resource: Resource, all: number, clean: number, c
   if (!partialSource && !partialTarget) return false;
   const isOnItsWay =
     all === 2 && clean === 2 && assignedTo && current === partialSource && assignedTo === partialTarget;
-  if (isOnItsWay && resource.migratable) return false;
+  if (isOnItsWay && resource.migratable && !resource.failed) return false;
   resource.partialSource = null;
   resource.partialTarget = null;
   return true;

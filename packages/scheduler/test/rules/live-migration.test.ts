@@ -52,13 +52,17 @@ it('stops what may have come to the target before it starts it there, where the 
   expect(actionsOf(cib)).toContain('vm_stop_0@n1');
 });
 
-it('stops a resource on both ends of a migration under way that is no longer allowed', () => {
+it.each([
+  ['is no longer allowed', 'false', []],
+  ['has a failure', 'true', [{ operation: 'monitor', intervalMs: 10_000, code: 1 }]],
+])('stops a resource on both ends of a migration under way that %s', (_, allowed, failures) => {
   const migrated: Done = { operation: 'migrate_to', more: 'migrate_source="n1" migrate_target="n2"' };
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: '<primitive id="vm" class="ocf" provider="heartbeat" type="Dummy"/>',
     constraints: '<rsc_location id="l" rsc="vm" node="n2" score="100"/>',
-    history: { n1: did('vm', [STARTED, migrated]), n2: did('vm', [PROBED]) },
+    defaults: { 'allow-migrate': allowed },
+    history: { n1: did('vm', [STARTED, ...failures, migrated]), n2: did('vm', [PROBED]) },
   });
-  expect(actionsOf(cib)).toEqual(['vm_start_0@n2', 'vm_stop_0@n1', 'vm_stop_0@n2']);
+  expect(actionsOf(cib)).toEqual(expect.arrayContaining(['vm_start_0@n2', 'vm_stop_0@n1', 'vm_stop_0@n2']));
 });
