@@ -5,6 +5,7 @@
 import { compareNumbers } from '../assign/instance-order.ts';
 import { order, orderOperations } from '../constraints/order.ts';
 import {
+  type Action,
   type Cluster,
   isGuest,
   isRemoteOrGuest,
@@ -153,9 +154,19 @@ function probePrimitive(cluster: Cluster, resource: Resource, node: Node): boole
   orderAfterUnfencing(cluster, resource, node, action, ORDER.ordered);
   const runsHere = resource.runningOn.includes(node);
   action.expectedExitCode = runsHere ? (resource.role === ROLE.promoted ? 8 : 0) : 7;
-  let flags: number = ORDER.ordered;
-  if (!has(action, ACTION.runnable) && top.runningOn.length === 0) flags |= ORDER.unrunnableFirstBlocks;
-  order(cluster, { action }, { resource: top, task: 'start' }, flags);
+  orderBeforeStart(cluster, action, top);
   order(cluster, { action }, { resource, task: 'reload-agent' }, ORDER.ordered);
   return true;
+}
+
+/** A probe that cannot run keeps what is not active from starting, also one more instance of a clone: it may be active on that node. */
+function orderBeforeStart(cluster: Cluster, action: Action, top: Resource): void {
+  const blocking = ORDER.ordered | ORDER.unrunnableFirstBlocks;
+  const isStuck = !has(action, ACTION.runnable);
+  const isActive = top.runningOn.length > 0;
+  order(cluster, { action }, { resource: top, task: 'start' }, isStuck && !isActive ? blocking : ORDER.ordered);
+  if (!isStuck || !isActive || !cluster.placementRules.probeBlocksInstances) return;
+  for (const instance of top.children) {
+    if (instance.runningOn.length === 0) order(cluster, { action }, { resource: instance, task: 'start' }, blocking);
+  }
 }

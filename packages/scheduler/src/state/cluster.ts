@@ -313,6 +313,8 @@ export interface PlacementRules {
   readonly strengthOver: (strength: number, score: number) => number;
   /** Whether a node that `dependent` avoids with that `score` attracts `primary`, from which it must be apart. */
   readonly attractsToAvoidedNodes: (dependent: Resource, score: number, primary: Resource) => boolean;
+  /** Whether a probe that cannot run keeps further instances of an active clone from starting. */
+  readonly probeBlocksInstances: boolean;
   /** The role to which a location rule that names `Started` is limited; `null` for any. */
   readonly roleOfStartedRule: RoleRank | null;
   /** Whether a colocation for one role of its dependent acts on the node of an instance that does not have that role yet. */

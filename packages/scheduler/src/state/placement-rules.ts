@@ -40,6 +40,8 @@ export const PLACEMENT_RULES: PlacementRules = {
   attractsToAvoidedNodes: (dependent, score, primary) =>
     primary.stickiness < -score && countAllowedNodes(dependent) === 1,
 
+  probeBlocksInstances: true,
+
   roleOfStartedRule: null,
 
   // "Never promoted beside web" leaves room for an unpromoted instance there. "Never unpromoted beside web" leaves none: every

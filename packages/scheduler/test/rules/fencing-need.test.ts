@@ -90,6 +90,22 @@ describe('a node that is about to join', () => {
       }),
     );
 
+  it('holds back a further instance of a clone that may be active there, and no recovery', () => {
+    const failed = did('web', [PROBED, STARTED, { operation: 'monitor', intervalMs: 10_000, code: 1 }]);
+    const cib = smallCib({
+      nodes: ['n1', 'n2'],
+      options: FENCING,
+      resources: `${DEVICE}<clone id="webs"><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></clone>`,
+      history: { n1: failed, n2: did('web', [PROBED]) },
+      otherNodes: '<node id="3" uname="n3"/>',
+      otherStates: '<node_state id="3" uname="n3" in_ccm="true" crmd="offline" join="down" expected="down"/>',
+    });
+    expect(changesOf(cib).filter((change) => change.includes('web'))).toEqual([
+      'Recover web:0 n1',
+      'Start web:1 n2 blocked',
+    ]);
+  });
+
   it('is fenced once it has been refused', () => {
     expect(changes('in_ccm="true" crmd="online" join="pending"')).not.toContain('Fence reboot n2');
     expect(changes('in_ccm="true" crmd="online" join="banned"')).toContain('Fence reboot n2');

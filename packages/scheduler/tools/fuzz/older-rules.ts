@@ -57,6 +57,7 @@ export const OLDER_RULES: PlacementRules = {
     const isOfGroup = resource.kind === 'group' || resource.parent?.kind === 'group';
     return isOfGroup ? [] : PLACEMENT_RULES.blockingColocations(resource);
   },
+  probeBlocksInstances: false,
   expiredStopBlocks: true,
   needsSomeInstance: false,
 };
