@@ -55,13 +55,13 @@ it('a promotion is blocked where the start before it is', () => {
   ]);
 });
 
-it('a rule for the role Started never counts, a location without a rule that has it does', () => {
+it('a ban for the role Started counts for a promotable clone, with or without a rule', () => {
   const always = '<expression id="e" attribute="nowhere" operation="not_defined"/>';
   const rule = (role: string): string =>
     `<rsc_location id="l" rsc="c"><rule id="r" score="-INFINITY" ${role}>${always}</rule></rsc_location>`;
   const planWith = (constraints: string): readonly string[] =>
     plan({ resources: promotable('c', stateful('a')), constraints }, ['n1']);
-  expect(planWith(rule('role="Started"'))).toEqual(['Start a:0 n1']);
+  expect(planWith(rule('role="Started"'))).toEqual([]);
   expect(planWith(rule(''))).toEqual([]);
   expect(planWith('<rsc_location id="l" rsc="c" node="n1" score="-INFINITY" role="Started"/>')).toEqual([]);
 });
