@@ -23,7 +23,8 @@ function bestScores(
 
 /**
  * The function that tells what `source` adds to the score of a node over a colocation of that strength (1 is an infinite
- * score, -0.5 one of minus 500,000). However weak the colocation is, a score of the source adds at least 1 for or against the node.
+ * score, -0.5 one of minus 500,000). However weak the colocation is, a score of the source adds at least 1 for or against the node,
+ * unless it is that of an avoided node and the colocation is negative.
  */
 export function additionOf(
   cluster: Cluster,
@@ -39,7 +40,7 @@ export function additionOf(
     const exact = strength * score;
     const rounded = Math.trunc(exact < 0 ? exact - 0.5 : exact + 0.5);
     if (strength < 0 && score < 0) {
-      return colocation && attractsToAvoidedNodes(source, score, colocation.primary) ? Math.max(1, rounded) : 0;
+      return colocation && attractsToAvoidedNodes(source, score, colocation.primary) ? rounded : 0;
     }
     return rounded === 0 && score !== 0 ? Math.sign(strength) : rounded;
   };
