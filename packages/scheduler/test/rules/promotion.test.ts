@@ -1,6 +1,6 @@
 /** Who is promoted: what colocations by role, priorities and missing quorum mean for it. */
 import { describe, expect, it } from 'vitest';
-import { changesOf, did, PROBED, planOf, type SmallCib, STARTED, smallCib } from '../small-cib.ts';
+import { changesOf, type Done, did, PROBED, planOf, type SmallCib, STARTED, smallCib } from '../small-cib.ts';
 
 const STATEFUL = 'class="ocf" provider="pacemaker" type="Stateful"';
 const promotable = (id: string, inside: string): string =>
@@ -164,11 +164,15 @@ it('of stopped instances with equal promotion scores, the one that got its node 
   expect(planned).toEqual(['Start a:1 n2', 'Promote a:2 Stopped Promoted n3']);
 });
 
-it('what must not be promoted beside another resource runs there unpromoted', () => {
-  const constraints = `${preference('c', 'n1', 10)}${preference('c', 'n2', 10)}<rsc_location id="l" rsc="p" node="n2" score="INFINITY"/>
+it('what must not be promoted beside another resource stays there unpromoted', () => {
+  const single = promotable('c', stateful('a')).replace('name="promoted-max" value="2"', 'name="clone-max" value="1"');
+  const on = (...operations: readonly Done[]): string =>
+    did('a', operations, STATEFUL) + did('p', operations, STATEFUL);
+  const constraints = `<rsc_location id="l" rsc="p" node="n2" score="INFINITY"/>
     <rsc_colocation id="col" rsc="c" rsc-role="Promoted" with-rsc="p" score="-INFINITY"/>`;
-  const resources = promotable('c', stateful('a')) + stateful('p');
-  expect(plan({ resources, constraints })).toEqual(['Promote a:0 Stopped Promoted n1', 'Start a:1 n2', 'Start p n2']);
+  const history = { n1: on(PROBED), n2: on(PROBED, STARTED) };
+  const transient = { n2: { 'master-a': '5' } };
+  expect(plan({ resources: single + stateful('p'), constraints, history, transient })).toEqual([]);
 });
 
 describe('a chain of interleaved clones whose first is never promoted', () => {
