@@ -92,12 +92,9 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
     expect(writer.acknowledged.filter((number) => !stored.has(number))).toEqual([]);
 
     await session.lab.start(first);
-    // A stop follows the refusal, and its agent must not have the data taken from under it.
-    await session.untilStatus(
-      'the refusal of the former primary to start',
-      DEADLINE_MS,
-      ({ failures, settled }) =>
-        settled && failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
+    // The stop that follows the refusal may still be under way: the commands of the page have to be safe then too.
+    await session.untilStatus('the refusal of the former primary to start', DEADLINE_MS, ({ failures }) =>
+      failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
     );
     const pages = new Share('databases');
     await runOn(session, first, pages.takeBlock(commands.at(-1) ?? ''));
