@@ -60,6 +60,7 @@ export {
   type Places,
   placesOf,
   primitiveOf,
+  withoutNumber,
 } from './instances.ts';
 export { parseAddress } from './ip-address.ts';
 export { keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
@@ -67,6 +68,7 @@ export { localPartOf } from './local-part.ts';
 export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';
 export { agentsNamed, type ReadConfigurationResult, readConfiguration, secretsNamed } from './read-configuration.ts';
 export { replicatedDisks } from './replicated-disks.ts';
+export { stoppingBefore } from './stop-order.ts';
 export type {
   AgentDescription,
   CheckTiming,

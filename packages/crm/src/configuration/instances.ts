@@ -15,7 +15,8 @@ export const instanceCount = ({ nodes }: ClusterConfiguration, { instances }: Cl
 export const isPromotable = ({ resources }: ClusterConfiguration, id: string): boolean =>
   resources.some((resource) => resource.id === id && resource.kind === 'clone' && resource.promotion !== null);
 
-const withoutNumber = (name: string): string => name.split(':', 1)[0] ?? name;
+/** The id of the primitive of which `name` may be an instance. */
+export const withoutNumber = (name: string): string => name.split(':', 1)[0] ?? name;
 
 /** The primitive that a resource on record is, or is an instance of. */
 export const primitiveOf = (configuration: ClusterConfiguration, resource: string): PlacedPrimitive | undefined =>

@@ -1,6 +1,7 @@
 /** What runs is stopped with what it was started with, whatever the configuration says by then. */
+import type { OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
+import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
 
 const TERMS: DocumentTerms = {
@@ -111,5 +112,64 @@ describe('a resource that is taken out of the configuration', () => {
     cluster.settle();
     expect(mailNode(cluster)).toBe('nowhere');
     expect(cluster.warnings('node-1')).not.toContain('NYX_CLUSTER_REMOVED_RUNS');
+  });
+});
+
+describe('resources that are taken out together', () => {
+  /** What is done once a service on a promoted disk is taken out: each stop and demotion, with the members that ran on its node when it began. */
+  function removal(meanwhile: (cluster: Scene) => void = () => {}) {
+    const begun: { readonly operation: OperationInFlight; readonly active: readonly string[] }[] = [];
+    let cluster: Scene | null = null;
+    cluster = Scene.started({
+      document: documentOf({ ...TERMS, resources: [...SERVICE_MEMBERS, DATA] }),
+      agent: (operation, node) => {
+        const active = SERVICE_MEMBERS.filter((resource) => cluster?.placeOf(resource) === node);
+        if (operation.kind === 'stop' || operation.kind === 'demote') begun.push({ operation, active });
+        return operation.kind === 'stop' ? { durationMs: 1000 } : null;
+      },
+    });
+    apply(cluster, { resources: ['mail'] });
+    meanwhile(cluster);
+    cluster.settle();
+    expect([...SERVICE_MEMBERS, DATA].map((resource) => cluster.placeOf(resource))).toEqual([null, null, null, null]);
+    return begun;
+  }
+
+  it.each<[string, (cluster: Scene) => void]>([
+    ['undisturbed', () => {}],
+    ['where all managers end meanwhile', (cluster) => ['node-1', 'node-2'].map((node) => cluster.restartManager(node))],
+  ])('stop in the order that they had, %s', (_, meanwhile) => {
+    const above: Readonly<Record<string, readonly string[]>> = {
+      address: ['web'],
+      disk: ['address', 'web'],
+      [DATA]: SERVICE_MEMBERS,
+    };
+    const early = removal(meanwhile).flatMap(({ operation: { kind, resource }, active }) =>
+      active.filter((each) => above[resource]?.includes(each)).map((each) => `${kind} ${resource} below ${each}`),
+    );
+    expect(early).toEqual([]);
+  });
+
+  it('are told to the last that they are of a promotable clone', () => {
+    const ofData = removal().filter(({ operation }) => operation.resource === DATA);
+    expect(new Set(ofData.map(({ operation }) => operation.clone?.promotedMax))).toEqual(new Set([1]));
+  });
+});
+
+describe('a resource that is given another name', () => {
+  it('is looked for under the new one only after it has stopped under the old one', () => {
+    let cluster: Scene | null = null;
+    const foundBeside: string[] = [];
+    cluster = Scene.started({
+      document: documentOf(TERMS),
+      agent: ({ kind, resource }, node) => {
+        if (kind === 'probe' && resource === 'queue' && cluster?.placeOf('mail') === node) foundBeside.push(node);
+        return kind === 'stop' ? { durationMs: 1000 } : null;
+      },
+    });
+    apply(cluster, { resources: [...SERVICE_MEMBERS, 'queue'] });
+    cluster.settle();
+    expect(foundBeside).toEqual([]);
+    expect(cluster.placeOf('queue')).not.toBeNull();
   });
 });

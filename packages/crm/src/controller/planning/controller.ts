@@ -34,6 +34,7 @@ import { HeadStart } from './head-start.ts';
 import { readyActions } from './next-steps.ts';
 import { stepNotices, toldInstances } from './notices.ts';
 import { OperationWatch } from './operation-watch.ts';
+import { inOrderOfRemoval } from './removal-order.ts';
 import {
   awaitsFirstProbes,
   isCatchingUpUncertain,
@@ -161,7 +162,7 @@ export class Controller {
     const startsWait = awaitsFirstProbes(state, plan);
     const awaitsLook = awaitsSecondLook({ state, configuration, epochMs, quorate }, plan, view.schedule);
     const unsure = unsurePlaces(state, configuration, plan);
-    const ready = readyActions(plan, (action) => restartsInPlace(state, configuration, action)).filter(
+    const allowed = readyActions(plan, (action) => restartsInPlace(state, configuration, action)).filter(
       (action) =>
         !(action.kind === 'shutdown' && action.node === state.dc && this.#lastWord.holdsLeave(view, model, effects)) &&
         !(startsWait && (makesRun(action.kind) || action.kind === 'migrateTo')) &&
@@ -170,6 +171,7 @@ export class Controller {
         maySafelyBegin(state, configuration, standing, action) &&
         (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, unsure)),
     );
+    const ready = inOrderOfRemoval(state, configuration, allowed);
     // What is found may lead to another plan.
     const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
     const told = new Set([...toldInstances(state, configuration).values()].flatMap((names) => [...names]));

@@ -191,7 +191,9 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
       action.migrateSource !== null && action.migrateTarget !== null
         ? { source: action.migrateSource, target: action.migrateTarget }
         : null,
-    ...cloneContext(input, placed?.clone ?? null, { resource: action.resource ?? resource, node }, null),
+    ...(placed
+      ? cloneContext(input, placed.clone, { resource: action.resource ?? resource, node }, null)
+      : { clone: start?.clone ?? null, notify: null }),
   };
 }
 

@@ -63,7 +63,7 @@ export function noteSent({ state, sender }: ApplyContext, { resource, target }: 
 }
 
 /** What was sent is looked for, and stopped, as it was started: the configuration may say otherwise by now, or nothing. */
-function expectAt(state: ClusterState, sent: Omit<StartRecord, 'stopTimeoutMs'>, target: string): void {
+function expectAt(state: ClusterState, sent: OperationInFlight | StartRecord, target: string): void {
   const node = findNode(state, target);
   if (!node || isGone(node)) return;
   doubtAbsence(state, sent.resource, target);

@@ -8,7 +8,9 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
   primitiveOf,
+  stoppingBefore,
 } from '../../configuration/index.ts';
+import type { DispatchedOperation } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ClusterState, OperationInFlight, StartRecord } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
@@ -36,9 +38,19 @@ export const readDigests = (text: string): ParameterDigests => {
 };
 
 /** From now on the resource may run on the node as this operation says. */
-export function noteStart(state: ClusterState, operation: Omit<StartRecord, 'stopTimeoutMs'>): void {
-  const { resource, node, agent, parameters, secrets, meta, digest } = operation;
-  const start = { resource, node, agent, parameters, secrets, meta, digest, stopTimeoutMs: null };
+export function noteStart(state: ClusterState, operation: DispatchedOperation | StartRecord): void {
+  const { resource, node, agent, parameters, secrets, meta, digest, clone } = operation;
+  const start = {
+    resource,
+    node,
+    agent,
+    parameters,
+    secrets,
+    meta,
+    digest,
+    stopTimeoutMs: null,
+    ...(clone && { clone }),
+  };
   state.starts = [...state.starts.filter((other) => !isAt(operation)(other)), start];
 }
 
@@ -66,14 +78,16 @@ export const removedFrom = (before: ClusterConfiguration, after: ClusterConfigur
 
 /** Resources are gone from the configuration: what of them may run has yet to be stopped, and what failed counts no more. */
 export function noteRemovals(state: ClusterState, before: ClusterConfiguration, after: ClusterConfiguration): void {
+  const stoppingFirst = stoppingBefore(before);
   for (const placed of removedFrom(before, after)) {
     const { primitive } = placed;
     const operations = operationModels(before, placed, state.agents[primitive.agent] ?? null);
     const stopTimeoutMs = operations.find(({ name }) => name === 'stop')?.timeoutMs ?? null;
     const isOfIt = ({ resource }: { readonly resource: string }): boolean => resource.split(':', 1)[0] === primitive.id;
-    const withTimeout = (start: StartRecord): StartRecord => (isOfIt(start) ? { ...start, stopTimeoutMs } : start);
-    state.starts = state.starts.map(withTimeout);
-    state.leftRunning = state.leftRunning.map(withTimeout);
+    const asRemoved = (start: StartRecord): StartRecord =>
+      isOfIt(start) ? { ...start, stopTimeoutMs, stopsAfter: stoppingFirst(primitive.id) } : start;
+    state.starts = state.starts.map(asRemoved);
+    state.leftRunning = state.leftRunning.map(asRemoved);
     state.history = state.history.filter((entry) => !isOfIt(entry) || state.starts.some(isAt(entry)));
     state.failCounts = state.failCounts.filter((count) => !isOfIt(count));
     state.failures = state.failures.filter((failure) => !isOfIt(failure));

@@ -172,6 +172,10 @@ export type StartRecord = Pick<
 > & {
   /** How long its stop may take, once the configuration does not say so any more; null while it does. */
   readonly stopTimeoutMs: number | null;
+  /** What its agent was told of its clone: some know by that alone that there are roles. */
+  readonly clone?: NonNullable<DispatchedOperation['clone']>;
+  /** The primitives that stop before it, once the configuration does not say so any more. */
+  readonly stopsAfter?: readonly string[];
 };
 
 export type FencingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';

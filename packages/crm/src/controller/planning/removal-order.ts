@@ -1,0 +1,46 @@
+/**
+ * What waits while resources are stopped that the configuration has no more. Their groups and constraints are gone with them, so a plan has them all stop at
+ * once: a disk below a file system that is in use would fail to, and its node be isolated for that.
+ *
+ * Only what is under way or can begin is waited for, so each wait ends with an operation.
+ */
+import type { GraphAction } from '@nyx/scheduler';
+import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
+import { startOf } from '../replica/starts.ts';
+import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+
+const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
+
+/**
+ * Those of `ready` that need not wait. What is gone stops after what stopped before it by its last configuration. What is new is looked for once all
+ * that is gone and has its agent has stopped on that node: it may be the same under another name, and would be found running just before its end.
+ */
+export function inOrderOfRemoval(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  ready: readonly GraphAction[],
+): readonly GraphAction[] {
+  const removed = state.starts.filter(({ resource }) => !primitiveOf(configuration, resource));
+  if (removed.length === 0) return ready;
+  const underWay = state.operations.filter(({ node }) => {
+    const record = findNode(state, node);
+    return record !== undefined && counts(record);
+  });
+  const ending = [
+    ...underWay.filter(isEnding),
+    ...ready.filter(isEnding).map(({ recordedAs, node }) => ({ resource: recordedAs ?? '', node })),
+  ];
+  const endingIds = new Set(ending.map(({ resource }) => withoutNumber(resource)));
+  const going = removed.filter((start) =>
+    ending.some(({ resource, node }) => resource === start.resource && node === start.node),
+  );
+  return ready.filter((action) => {
+    const { kind, recordedAs: resource, node } = action;
+    if (resource === null || node === null) return true;
+    const agent = primitiveOf(configuration, resource)?.primitive.agent;
+    const start = startOf(state, resource, node);
+    if (agent === undefined) return !isEnding(action) || !start?.stopsAfter?.some((id) => endingIds.has(id));
+    const isNew = kind === 'probe' && start === undefined;
+    return !isNew || !going.some((each) => each.node === node && each.agent === agent);
+  });
+}
