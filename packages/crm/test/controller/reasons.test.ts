@@ -1,7 +1,8 @@
 /** What `why` says of a cluster with a configuration of its own: who asked for what is so, and constraints by the numbers that people know. */
 import { assert } from '@nyx/foundation';
-import { type ClusterModel, whatIf, why, whyNot } from '@nyx/scheduler';
+import { type ClusterModel, placementWords, schedule, whatIf, why, whyNot } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
+import { placedPrimitives } from '../../src/configuration/index.ts';
 import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { clusterModel, type ModelInput } from '../../src/controller/planning/cluster-model.ts';
 import { heldAfter, isHoldingCommand } from '../../src/controller/replica/holds.ts';
@@ -110,5 +111,53 @@ describe('a constraint', () => {
     expect(whyNot(model, 'cache', 'alpha').reasons[0]?.sentence).toContain('(constraint 2)');
     const { differences } = whatIf(model, ['remove constraint 2', 'remove constraint 3']);
     expect(differences.map(({ resource }) => resource).toSorted()).toEqual(['cache', 'site']);
+  });
+});
+
+describe('what runs and is not as it should be', () => {
+  /** `running`: resources and their nodes. All others were looked for and not found. */
+  function modelOf(more: string, running: Readonly<Record<string, readonly string[]>>): ClusterModel {
+    const reading = rememberingEnvironment().readDocument(document(more), 'test');
+    assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+    const { configuration } = reading;
+    const state = settledState();
+    state.history = placedPrimitives(configuration).flatMap(({ primitive: { id } }) =>
+      ['alpha', 'beta'].map((node) => {
+        const exitCode = running[id]?.includes(node) ? 0 : 7;
+        const probe = { id, operation: 'monitor', intervalMs: 0, callId: 1, exitCode, expectedExitCode: 7 };
+        return { node, resource: id, operations: [{ ...probe, status: 'done' as const }] };
+      }),
+    );
+    return clusterModel({ state, configuration, ...NOW });
+  }
+  const AGENT = 'agent: "ocf:pacemaker:Stateful"';
+  const BOTH = ['alpha', 'beta'];
+
+  it('is promoted nowhere for the want of its ticket, not of a score', () => {
+    const model = modelOf(
+      `  data: { promotable: {}, primitive: { ${AGENT} } }
+constraints:
+  - { locate: promoted data, prefer: alpha }
+  - { ticket: berlin, allows: promoted data, on-loss: demote }
+`,
+      { data: BOTH },
+    );
+    expect(placementWords(model, schedule(model), 'data')).toMatch(/^it is promoted nowhere: .*ticket berlin/);
+  });
+
+  it('is on two nodes until a person chooses, and stopped on none', () => {
+    const { sentence, reasons, advice } = why(
+      modelOf(`  one: { ${AGENT}, multiple-active: block }\n`, { one: BOTH }),
+      'one',
+    );
+    expect(sentence).toBe('one runs on alpha and beta, and is left alone');
+    expect(reasons[0]?.sentence).toContain('multiple-active is block');
+    expect(advice?.command).toBe('cleanup one');
+  });
+
+  it('lacks a member of its cloned group for a reason', () => {
+    const group = `{ first: { ${AGENT} }, second: { ${AGENT}, target-role: Stopped } }`;
+    const { reasons } = why(modelOf(`  pair: { clone: {}, group: ${group} }\n`, { first: BOTH }), 'pair');
+    expect(reasons[0]?.sentence).toContain('target-role');
   });
 });

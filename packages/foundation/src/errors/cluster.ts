@@ -216,7 +216,8 @@ export const CLUSTER_ERRORS = {
     remedy: 'Make room on that disk, or repair it.',
   },
   NYX_CLUSTER_MULTIPLY_ACTIVE: {
-    meaning: 'A resource was found running on more than one node; it is stopped everywhere and started once.',
+    meaning:
+      'A resource was found running on more than one node. What follows, its setting multiple-active says: by default it is stopped everywhere and started once.',
     remedy: 'Find out what started it outside of the cluster, such as a unit that is enabled at boot.',
   },
   NYX_CLUSTER_ALERT_UNDELIVERED: {

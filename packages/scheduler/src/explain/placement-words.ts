@@ -2,14 +2,15 @@
  * Says in one sentence why a plan has a resource where it has it. A status shows it for every resource at once, so it goes by the
  * parts of the scores alone; `why.ts` searches for what decides, which takes many plans.
  */
+import { listed } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { formatScore } from '../model/score.ts';
 import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import type { PresentFailure } from '../status/resource-activity.ts';
-import { told } from './diagnosis/cause.ts';
-import { blockedWithoutFailure } from './diagnosis/idle.ts';
-import { whyNowhere } from './diagnosis/places.ts';
+import { type Cause, told } from './diagnosis/cause.ts';
+import { whyIdle } from './diagnosis/idle.ts';
+import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { Survey } from './diagnosis/survey.ts';
 import { contributionWords, resultWords } from './words.ts';
 
@@ -18,7 +19,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return `it is blocked: ${blockedWords(model, plan, assignment)}`;
+  if (blocked) return withCauses('it is left as it is', whyIdle(new Survey(model, plan), assignment));
   if (!managed) return 'it is not managed: it is watched, and neither started nor stopped';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
@@ -29,11 +30,6 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   return parts.length === 0
     ? `${nextNode} can run it and no other node is preferred`
     : `${nextNode} is preferred: ${parts.join(', ')}`;
-}
-
-function blockedWords(model: ClusterModel, plan: Schedule, assignment: ResourceAssignment): string {
-  const cause = blockedWithoutFailure(new Survey(model, plan), assignment);
-  return cause?.say(cause.nodes) ?? 'an operation failed that nothing can make good but a cleanup or a fencing';
 }
 
 const NO_QUORUM = 'it is not started, because the nodes that are here have no quorum';
@@ -54,14 +50,19 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   const telling = instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
   if (telling) return placementWords(model, plan, telling.resource);
   if (placed.every((each) => awaitsQuorum(model, plan, each))) return NO_QUORUM;
-  const nodesOf = (all: readonly ResourceAssignment[]): string => all.map(({ nextNode }) => nextNode).join(' and ');
+  const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
   const clone = model.resources.find(({ id }) => id === first.top);
   if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true') return `it belongs on ${nodesOf(placed)}`;
   const promoted = placed.filter(({ nextRole }) => nextRole === 'Promoted');
   if (promoted.length > 0) return `it belongs on ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
   if (clone.meta['target-role'] === 'Unpromoted')
     return `it belongs on ${nodesOf(placed)}, and is to be promoted nowhere`;
-  return `it is promoted nowhere: neither does its agent call any node fit for that, nor does a constraint prefer one`;
+  return withCauses('it is promoted nowhere', whyPromotedNowhere(new Survey(model, plan), primitive));
+}
+
+function withCauses(fate: string, causes: readonly Cause[]): string {
+  const reasons = told(causes).map(({ sentence }) => sentence);
+  return reasons.length === 0 ? fate : `${fate}: ${reasons.join('; ')}`;
 }
 
 /** A failure that nothing has made good: `monitor failed on alpha: not running`. */

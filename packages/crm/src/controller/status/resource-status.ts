@@ -5,6 +5,7 @@
  * Only what a member tells that can be asked now is shown as so. What a disk says, and what was last heard of a node whose manager is away, is
  * `unknown`, with where it was last seen.
  */
+import { listed } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import {
   type CloneConfiguration,
@@ -156,11 +157,11 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   const { id, activity, awaited: awaits } = subject;
   const unheard = unheardOf(input, subject);
   if (!isCurrent) {
-    const seen = unheard.length === 0 ? 'nowhere' : `on ${unheard.join(' and ')}`;
+    const seen = unheard.length === 0 ? 'nowhere' : `on ${listed(unheard)}`;
     return `this node does not know at present; when it last took part it ran ${seen}`;
   }
   if (unheard.length > 0 && awaits === null) {
-    return `it was last seen on ${unheard.join(' and ')}, where nobody can be asked at present`;
+    return `it was last seen on ${listed(unheard)}, where nobody can be asked at present`;
   }
   if (subject.maintenance) return maintenanceWords(subject.maintenance, activity);
   if (subject.stop && awaits === null && activity?.activeOn.length === 0) {
@@ -173,8 +174,8 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
 
 function maintenanceWords(hold: Readonly<Hold>, activity: PrimitiveActivity | undefined): string {
   const { activeOn = [], promotedOn = [] } = activity ?? {};
-  const promoted = promotedOn.length === 0 ? '' : `, promoted on ${promotedOn.join(' and ')}`;
-  const seen = activeOn.length === 0 ? 'it did not run' : `it ran on ${activeOn.join(' and ')}${promoted}`;
+  const promoted = promotedOn.length === 0 ? '' : `, promoted on ${listed(promotedOn)}`;
+  const seen = activeOn.length === 0 ? 'it did not run' : `it ran on ${listed(activeOn)}${promoted}`;
   return `in maintenance by ${askerWords(hold)}. Nobody watches it; when that began ${seen}`;
 }
 

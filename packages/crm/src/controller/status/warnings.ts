@@ -1,4 +1,5 @@
 /** What people should settle, each with the command that settles it. */
+import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { devicesFor, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
@@ -214,12 +215,7 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
   return resources.flatMap(({ id, activeOn, instances }) =>
     activeOn.length < 2 || instances !== null
       ? []
-      : [
-          warning(
-            'NYX_CLUSTER_MULTIPLY_ACTIVE',
-            `${id} runs on ${activeOn.join(' and ')} at once; it is stopped everywhere and started once`,
-          ),
-        ],
+      : [warning('NYX_CLUSTER_MULTIPLY_ACTIVE', `${id} runs on ${listed(activeOn)} at once`)],
   );
 }
 

@@ -3,6 +3,7 @@
  */
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
+import { stripInstance } from '../../state/names.ts';
 import { anyWeighed, type Cause, together } from './cause.ts';
 import { betterPlace, whyChanged, whyStays } from './changes.ts';
 import { fateWords } from './fate.ts';
@@ -50,9 +51,13 @@ export function diagnose(survey: Survey, resource: string): Diagnosis {
   return placed(survey, resource, members, fate);
 }
 
-/** What of the resource runs nowhere: of a group the first such member, of a clone all or nothing; `null` where it runs. */
+/** What of the resource runs nowhere: of a group the first such member, of a clone what has no instance; `null` where it runs. */
 function absentOf(survey: Survey, resource: string, members: readonly ResourceAssignment[]): string | null {
-  if (survey.cloneOf(resource)) return plannedNodes(survey, resource).length > 0 ? null : resource;
+  if (survey.cloneOf(resource)) {
+    if (plannedNodes(survey, resource).length === 0) return resource;
+    const bases = members.map((member) => stripInstance(member.resource));
+    return bases.find((base) => plannedNodes(survey, base).length === 0) ?? null;
+  }
   return members.find(({ nextNode, nextRole }) => nextNode === null || nextRole === 'Stopped')?.resource ?? null;
 }
 

@@ -20,6 +20,8 @@ const placesNow = (members: readonly ResourceAssignment[]): Places => ({
 });
 
 function placesNext(members: readonly ResourceAssignment[]): Places {
+  // A plan has one node for each, also for what it leaves on several.
+  if (members.every(({ managed }) => !managed)) return placesNow(members);
   const active = members.filter(({ nextRole }) => nextRole !== 'Stopped');
   return {
     on: sorted(active.flatMap(({ nextNode }) => nextNode ?? [])),

@@ -1,4 +1,5 @@
 /** Why nothing is done about a resource, whatever happens to it: it is not managed, it is blocked, its failure is ignored. */
+import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { resourceActivity } from '../../status/resource-activity.ts';
@@ -88,36 +89,37 @@ export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Ca
   const found = [...kept, ...unmanaged(survey, resource)];
   if (found.length > 0) return found;
   if (!blocked) return [withoutFencing()];
-  const cause = blockedWithoutFailure(survey, member);
-  if (cause) return [cause];
-  return failuresOf(survey, member).map((failure) => {
+  const twice = blockedTwice(survey, member);
+  if (twice) return [twice];
+  const [need] = model.constraints.tickets.filter((each) => survey.isMeant(each.resource, resource));
+  const failures = failuresOf(survey, member);
+  if (need && failures.length === 0) return [ticketNotHeld(survey, need.ticket, stripInstance(resource))];
+  return failures.map((failure) => {
     const setting = onFail(survey, failure);
     const why = setting === '' ? 'without fencing nobody can make sure that it has stopped' : setting;
     return plainCause(`${why}, so that a person must look at it first`, { behind: [failureCause(failure)] });
   });
 }
 
-/** Why a resource is blocked that has not failed; `null` where it has. */
-export function blockedWithoutFailure(survey: Survey, member: ResourceAssignment): Cause | null {
-  if (failuresOf(survey, member).length > 0) return null;
-  const { resource } = member;
-  const need = survey.model.constraints.tickets.find((each) => survey.isMeant(each.resource, resource));
-  return foundTwice(survey, member) ?? (need ? ticketNotHeld(survey, need.ticket, stripInstance(resource)) : null);
-}
-
-/** What `multiple-active` has blocked: the resource itself, or another member of its group. */
-function foundTwice(survey: Survey, member: ResourceAssignment): Cause | null {
-  const group = survey.lineage(member.resource).find(({ kind }) => kind === 'group');
-  const found = [member, ...(group ? survey.members(group.id) : [])].find(
-    (each) => each.blocked && each.currentNodes.length > 1 && failuresOf(survey, each).length === 0,
+/** That the primitive, or another member of its group, runs on several nodes and a person is to choose. */
+function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null {
+  const [, parent] = survey.lineage(member.resource);
+  const company = parent?.kind === 'group' ? survey.members(parent.id) : [];
+  const twice = [member, ...company].find(
+    ({ resource, currentNodes }) =>
+      currentNodes.length > 1 && survey.setting(resource, 'multiple-active')?.value === 'block',
   );
-  if (!found) return null;
-  const name = stripInstance(found.resource);
-  return plainCause(`${name} was found running on ${found.currentNodes.join(' and ')}, and multiple-active is block`, {
-    remedy: remedy({
-      words: `stop ${name} by hand where it should not run, then have it looked at anew with a cleanup`,
-    }),
-  });
+  if (!twice) return null;
+  const base = stripInstance(twice.resource);
+  return plainCause(
+    `${base} was found running on ${listed(twice.currentNodes.toSorted())}, and multiple-active is block`,
+    {
+      remedy: remedy({
+        words: `stop ${base} by hand on all nodes but one, then have it looked at anew`,
+        command: `cleanup ${base}`,
+      }),
+    },
+  );
 }
 
 const withoutFencing = (): Cause =>
