@@ -4,8 +4,8 @@
  */
 
 import type { CommandAnswer, Wait } from '@nyx/api/client';
-import type { CommandOutcome } from '@nyx/crm/contract';
-import { printable } from '@nyx/foundation';
+import type { CommandOutcome, ResourceStatus } from '@nyx/crm/contract';
+import { listed, printable } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { durationOption } from './duration-option.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
@@ -65,7 +65,7 @@ const NOWHERE = /^it (runs|is promoted) nowhere: /;
 
 export function tellMoves(context: CommandContext, outcome: Outcome): void {
   const { terminal } = context;
-  const { bad, dim } = terminal.styles;
+  const { bad, dim, warn } = terminal.styles;
   const plain: Style = (same) => same;
   const width = widest([...toldIn(outcome)]);
   const tell = (resource: string, text: string, style: Style): void => {
@@ -88,6 +88,10 @@ export function tellMoves(context: CommandContext, outcome: Outcome): void {
   }
   for (const { resource, on } of outcome.restarted) tell(resource, `restarted on ${on}`, plain);
   for (const [resource, why] of reasons) tell(resource, why, bad);
+  for (const { resource, message } of outcome.incidents ?? []) {
+    if (newlyBlocked(outcome).some((each) => each.resource === resource)) continue;
+    for (const line of hangingText('Meanwhile: ', printable(message), terminal.columns)) terminal.print(warn(line));
+  }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
   if (others.length > 0) terminal.print(dim(`Blocked as before: ${others.join(', ')}`));
 }
@@ -134,11 +138,18 @@ async function stateLines(context: CommandContext, about: string, outcome: Outco
   const told = toldIn(outcome);
   const named = (await resourcesNamed(context, about)).filter(({ id }) => !told.has(id));
   const width = widest(named.map(({ id }) => id));
-  return named.flatMap((resource) => {
-    const isWell = resource.state === 'started';
-    const words = isWell ? `runs ${placeWords(resource)}` : `${resource.state}: ${printable(resource.why)}`;
-    return hangingText(`  ${resource.id.padEnd(width)}  `, words, context.terminal.columns);
-  });
+  return named.flatMap((resource) =>
+    hangingText(`  ${resource.id.padEnd(width)}  `, stateWords(resource), context.terminal.columns),
+  );
+}
+
+/** It may run, and the cluster does not stop it, whoever asks. */
+const isBeyondReach = ({ managed, activeOn }: ResourceStatus): boolean => !managed && activeOn.length > 0;
+
+function stateWords(resource: ResourceStatus): string {
+  if (resource.state !== 'started') return `${resource.state}: ${printable(resource.why)}`;
+  if (isBeyondReach(resource)) return `runs on ${listed(resource.activeOn)}; ${printable(resource.why)}`;
+  return `runs ${placeWords(resource)}`;
 }
 
 /** A command that is to have `about` run answers for all of it, also for what was blocked before. */
@@ -171,7 +182,12 @@ export async function carryOutChange(
   const { about, stopsOnPurpose = false } = change;
   const outcome =
     about === undefined || stopsOnPurpose ? answer.outcome : await withOwnBlocked(context, about, answer.outcome);
-  const code = exitCodeOfOutcome(outcome, stopsOnPurpose);
+  const runsOn =
+    about !== undefined &&
+    stopsOnPurpose &&
+    outcome?.settled &&
+    (await resourcesNamed(context, about)).some(isBeyondReach);
+  const code = runsOn ? EXIT.failed : exitCodeOfOutcome(outcome, stopsOnPurpose);
   const next = code === EXIT.done ? change.next : 'status';
   if (options.has('json')) context.terminal.print(JSON.stringify(answer, null, 2));
   else {

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
-import { recoveries } from '@nyx/api/testing';
+import { recoveries, statuses } from '@nyx/api/testing';
 import type { ClusterCommand } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { readKeyFile } from '@nyx/membership/key-file';
@@ -27,6 +27,13 @@ const MOVES = ['res_filesystem', 'res_ip', 'res_nginx'].map((resource) => ({
   isRemoved: false,
 }));
 const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
+
+/** The resource runs on, and is not managed. */
+function leaveAlone(id: string): void {
+  const { resources } = statuses.healthyStatus();
+  const left = { managed: false, why: 'it is left as it is' };
+  bed.service.show({ resources: resources.map((each) => (each.id === id ? { ...each, ...left } : each)) });
+}
 
 describe('a change', () => {
   it.each<[string[], ClusterCommand]>([
@@ -130,6 +137,19 @@ describe('a change', () => {
     expect(await bed.ask('start', 'res_ip')).toMatchObject({ code: 1, stdout: expect.stringContaining(blocked.why) });
     expect(await bed.ask('start', 'res_filesystem')).toMatchObject({ code: 0 });
     expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 0 });
+  });
+
+  it('fails where what it was to stop runs on, because the cluster leaves it alone', async () => {
+    leaveAlone('res_ip');
+    const stdout = expect.stringContaining('res_ip  runs on nyx-primary; it is left as it is');
+    expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 1, stdout });
+  });
+
+  it('says what has failed on the way, also where all is well in the end', async () => {
+    const message = 'res_ip failed on nyx-secondary: migrate_from exit code 1';
+    bed.service.outcome = { ...NOTHING, moved: MOVES, incidents: [{ resource: 'res_ip', message }] };
+    const stdout = expect.stringContaining(`Meanwhile: ${message}`);
+    expect(await bed.ask('move', 'res_ip')).toMatchObject({ code: 0, stdout });
   });
 
   it('names what it has stopped for good, promoted and restarted', async () => {
@@ -238,7 +258,12 @@ describe('leave', () => {
     bed.service.outcome = { ...NOTHING, moved: MOVES };
     const { code, stdout } = await bed.ask('leave');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/res_ip +nyx-primary → nyx-secondary\n.*This node has left; its service has ended\.\n$/s);
+    expect(stdout).toMatch(/res_ip +nyx-primary → nyx-secondary\n.*This node has left, and nyxd has ended\.\n$/s);
+  });
+
+  it('names what runs on behind it', async () => {
+    leaveAlone('res_ip');
+    expect((await bed.ask('leave')).stdout).toContain('Not stopped, because not managed: res_ip.');
   });
 
   it('does not say that what others are about to start runs nowhere', async () => {

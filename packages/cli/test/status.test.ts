@@ -52,6 +52,14 @@ describe('the status screen', () => {
     expect(statusScreen(status, { columns: 200, styles: plainStyles }).join()).toContain('exit code 5 (not installed)');
   });
 
+  it.each(['exit code 5', 'exit code 5, no such file'])('says an exit code once: %s', (reason) => {
+    const status = statuses.failedResourceStatus();
+    status.failures = status.failures.slice(0, 1).map((failure) => ({ ...failure, exitCode: 5, reason }));
+    const screen = statusScreen(status, { columns: 200, styles: plainStyles }).join();
+    expect(screen.match(/exit code 5/g)).toHaveLength(1);
+    expect(screen.includes('no such file')).toBe(reason.includes('no such file'));
+  });
+
   it('says once why this node waits', () => {
     const status = statuses.healthyStatus();
     const reason = 'a peer may know more';

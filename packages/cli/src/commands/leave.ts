@@ -1,6 +1,7 @@
 /** `leave`: this node takes leave in order. The service unit calls it to stop. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
+import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError, listed, NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, STOP_SERVICES, TIMEOUT_DEFAULT_MS, tellMoves, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
@@ -17,8 +18,6 @@ async function askToLeave(
   stopServices: boolean,
   wait: Wait | null,
 ): Promise<CommandAnswer | null> {
-  // Before the request that waits, so that a manager that was never there is told from one that has gone.
-  await context.api().status();
   const progress = wait === null ? null : await showProgress(context);
   try {
     return await context.api().leave(stopServices, wait);
@@ -54,13 +53,22 @@ function tellHandover(context: CommandContext, outcome: NonNullable<CommandAnswe
   context.terminal.print('Whether another node has taken over, that one says: nyxctl status');
 }
 
+/** What the cluster may not stop stays behind. */
+function tellLeftAlone({ terminal }: CommandContext, { resources, seenBy }: StatusView): void {
+  const left = resources.filter(
+    ({ managed, state, activeOn, node }) =>
+      (!managed && activeOn.includes(seenBy)) || (state === 'maintenance' && node === seenBy),
+  );
+  if (left.length > 0) terminal.print(`Not stopped, because not managed: ${listed(left.map(({ id }) => id))}.`);
+}
+
 export const leave: Command = {
   summary: 'Move everything off this node and leave the cluster',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },
   details: [
-    'Resources stop here and start on other nodes where they may; then the service on this node ends. Its peers know ' +
+    'Resources stop here and start on other nodes where they may; then nyxd ends on this node. Its peers know ' +
       'that it left and do not fence it. It is back with the next boot, or `systemctl start nyxd`.',
     'Where no other node could run a service, the command is refused unless --yes is given. `systemctl stop nyxd` leaves ' +
       'in any case, and tells everybody who is logged in.',
@@ -71,6 +79,8 @@ export const leave: Command = {
     const { terminal } = context;
     const wait = waitOf(options);
     const deadlineMs = performance.now() + durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
+    // Before the request that waits, so that a manager that was never there is told from one that has gone.
+    const before = await context.api().status();
     const answer = await askToLeave(context, options.has('yes'), wait);
     if (wait !== null) await waitForEnd(context, deadlineMs);
     if (options.has('json')) {
@@ -78,7 +88,8 @@ export const leave: Command = {
       return EXIT.done;
     }
     if (answer?.outcome) tellHandover(context, answer.outcome);
-    terminal.print(wait === null ? 'This node is leaving.' : 'This node has left; its service has ended.');
+    terminal.print(wait === null ? 'This node is leaving.' : 'This node has left, and nyxd has ended.');
+    tellLeftAlone(context, before);
     return EXIT.done;
   },
 };

@@ -1,7 +1,7 @@
 /** The resources of the status screen, as a tree: groups with their members, in the order of the configuration. */
 
 import type { ResourceState, ResourceStatus, StatusView } from '@nyx/crm/contract';
-import { printable } from '@nyx/foundation';
+import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';
 import { hangingText, widest } from './text.ts';
@@ -30,7 +30,7 @@ function commonPlace(members: readonly ResourceStatus[]): string | null {
 }
 
 function stateWords(resource: ResourceStatus, isPlaceTold: boolean): string {
-  if (isActiveTwice(resource)) return `active on ${resource.activeOn.join(' and ')}`;
+  if (isActiveTwice(resource)) return `active on ${listed(resource.activeOn)}`;
   const place = placeWords(resource);
   // Where instances are that nobody watches is told as what was so when that began.
   const isUnwatched = resource.state === 'maintenance' && resource.instances !== null;

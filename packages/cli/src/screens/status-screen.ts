@@ -36,20 +36,22 @@ const MINUTE_MS = 60_000;
 const logTime = (at: string): string =>
   `${new Date(Date.parse(at) - MINUTE_MS).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 
-/** The exit code and its meaning, as far as the reason does not say them. 0 and 1 mean nothing in particular. */
-function exitWords(exitCode: number, reason: string): string {
+/** The exit code with its meaning, and the reason: each said once. 0 and 1 mean nothing in particular. */
+function failureWords(exitCode: number | null, reason: string): { readonly exit: string; readonly rest: string } {
+  if (exitCode === null) return { exit: '', rest: reason };
   const [code, meaning] = [`exit code ${exitCode}`, describeOcfExit(exitCode)];
-  if (exitCode > 1 && !meaning.includes(code) && !reason.includes(meaning)) return `, ${code} (${meaning})`;
-  return reason.startsWith(code) ? '' : `, ${code}`;
+  if (exitCode > 1 && !meaning.includes(code) && !reason.includes(meaning))
+    return { exit: `, ${code} (${meaning})`, rest: reason.replace(new RegExp(`^${code}(?:, |$)`), '') };
+  return { exit: reason.startsWith(code) ? '' : `, ${code}`, rest: reason };
 }
 
 function failureLines(failures: readonly FailureStatus[], now: string, { columns, styles }: ScreenOptions): string[] {
   if (failures.length === 0) return [];
   const lines = failures.flatMap(({ resource, node, operation, exitCode, reason, at }) => {
-    const code = exitCode === null ? '' : exitWords(exitCode, reason);
+    const { exit, rest } = failureWords(exitCode, reason);
     return [
-      `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${code}`,
-      ...hangingText('      ', printable(reason), columns).map(styles.dim),
+      `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${exit}`,
+      ...(rest === '' ? [] : hangingText('      ', printable(rest), columns).map(styles.dim)),
     ];
   });
   const [first] = failures;

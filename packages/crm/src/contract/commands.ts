@@ -214,6 +214,11 @@ export const CommandOutcome = Type.Object(
       }),
       { description: 'Resources that should run and do not.' },
     ),
+    incidents: Type.Optional(
+      Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
+        description: 'Where resources failed meanwhile, or were found running or promoted twice: the latest of each.',
+      }),
+    ),
   },
   { $id: 'CommandOutcome', additionalProperties: false },
 );

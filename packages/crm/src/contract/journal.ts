@@ -70,7 +70,7 @@ export const JournalEntry = Type.Object(
  * `node-lost` has `silentMs` (from the last answer to the new membership); `fencing-started`,
  * `fencing-succeeded` and `fencing-failed` have `agent`, `device`, `action`, `attempt` and, when over,
  * `durationMs` (delay included) and `delayMs`; operations have `operation`, `intervalMs`, `exitCode`,
- * `expectedExitCode` and `durationMs`; `failover` has `from` and `to`; `settled` has `version`; `service-back` has `from`, `to` and
+ * `expectedExitCode` and `durationMs`, a probe that finds something twice `alsoOn`; `failover` has `from` and `to`; `settled` has `version`; `service-back` has `from`, `to` and
  * `awayMs` (from the last proof of the service to the next, null where nobody knows).
  */
 export type JournalEntry = Static<typeof JournalEntry>;

@@ -2,7 +2,8 @@
  * What has come of a command: what runs elsewhere than before it, what was restarted, and what does not run. One answer for all commands,
  * from where things were before anything of the command was carried out.
  */
-import { placedPrimitives, primitiveOf } from '../configuration/index.ts';
+import { listed } from '@nyx/foundation';
+import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import type { Whereabout, Whereabouts } from './replica/context.ts';
 import { removedFrom } from './replica/starts.ts';
@@ -32,6 +33,7 @@ export function outcomeSince(
         : [{ resource: id, from: inWords(from), to: inWords(to), isPromotion: false, isRemoved: true }];
     }),
   ];
+  const incidents = incidentsSince(seq, state);
   return {
     moved,
     restarted: restartedSince(seq, before, state, now).filter(
@@ -41,7 +43,18 @@ export function outcomeSince(
       const { idle = null, isBlocked = false } = before.of.get(resource) ?? {};
       return { resource, why, wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle };
     }),
+    ...(incidents.length === 0 ? {} : { incidents }),
   };
+}
+
+/** What has failed, or was found twice: the end may look well all the same. Of each resource the latest. */
+function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<CommandOutcome['incidents']> {
+  const latest = new Map<string, string>();
+  for (const { seq: own, kind, resource, message, data } of journal) {
+    if (own > seq && resource !== null && (kind === 'failure' || 'alsoOn' in data))
+      latest.set(withoutNumber(resource), message);
+  }
+  return [...latest].map(([resource, message]) => ({ resource, message }));
 }
 
 /**
@@ -78,5 +91,4 @@ function restartedSince(
   });
 }
 
-const inWords = (nodes: readonly string[]): string | null =>
-  nodes.length === 0 ? null : nodes.toSorted().join(' and ');
+const inWords = (nodes: readonly string[]): string | null => (nodes.length === 0 ? null : listed(nodes.toSorted()));

@@ -74,7 +74,7 @@ export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
 
 /** How a manager came to its end. */
 export interface ManagerEnd {
-  /** `left`: everything had moved away and the ring was asked to leave. `restart`: it must begin anew. */
+  /** `left`: what could be stopped here was, and the ring was asked to leave. `restart`: it must begin anew. */
   readonly kind: 'left' | 'ring-lost' | 'restart' | 'stopped';
   readonly reason: string;
 }
@@ -274,7 +274,10 @@ class Manager implements RunningManager {
   async #leave(): Promise<void> {
     try {
       await this.#session.leaveCluster();
-      this.#finish({ kind: 'left', reason: 'everything had moved away, and the ring was asked to leave' });
+      this.#finish({
+        kind: 'left',
+        reason: 'all that the cluster may stop here has stopped, and the ring was asked to leave',
+      });
     } catch (error) {
       this.#finish({ kind: 'ring-lost', reason: `the ring could not be asked to leave: ${String(error)}` });
     }

@@ -161,3 +161,49 @@ it('the journal says that what is being probed is looked at, not that it is star
     .map(({ message }) => message);
   expect(told).toEqual([expect.stringMatching(/^start single on node-[12], look at cache$/)]);
 });
+
+describe('what goes wrong on the way', () => {
+  it('is named, though the resource has arrived in the end', () => {
+    const cluster = Scene.started({
+      document: withMore(['guest: { agent: "ocf:heartbeat:Dummy", live-migration: true }']),
+      agent: ({ kind }) => (kind === 'migrateFrom' ? { exitCode: 1, takesEffect: false } : null),
+    });
+    const outcome = outcomeOf(cluster, { type: 'move', resource: 'guest', node: null });
+    expect(outcome.moved).toHaveLength(1);
+    expect(outcome.incidents).toEqual([{ resource: 'guest', message: expect.stringContaining('migrate_from') }]);
+    expect(outcomeOf(cluster, CLEANUP)).toEqual(NOTHING);
+  });
+
+  it('is also that two were found promoted, and which of them stays so is remembered', () => {
+    const cluster = Scene.started({ document: withMore(), isUnjudged: true });
+    for (const { agents } of cluster.cluster.hosts) agents?.promoted.add(DATA);
+    expect(outcomeOf(cluster, CLEANUP).incidents).toEqual([
+      { resource: DATA, message: expect.stringMatching(/it is promoted there, and on node-\d too$/) },
+    ]);
+    const promoted = cluster.cluster.hosts.filter(({ agents }) => agents?.promoted.has(DATA));
+    expect(promoted.map(({ name }) => name)).toEqual([cluster.core('node-2').state.lastPromoted[DATA]]);
+  });
+});
+
+describe('a resource that is left running twice, as multiple-active asks', () => {
+  const twice = (): Scene => {
+    const blocking = 'single: { agent: "ocf:heartbeat:Dummy", multiple-active: block }';
+    const cluster = Scene.started({ document: withMore([blocking]), isUnjudged: true });
+    for (const { agents } of cluster.cluster.hosts) agents?.active.add('single');
+    return cluster;
+  };
+
+  it('is blocked for that reason, and nobody says that it will be stopped', () => {
+    const cluster = twice();
+    const why = 'it is left as it is: single was found running on node-1 and node-2, and multiple-active is block';
+    expect(outcomeOf(cluster, CLEANUP).blocked).toEqual([{ resource: 'single', why, wasBefore: false }]);
+    const { warnings } = cluster.core('node-2').status();
+    expect(warnings.map(({ message }) => message)).toContain('single runs on node-1 and node-2 at once');
+  });
+
+  it('is not laid at the door of the next command', () => {
+    const cluster = twice();
+    outcomeOf(cluster, CLEANUP);
+    expect(outcomeOf(cluster, { type: 'restart', resource: 'web' }).blocked).toMatchObject([{ wasBefore: true }]);
+  });
+});

@@ -70,7 +70,7 @@ export interface Whereabout {
   readonly outOfReach: readonly string[];
   /** Null where it runs, and is promoted if it can be. */
   readonly idle: Idleness | null;
-  /** The last plan could do nothing about it, although it may run. */
+  /** The cluster can do nothing for it, which may be so also while it runs. */
   readonly isBlocked: boolean;
   /** It has failed somewhere, and that is remembered. */
   readonly hasFailed: boolean;

@@ -18,6 +18,14 @@ export const makesRun = (kind: GraphAction['kind']): boolean =>
 export const mayRun = (records: readonly OperationRecord[]): boolean =>
   records.length > 0 && !hasSurelyStopped(records);
 
+/** Whether it was seen to run, and not to stop since. A probe that failed has not seen that. */
+export const isRunning = (records: readonly OperationRecord[]): boolean =>
+  mayRun(records) &&
+  records.some(
+    ({ operation, status, exitCode }) =>
+      operation !== 'stop' && status === 'done' && (exitCode === OCF.ok || exitCode === OCF.promoted),
+  );
+
 /** Whether a resource may be running on a node: by its records there, or because it was started and they were forgotten since. */
 export function mayRunAt(state: ClusterState, resource: string, node: string): boolean {
   const records = recordsOf(state, resource, node);
