@@ -132,6 +132,10 @@ describe('what runs and is not as it should be', () => {
   }
   const AGENT = 'agent: "ocf:pacemaker:Stateful"';
   const BOTH = ['alpha', 'beta'];
+  const sentencesOf = (model: ClusterModel, resource: string): string =>
+    why(model, resource)
+      .reasons.map(({ sentence }) => sentence)
+      .join('; ');
 
   it('is promoted nowhere for the want of its ticket, not of a score', () => {
     const model = modelOf(
@@ -153,6 +157,46 @@ constraints:
     expect(sentence).toBe('one runs on alpha and beta, and is left alone');
     expect(reasons[0]?.sentence).toContain('multiple-active is block');
     expect(advice?.command).toBe('cleanup one');
+  });
+
+  const CLONE = `{ clone: {}, primitive: { ${AGENT} } }`;
+  const STOPPED = `  base: { clone: {}, primitive: { ${AGENT} }, target-role: Stopped }\n`;
+
+  it.each([
+    ['a primitive after it', `{ ${AGENT} }`, 'order: [base, top]'],
+    ['a clone after it', CLONE, 'order: [base, top]'],
+    ['a clone with it', CLONE, 'colocate: top, with: base'],
+    ['a promotion after it', `{ promotable: {}, primitive: { ${AGENT} } }`, 'order: [base, promote top]'],
+  ])('is kept down by a clone that is stopped, in the status as in why: %s', (_, top, constraint) => {
+    const model = modelOf(`${STOPPED}  top: ${top}\nconstraints:\n  - { ${constraint} }\n`, {});
+    const chain = /constraint 1.*; target-role of base is Stopped$/;
+    expect(placementWords(model, schedule(model), 'top')).toMatch(chain);
+    expect(sentencesOf(model, 'top')).toMatch(chain);
+  });
+
+  it.each([
+    [
+      'on-fail is stop',
+      { operation: 'monitor', intervalMs: 10_000, exitCode: 1 },
+      ['alpha'],
+      /on-fail of its monitor is stop$/,
+    ],
+    ['its settings are wrong', { operation: 'start', intervalMs: 0, exitCode: 6 }, ['alpha'], /tried on no node$/],
+    [
+      'it is not installed',
+      { operation: 'monitor', intervalMs: 0, exitCode: 5, expectedExitCode: 7 },
+      BOTH,
+      /failed on beta .*exit code 5/,
+    ],
+  ])('runs nowhere after a failure, in the status as in why: %s', (_, how, nodes, words) => {
+    const well = modelOf(`  one: { ${AGENT}, operations: { monitor: { interval: 10s, on-fail: stop } } }\n`, {});
+    const failure = { id: 'failure', callId: 2, status: 'done', expectedExitCode: 0, ...how } as const;
+    const history = well.history.map((entry) =>
+      entry.resource === 'one' && nodes.includes(entry.node) ? { ...entry, operations: [failure] } : entry,
+    );
+    const model = { ...well, history };
+    expect(placementWords(model, schedule(model), 'one')).toMatch(words);
+    expect(sentencesOf(model, 'one')).toMatch(words);
   });
 
   it('lacks a member of its cloned group for a reason', () => {

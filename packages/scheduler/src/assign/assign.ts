@@ -102,7 +102,8 @@ function applyAsDependent(cluster: Cluster, resource: Resource, colocation: Colo
 function limitRole(cluster: Cluster, resource: Resource): void {
   if (resource.nextRole === ROLE.stopped) {
     for (const score of resource.scores.values()) {
-      addToScore(score, -INFINITY, 'target-role', resource.nextRoleReason ?? 'target-role');
+      if (resource.lacksPartnerBy !== null) addToScore(score, -INFINITY, 'colocation', resource.lacksPartnerBy);
+      else addToScore(score, -INFINITY, 'target-role', resource.nextRoleReason ?? 'target-role');
     }
   } else if (
     resource.nextRole > resource.role &&

@@ -120,7 +120,10 @@ function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, 
     if (colocation.primaryRole !== ROLE.unknown) return;
     const instance = findCompatibleInstance(cluster, dependent, clone, ROLE.unknown, false);
     if (instance) applyColocation(cluster, dependent, instance, colocation);
-    else if (colocation.score >= INFINITY) placeResource(cluster, dependent, null, true, true);
+    else if (colocation.score >= INFINITY) {
+      if (dependent.nextRole !== ROLE.stopped) dependent.lacksPartnerBy = colocation.id;
+      placeResource(cluster, dependent, null, true, true);
+    }
     return;
   }
   if (colocation.score >= INFINITY) {

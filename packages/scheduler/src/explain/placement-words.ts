@@ -9,6 +9,7 @@ import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import type { PresentFailure } from '../status/resource-activity.ts';
 import { type Cause, told } from './diagnosis/cause.ts';
+import { whyChanged } from './diagnosis/changes.ts';
 import { whyIdle } from './diagnosis/idle.ts';
 import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { Survey } from './diagnosis/survey.ts';
@@ -23,6 +24,8 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   if (!managed) return 'it is not managed: it is watched, and neither started nor stopped';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
+  const held = heldBackWords(model, plan, [assignment], resource);
+  if (held !== null) return held;
   const chosen = candidates.find(({ node }) => node === nextNode);
   const parts = (chosen?.contributions ?? [])
     .filter(({ score }) => score !== 0)
@@ -30,6 +33,22 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   return parts.length === 0
     ? `${nextNode} can run it and no other node is preferred`
     : `${nextNode} is preferred: ${parts.join(', ')}`;
+}
+
+/** Why what has a node does not start there, or is not promoted, because of what must come before; `null` where nothing is known to hold it. */
+function heldBackWords(
+  model: ClusterModel,
+  plan: Schedule,
+  members: readonly ResourceAssignment[],
+  resource: string,
+): string | null {
+  const entry = plan.summary.find(
+    ({ blocked, verb, resource: id }) =>
+      blocked && (verb === 'Start' || verb === 'Promote') && members.some((each) => each.resource === id),
+  );
+  const causes = entry ? whyChanged(new Survey(model, plan), resource) : [];
+  if (causes.length === 0) return null;
+  return withCauses(entry?.verb === 'Start' ? 'it cannot start' : 'it cannot be promoted', causes);
 }
 
 const NO_QUORUM = 'it is not started, because the nodes that are here have no quorum';
@@ -50,6 +69,8 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   const telling = instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
   if (telling) return placementWords(model, plan, telling.resource);
   if (placed.every((each) => awaitsQuorum(model, plan, each))) return NO_QUORUM;
+  const held = heldBackWords(model, plan, placed, primitive);
+  if (held !== null) return held;
   const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
   const clone = model.resources.find(({ id }) => id === first.top);
   if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true') return `it belongs on ${nodesOf(placed)}`;
@@ -74,7 +95,8 @@ export function failureWords({ node, operation, ignored }: PresentFailure): stri
 function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: ResourceAssignment): string {
   const before = memberBefore(model, resource);
   const predecessor = plan.assignment.resources.find((each) => each.resource === before);
-  if (predecessor?.nextNode === null) return `it runs where ${before} runs, and that runs nowhere`;
+  if (predecessor?.nextNode === null)
+    return `it runs where ${stripInstance(predecessor.resource)} runs, and that runs nowhere`;
   const reasons = told(whyNowhere(new Survey(model, plan), resource)).map(({ sentence }) => sentence);
   return reasons.length === 0 ? 'there is no node for it' : `it runs nowhere: ${reasons.join('; ')}`;
 }

@@ -126,6 +126,7 @@ function blankState() {
     removedProcessed: false,
     role: ROLE.stopped as RoleRank,
     nextRoleReason: null,
+    lacksPartnerBy: null,
     scores: new Map(),
     known: new Set<Resource['runningOn'][number]>(),
     runningOn: [],

@@ -194,6 +194,8 @@ export interface Resource {
   role: RoleRank;
   nextRole: RoleRank;
   nextRoleReason: string | null;
+  /** The colocation for which it is to stop, because no instance of its primary is there to go with. */
+  lacksPartnerBy: string | null;
   scores: NodeScores;
   known: Set<Node>;
   runningOn: Node[];

@@ -42,7 +42,10 @@ export function keptOff(survey: Survey, member: ResourceAssignment, node: string
     // What is against the node for the resource itself says more than what others have made of that.
     const own = against(survey, member, candidate, isOwn);
     if (trouble) return together([trouble, ...(own ?? []).filter((cause) => !followsFrom(cause, trouble.key))]);
-    return together(own ?? against(survey, member, candidate, () => true) ?? despiteScore(survey, member, candidate));
+    if (own) return together(own);
+    const lacking = withoutForerunner(survey, member, node);
+    if (lacking.length > 0) return lacking;
+    return together(against(survey, member, candidate, () => true) ?? disconnected(member, candidate));
   });
 }
 
@@ -69,20 +72,29 @@ function lowering(survey: Survey, member: ResourceAssignment, node: string, part
   return part.source.startsWith('#') ? besideMembers(survey, member, node) : speaksFor(survey, member, part, node);
 }
 
-/** What keeps a resource that is to be nowhere off a node whose score would do. */
-function despiteScore(survey: Survey, member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
-  if (member.nextNode !== null) return [];
-  if (!available) return [plainCause(`the connection to ${node} is to be stopped`)];
-  const clone = survey.cloneOf(member.resource)?.id;
-  if (clone === undefined || survey.setting(clone, 'interleave')?.value !== 'true') return [];
+/** A remote node keeps its score although its connection is to end. */
+function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
+  return member.nextNode === null && !available ? [plainCause(`the connection to ${node} is to be stopped`)] : [];
+}
+
+/** An instance that is interleaved with a clone before it needs an instance of that on its node. No score shows it. */
+function withoutForerunner(survey: Survey, { resource, nextNode }: ResourceAssignment, node: string): readonly Cause[] {
+  if (nextNode !== null || survey.cloneOf(resource)?.meta.interleave !== 'true') return [];
   return survey.model.constraints.orders.flatMap((order) => {
-    if ('sets' in order || order.kind !== 'mandatory' || !survey.isMeant(order.then, member.resource)) return [];
-    const { id, first } = order;
-    if (survey.cloneOf(first) === null || plannedNodes(survey, first).includes(node)) return [];
-    const behind = fewest(survey.members(first).map((each) => whyNotTaken(survey, each, node)));
-    const say = (nodes: readonly string[]): string =>
-      `${clone} starts only after an instance of ${first} on the same node (constraint ${id}, interleave), and there is none on ${listed(nodes)}`;
-    return [{ ...plainCause(`${id} interleaved`, { behind }), nodes: [node], say }];
+    if ('sets' in order || !survey.isMeant(order.then, resource) || !survey.cloneOf(order.first)) return [];
+    const { id, first, firstAction, then, thenAction, kind } = order;
+    const isNeeded =
+      kind === 'mandatory' && [firstAction, thenAction].every((each) => each === 'start' || each === 'promote');
+    const places = plannedNodes(survey, first);
+    if (!isNeeded || places.includes(node)) return [];
+    const after = `${then} runs only where ${first} has started before it (constraint ${id}, with interleave)`;
+    if (places.length === 0)
+      return [
+        plainCause(`${after}, and ${first} runs nowhere`, { behind: whyNowhere(survey, first), isEverywhere: true }),
+      ];
+    const absent = survey.members(first).filter((each) => each.nextNode === null);
+    const behind = fewest(absent.map((each) => whyNotTaken(survey, each, node)));
+    return [plainCause(`${after}, and ${first} does not run on ${node}`, { behind })];
   });
 }
 
@@ -100,8 +112,10 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
       const failures = failuresBehind(survey, member, node);
       return failures.length > 0 ? failures : [asScored(member, node, part)];
     }
-    case 'target-role':
-      return [stoppedOnPurpose(survey, member.resource)];
+    case 'target-role': {
+      const failures = source === 'target-role' ? [] : failuresBehind(survey, member, node);
+      return failures.length > 0 ? failures : [stoppedOnPurpose(survey, member.resource)];
+    }
     case 'colocation':
       return source.startsWith('#') ? besideMembers(survey, member, node) : byColocation(survey, member, node, source);
     case 'clone-limit':

@@ -43,7 +43,7 @@ export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
     });
   }
   const setting = survey.setting(resource, 'target-role');
-  return setting
+  return setting && setting.value.toLowerCase() !== 'started'
     ? plainCause(settingWords(setting), { remedy: otherSetting(setting, 'Started'), isEverywhere: true })
     : plainCause(`${stripInstance(resource)} is to be stopped`, { isEverywhere: true });
 }
