@@ -2,7 +2,8 @@
  * Commands given to this member: refused at once where that is certain, else followed until the agreed order has
  * decided.
  */
-import type { Schedule } from '@nyx/scheduler';
+import { listed } from '@nyx/foundation';
+import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
 import type { Effects } from './effects.ts';
@@ -62,7 +63,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   return olderMemberRefusal(view.summaries, command);
 }
 
-/** Refuses a move that would end the resource, or not bring it to the node that is named. */
+/** Refuses a move that would end the resource, not bring it to the node that is named, or be undone at once. */
 function moveRefusal(
   view: SubmissionView,
   configuration: ClusterConfiguration,
@@ -75,19 +76,48 @@ function moveRefusal(
   // The agreed order tells of that.
   if ('code' in outcome) return null;
   outcome.then(assumed.lastSeq);
-  const plan = view.schedule(clusterModel({ state: assumed, configuration, epochMs, quorate }));
+  const model = clusterModel({ state: assumed, configuration, epochMs, quorate });
+  const plan = view.schedule(model);
   const [placed] = primitivesNamed(configuration, resource);
   const isPromotable = placed?.clone?.promotion != null;
-  const places = plan.assignment.resources
-    .filter((each) => primitiveOf(configuration, each.resource) === placed)
-    .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
+  const placesIn = ({ assignment }: Schedule): readonly string[] =>
+    assignment.resources
+      .filter((each) => primitiveOf(configuration, each.resource) === placed)
+      .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
+  const places = placesIn(plan);
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  if (to === null) {
-    const message = `${resource} cannot move: it would ${isPromotable ? 'be promoted' : 'run'} nowhere`;
-    return places.length > 0 ? null : { code, message, remedy: `See why with: nyxctl why ${resource}` };
-  }
-  const remedy = `See why with: nyxctl why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`;
-  return places.includes(to) ? null : { code, message: `${resource} cannot move to ${to}`, remedy };
+  const remedy = `See why with: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  if (to === null && places.length === 0)
+    return {
+      code,
+      message: `${resource} cannot move: it would ${isPromotable ? 'be promoted' : 'run'} nowhere`,
+      remedy,
+    };
+  if (to !== null && !places.includes(to)) return { code, message: `${resource} cannot move to ${to}`, remedy };
+  const later = planAfterMove(view, configuration, model, plan);
+  const [elsewhere] = later === null ? [] : placesIn(later).filter((node) => !places.includes(node));
+  if (elsewhere === undefined) return null;
+  return {
+    code,
+    message: `${resource} would not stay on ${listed(places)}: ${elsewhere} counts for more than its stickiness, so it would move there at once`,
+    remedy: `Raise its stickiness, or change what prefers ${elsewhere}. What counts: nyxctl why ${resource} --scores`,
+  };
+}
+
+/**
+ * The plan that follows when a move has ended; `null` where nobody can tell, because other work is under way, or because a promotion moves: agents give other
+ * scores after that.
+ */
+function planAfterMove(
+  view: SubmissionView,
+  configuration: ClusterConfiguration,
+  model: ClusterModel,
+  plan: Schedule,
+): Schedule | null {
+  const { state, epochMs, quorate } = view;
+  if (!state.settled || plan.graph.actions.some(({ kind }) => kind === 'promote')) return null;
+  const { constraints } = clusterModel({ state, configuration, epochMs, quorate });
+  return view.schedule({ ...applyPlan(model, plan).model, constraints });
 }
 
 /** A node that leaves takes its vote with it, which one in standby does not. */

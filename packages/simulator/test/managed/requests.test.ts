@@ -72,6 +72,15 @@ describe('commands', () => {
     expect(cluster.log.slice(before)).toEqual([]);
   });
 
+  it.each([null, 'node-2'])('so is a move to %s that a preference would undo at once, and no other', (node) => {
+    const moveWith = (stickiness: number) => {
+      const more = `constraints:\n  - { locate: service, prefer: node-1 }\ndefaults: { stickiness: ${stickiness} }\n`;
+      return Scene.started({ document: document(more) }).ask('node-1', { type: 'move', resource: 'service', node });
+    };
+    expect(moveWith(1).refusal?.message).toContain('service would not stay on node-2: node-1 counts for more');
+    expect(moveWith(100).refusal).toBeUndefined();
+  });
+
   it('so is a leave of a node that runs nothing, where the others need its vote', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     const leave = { type: 'leave', stopServices: false } as const;
