@@ -48,7 +48,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_RESOURCE_IN_USE: {
     meaning:
-      'A resource that may run and is not managed cannot be taken out of the configuration: it would run on unseen.',
+      'A resource that may run and is not managed cannot be taken out of the configuration: it would run on unseen. Nor can a unique clone that runs become something else.',
     remedy: 'Stop it by hand, then: nyxctl cleanup. Or have it managed, and it is stopped when it is taken out.',
   },
   NYX_CLUSTER_REMOVED_RUNS: {

@@ -1,4 +1,5 @@
 /** What runs in several instances: how many, where, and what others wait for. */
+import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -129,4 +130,47 @@ describe('instances that can be told apart', () => {
     cluster.settle();
     expect(names.map((name) => nodesOf(cluster, name))).toEqual(names.map(() => ['node-1']));
   });
+});
+
+describe('a resource that takes another shape', () => {
+  const SHAPES = {
+    single: `cache: ${DUMMY}`,
+    clone: cache(),
+    unique: cache('unique: true'),
+    promotable: `cache: { promotable: {}, primitive: ${DUMMY} }\nconstraints: [{ locate: promoted cache, prefer: node-1 }]`,
+  };
+  const RUNNING = {
+    single: ['cache'],
+    clone: ['cache', 'cache'],
+    unique: ['cache:0', 'cache:1'],
+    promotable: ['cache', 'cache'],
+  };
+  const names = ['single', 'clone', 'unique', 'promotable'] as const;
+
+  it.each(names.flatMap((from) => names.filter((to) => to !== from).map((to) => [from, to] as const)))(
+    'runs as the new one and no more as the old one: %s to %s',
+    (from, to) => {
+      const cluster = withClone(SHAPES[from], { nodeCount: 2, isUnjudged: true });
+      const after = (command: ClusterCommand) => {
+        const { refusal } = cluster.ask('node-1', command);
+        cluster.settle();
+        return refusal?.code;
+      };
+      const change = { type: 'configure', document: document(`  ${SHAPES[to]}\n`), origin: 'new.yaml' } as const;
+      if (from === 'unique') {
+        expect(after(change)).toBe('NYX_CLUSTER_RESOURCE_IN_USE');
+        after({ type: 'stop', resource: 'cache' });
+      }
+      expect(after(change)).toBeUndefined();
+      if (from === 'unique') after({ type: 'start', resource: 'cache' });
+      const all = (set: 'active' | 'promoted'): readonly string[] =>
+        cluster.cluster.hosts
+          .flatMap(({ agents }) => [...(agents?.[set] ?? [])])
+          .filter((id) => id.startsWith('cache'));
+      expect(all('active').toSorted()).toEqual(RUNNING[to]);
+      expect(all('promoted')).toEqual(to === 'promotable' ? ['cache'] : []);
+      const { resources, failures } = cluster.core('node-1').status();
+      expect([resources.find(({ id }) => id === 'cache')?.state, failures]).toEqual(['started', []]);
+    },
+  );
 });
