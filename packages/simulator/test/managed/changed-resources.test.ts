@@ -125,7 +125,9 @@ describe('resources that are taken out together', () => {
       agent: (operation, node) => {
         const active = SERVICE_MEMBERS.filter((resource) => cluster?.placeOf(resource) === node);
         if (operation.kind === 'stop' || operation.kind === 'demote') begun.push({ operation, active });
-        return operation.kind === 'stop' ? { durationMs: 1000 } : null;
+        const isSlow =
+          operation.kind === 'stop' || (operation.kind === 'demote' && cluster?.host(node).agents?.promoted.has(DATA));
+        return isSlow ? { durationMs: 1000 } : null;
       },
     });
     apply(cluster, { resources: ['mail'] });
@@ -148,6 +150,10 @@ describe('resources that are taken out together', () => {
       active.filter((each) => above[resource]?.includes(each)).map((each) => `${kind} ${resource} below ${each}`),
     );
     expect(early).toEqual([]);
+  });
+
+  it('are demoted where they are promoted, and nowhere else', () => {
+    expect(removal().filter(({ operation }) => operation.kind === 'demote')).toHaveLength(1);
   });
 
   it('are told to the last that they are of a promotable clone', () => {

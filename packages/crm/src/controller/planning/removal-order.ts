@@ -6,6 +6,7 @@
  */
 import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
+import { mayBePromotedAt } from '../replica/records.ts';
 import { startOf } from '../replica/starts.ts';
 import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
 
@@ -28,17 +29,26 @@ export function inOrderOfRemoval(
   });
   const ending = [
     ...underWay.filter(isEnding),
-    ...ready.filter(isEnding).map(({ recordedAs, node }) => ({ resource: recordedAs ?? '', node })),
+    ...ready
+      .filter(isEnding)
+      .map(({ kind, recordedAs, node }) => ({ kind, resource: recordedAs ?? '', node: node ?? '' })),
   ];
   const endingIds = new Set(ending.map(({ resource }) => withoutNumber(resource)));
   const going = removed.filter((start) =>
     ending.some(({ resource, node }) => resource === start.resource && node === start.node),
   );
+  // To a plan all instances of what is gone are one resource: it has them all demoted for as long as one is promoted.
+  const demotions = ending.filter(
+    ({ kind, resource, node }) => kind === 'demote' && mayBePromotedAt(state, resource, node),
+  );
+  const isNeedless = (resource: string, node: string): boolean =>
+    !mayBePromotedAt(state, resource, node) && demotions.some((each) => each.resource === resource);
   return ready.filter((action) => {
     const { kind, recordedAs: resource, node } = action;
     if (resource === null || node === null) return true;
     const agent = primitiveOf(configuration, resource)?.primitive.agent;
     const start = startOf(state, resource, node);
+    if (agent === undefined && kind === 'demote' && isNeedless(resource, node)) return false;
     if (agent === undefined) return !isEnding(action) || !start?.stopsAfter?.some((id) => endingIds.has(id));
     const isNew = kind === 'probe' && start === undefined;
     return !isNew || !going.some((each) => each.node === node && each.agent === agent);
