@@ -41,6 +41,11 @@ it('users are the same on every node, over restarts of managers and a power cut 
   expect(told).toEqual([['alice'], ['alice', 'bob']]);
 
   await bed.killManager('beta');
+  // While the members that are left come together, commands are refused.
+  await reached(
+    () => alpha?.status().nodes.every(({ name, state }) => (state === 'online') === (name === 'alpha')) === true,
+    () => bed.describe(),
+  );
   const renewed = { ...alice, sessionSecret: secretOf('c') };
   await alpha?.submit({ type: 'end-sessions', name: 'alice', sessionSecret: renewed.sessionSecret });
   await alpha?.submit({ type: 'remove-user', name: 'bob' });
