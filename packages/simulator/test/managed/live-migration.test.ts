@@ -92,6 +92,12 @@ describe('a migration that arrives after its target was seen without the resourc
       blink(cluster, source);
       cluster.ask('node-3', { type: 'standby', nodes: [target], stopServices: true });
     },
+    'the source is cut off for a moment, and then the managers of both ends end': (cluster, { source, target }) => {
+      blink(cluster, source);
+      cluster.runFor(1000);
+      cluster.restartManager(target, 8000);
+      cluster.restartManager(source);
+    },
     'the manager of the source ends': (cluster, { source }) => cluster.restartManager(source),
     'the manager of the target ends': (cluster, { target }) => cluster.restartManager(target),
     'all managers end': (cluster) => {

@@ -28,11 +28,14 @@ export interface Senders {
    * One that catches up has waited for those of its former manager; of its own it tells with their result, which comes before that of its probe.
    */
   readonly unseen: readonly string[];
+  /** What was started where, and how. */
+  readonly starts: readonly StartRecord[];
 }
 
 const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
 
-export const sendersIn = ({ operations, nodes }: ClusterState): Senders => ({
+export const sendersIn = ({ operations, nodes, starts }: ClusterState): Senders => ({
+  starts,
   migrations: operations.filter(({ kind }) => kind === 'migrateTo'),
   unseen: nodes.filter((node) => !counts(node) && !isGone(node)).map(({ name }) => name),
 });
@@ -45,13 +48,17 @@ export function lookAfterSenders({ state, configuration }: ApplyContext, before:
     const isOver = now.migrations.every((each) => each.operationId !== operationId);
     if (isOver && migration !== null) expectAt(state, operation, migration.target);
   }
-  if (configuration === null || before.unseen.every((name) => now.unseen.includes(name))) return;
+  const quiet = before.unseen.filter((name) => !now.unseen.includes(name));
+  if (configuration === null || quiet.length === 0) return;
   const adrift = placedPrimitives(configuration)
     .filter((placed) => mayMigrate(configuration, placed))
     .flatMap((placed) => namesOnRecord(configuration, placed).map((resource) => ({ resource, placed })))
     .filter(({ resource, placed }) => placed.clone?.unique === false || !isInSight(state, resource));
   for (const { resource } of adrift) {
     for (const { name } of state.nodes.filter(counts)) doubtAbsence(state, resource, name);
+    // Who cannot be asked now may have it until it can.
+    const sent = before.starts.find((start) => start.resource === resource && quiet.includes(start.node));
+    if (sent) for (const name of now.unseen) expectAt(state, sent, name);
   }
 }
 
