@@ -186,7 +186,7 @@ constraints:
       'it is not installed',
       { operation: 'monitor', intervalMs: 0, exitCode: 5, expectedExitCode: 7 },
       BOTH,
-      /failed on beta .*exit code 5/,
+      /cannot run on beta: .* not installed there .*exit code 5/,
     ],
   ])('runs nowhere after a failure, in the status as in why: %s', (_, how, nodes, words) => {
     const well = modelOf(`  one: { ${AGENT}, operations: { monitor: { interval: 10s, on-fail: stop } } }\n`, {});

@@ -64,7 +64,7 @@ describe('why', () => {
     const answer = why({ ...model, constraints: { ...model.constraints, locations } }, 'nyx-service');
     expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and no other node could take it over');
     expect(reasons(answer)).toEqual([
-      'the score of nyx-secondary for res_filesystem is -50, and below 0 nothing runs on a node, even if no other is left',
+      'more speaks against nyx-secondary than for it (-50), so res_filesystem does not run there even if no other node is left',
       'constraint small would rather not have nyx-service on nyx-secondary (-50)',
     ]);
   });

@@ -54,6 +54,20 @@ describe('resources', () => {
     expect(cluster.log).toContain('stop web node-2');
   });
 
+  it.each([60, 2000])('that are found on three nodes end up on one, though the last probe takes %i ms', (ms) => {
+    const cluster = Scene.started({
+      nodeCount: 3,
+      agent: ({ kind }, node) => (kind === 'probe' && node === 'node-3' ? { durationMs: ms } : null),
+    });
+    for (const { agents } of cluster.cluster.hosts) agents?.active.add('web');
+    cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
+    cluster.settle();
+    expect(
+      cluster.cluster.hosts.filter(({ agents }) => agents?.active.has('web')),
+      cluster.story(),
+    ).toHaveLength(1);
+  });
+
   it('that a probe finds on a second node are said to run twice, and not to have moved', () => {
     const cluster = Scene.started();
     cluster.host('node-2').agents?.active.add('web');

@@ -97,21 +97,9 @@ function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
   );
 }
 
-/** That its agent has called its settings wrong on one node, which they are on all. */
-function misconfigured(survey: Survey, { resource, candidates }: ResourceAssignment): readonly Cause[] {
-  if (!candidates.every(({ contributions }) => contributions.some(({ kind }) => kind === 'failures'))) return [];
-  return survey.model.nodes
-    .flatMap(({ name }) => failureOn(survey, resource, name) ?? [])
-    .filter(({ last }) => last?.status === 'done' && last.exitCode === OCF.notConfigured && last.operation === 'start')
-    .map((failure) => ({
-      ...failureCause(failure),
-      say: () => `${failureWords(failure)}, which means that its settings are wrong, so that it is tried on no node`,
-    }));
-}
-
 /** The failures that ban the resource: its own, or those of another part of the clone that is banned as a whole. */
 export function failuresBehind(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
-  const stopped = [...stoppedByFailure(survey, member.resource), ...misconfigured(survey, member)];
+  const stopped = stoppedByFailure(survey, member.resource);
   if (stopped.length > 0) return together(stopped);
   const own = failureOn(survey, member.resource, node);
   const all = own ? [own] : survey.members(member.top).map(({ resource }) => failureOn(survey, resource, node));

@@ -7,11 +7,11 @@ import type { ColocationConstraint, ColocationSetConstraint } from '../../model/
 import { addScores, formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
+import { contributionWords } from '../words.ts';
 import { type Cause, plainCause, remedy, together } from './cause.ts';
-import { speaksFor } from './changes.ts';
 import { failuresBehind } from './failures.ts';
 import { whyIdle } from './idle.ts';
-import { forbiddingLocation } from './locations.ts';
+import { forbiddingLocation, preferringLocation } from './locations.ts';
 import { nodeTrouble } from './nodes.ts';
 import {
   asScored,
@@ -62,14 +62,18 @@ function against(
   const refusals = parts.filter((part) => part.score <= -INFINITY);
   if (refusals.length > 0) return refusals.flatMap((part) => causeOf(survey, member, node, part));
   const sum = parts.reduce((all, part) => addScores(all, part.score), 0);
-  if (score >= 0 || sum >= 0 || member.nextNode === node) return null;
+  // What moves away has a better place, and that says more than that it could not stay.
+  const isLeaving = member.nextNode !== null && member.currentNodes.includes(node);
+  if (score >= 0 || sum >= 0 || member.nextNode === node || isLeaving) return null;
   const behind = parts.filter((part) => part.score < 0).flatMap((part) => lowering(survey, member, node, part));
   return [belowZero(member, node, sum, behind)];
 }
 
 function lowering(survey: Survey, member: ResourceAssignment, node: string, part: ScoreContribution): readonly Cause[] {
   if (part.kind === 'health') return [sick(survey, node, part.source)];
-  return part.source.startsWith('#') ? besideMembers(survey, member, node) : speaksFor(survey, member, part, node);
+  if (part.kind === 'location') return preferringLocation(survey, part.source, member.resource, node);
+  if (part.source.startsWith('#')) return besideMembers(survey, member, node);
+  return [plainCause(`${contributionWords(part)} counts against ${node} (${formatScore(part.score)})`)];
 }
 
 /** A remote node keeps its score although its connection is to end. */

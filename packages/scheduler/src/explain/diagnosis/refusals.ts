@@ -42,7 +42,7 @@ export function belowZero(
   behind: readonly Cause[],
 ): Cause {
   return plainCause(
-    `the score of ${node} for ${stripInstance(resource)} is ${formatScore(sum)}, and below 0 nothing runs on a node, even if no other is left`,
+    `more speaks against ${node} than for it (${formatScore(sum)}), so ${stripInstance(resource)} does not run there even if no other node is left`,
     {
       behind,
       isWeighed: true,

@@ -1,7 +1,7 @@
 /** Whoever may still run something, or have it promoted, is isolated before that is so elsewhere. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
-import { placesOf } from '../world/documents.ts';
+import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -18,7 +18,7 @@ export class LostNodesAreIsolatedFirst implements ManagedChecker {
   }
 
   onActive(host: ManagedHost, resource: string, isActive: boolean): void {
-    if (isActive && placesOf(resource) === 1) this.#lastHost.set(resource, host);
+    if (isActive && nodesAllowedFor(resource) === 1) this.#lastHost.set(resource, host);
   }
 
   onPromoted(host: ManagedHost, resource: string, isPromoted: boolean): void {
@@ -27,7 +27,8 @@ export class LostNodesAreIsolatedFirst implements ManagedChecker {
 
   onOperation(host: ManagedHost, { operation, resource }: OperationInFlight): void {
     // The other side of a cut isolates this host before it starts what last ran here.
-    if (operation !== (placesOf(resource) > 1 ? 'promote' : 'start') || this.#lastHost.get(resource) === host) return;
+    if (operation !== (nodesAllowedFor(resource) > 1 ? 'promote' : 'start') || this.#lastHost.get(resource) === host)
+      return;
     for (const other of this.#cluster.hosts) {
       if (other === host || host.manager?.sees(other.id)) continue;
       this.evaluations++;

@@ -1,6 +1,6 @@
 /** What must run once in the cluster runs on one host at most, a clone on no more than it has instances, and what is promoted on one is so on no other. */
 import { Violation } from '../../checkers/checker.ts';
-import { placesOf } from '../world/documents.ts';
+import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -32,7 +32,7 @@ export class ExclusiveResourcesRunOnce implements ManagedChecker {
     const others = this.#cluster.hosts
       .filter((each) => each !== host && each.agents?.active.has(resource) && this.#cluster.canWrite(each))
       .map(({ name }) => name);
-    if (others.length >= placesOf(resource) && this.#cluster.canWrite(host))
+    if (others.length >= nodesAllowedFor(resource) && this.#cluster.canWrite(host))
       throw new Violation(this.property, `${resource} runs on ${others.join(', on ')} and on ${host.name}`);
   }
 }

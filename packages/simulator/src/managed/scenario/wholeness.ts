@@ -5,8 +5,8 @@ import {
   agentOf,
   DATA,
   nameOfNode,
+  nodesAllowedFor,
   parametersOf,
-  placesOf,
   SERVICE,
   SERVICE_MEMBERS,
 } from '../world/documents.ts';
@@ -43,7 +43,7 @@ function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): strin
 function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { id: string; words: string } | null {
   for (const resource of addedResources(terms)) {
     const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
-    if (count < Math.min(placesOf(resource), terms.nodes.length))
+    if (count < Math.min(nodesAllowedFor(resource), terms.nodes.length))
       return { id: resource.replace(/:\d+$/, ''), words: `${resource} runs on ${count} nodes` };
   }
   return null;

@@ -37,7 +37,7 @@ const CLONE_PLACES: Readonly<Record<string, number>> = {
   pair: 2,
 };
 /** On how many nodes the resource may run at once. An instance of a unique clone is a resource of its own. */
-export const placesOf = (resource: string): number => CLONE_PLACES[resource] ?? 1;
+export const nodesAllowedFor = (resource: string): number => CLONE_PLACES[resource] ?? 1;
 /** It moves without a stop. */
 export const MIGRATING = 'mail';
 /** Resources that stand alone. */
