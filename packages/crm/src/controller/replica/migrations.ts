@@ -5,6 +5,7 @@
  * arrive after a stop or a probe of the target has said that nothing runs. So such a word counts only from the moment on at which nobody can be
  * sending any more; whatever was said or begun before is forgotten then, and the next plan asks again.
  */
+import { hasSurelyStopped } from '@nyx/scheduler';
 import { mayMigrate, namesOnRecord, placedPrimitives } from '../../configuration/index.ts';
 import type { Result } from '../messages.ts';
 import {
@@ -84,14 +85,14 @@ const isInSight = (state: ClusterState, resource: string): boolean =>
     return mayRun(records) && records.every(({ status }) => status !== 'pending');
   });
 
-/** Forgets that the resource does not run on the node, and the operations that are about to say so. */
+/** Forgets that the resource does not run on the node. A stop that is about to say so has its effect unheard, so nothing that was known before it holds. */
 function doubtAbsence(state: ClusterState, resource: string, node: string): void {
   const isThere = (entry: { readonly resource: string; readonly node: string }): boolean =>
     entry.resource === resource && entry.node === node;
-  const { history, operations } = state;
-  state.operations = operations.filter((each) => !isThere(each) || (each.kind !== 'probe' && each.kind !== 'stop'));
-  state.history = history.filter((entry) => !isThere(entry) || mayRun(entry.operations));
-  if (state.operations.length === operations.length && state.history.length === history.length) return;
+  const telling = state.operations.filter((each) => isThere(each) && (each.kind === 'probe' || each.kind === 'stop'));
+  if (telling.length === 0 && !hasSurelyStopped(recordsOf(state, resource, node))) return;
+  state.operations = state.operations.filter((each) => !telling.includes(each));
+  state.history = state.history.filter((entry) => !isThere(entry));
   state.settled = false;
   turn(state);
 }
