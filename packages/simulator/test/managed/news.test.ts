@@ -37,6 +37,19 @@ describe('people are told', () => {
     ]);
   });
 
+  it('that a service is back which has ceased to be critical while it was down', () => {
+    let works = false;
+    const cluster = Scene.started({ deviceWorks: () => works });
+    cluster.kill('node-1');
+    cluster.runFor(ROW_MS);
+    works = true;
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2', ROW_MS, 'the takeover');
+    const lenient = document('defaults: { critical: false }\n');
+    cluster.ask('node-2', { type: 'configure', document: lenient, origin: 'nyx.yaml' });
+    cluster.runFor(ROW_MS);
+    expect(cluster.told).toContainEqual(expect.stringContaining('service is back on node-2'));
+  });
+
   it('nothing of a move, of a manager that begins anew, or of a ring that does', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });

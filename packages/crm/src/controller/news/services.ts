@@ -67,14 +67,13 @@ function seeService(
   activities: ReadonlyMap<string, PrimitiveActivity>,
 ): Sight {
   if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'resting' };
-  let last: Sight = { is: 'unknown' };
-  for (const member of members) {
-    // What may stop for the sake of others is no part of what people rely on.
-    if (!member.meta.critical) continue;
-    last = seeMember(view, member, activities.get(member.primitive.id));
-    if (last.is !== 'there') return last;
-  }
-  return last;
+  // What may stop for the sake of others is no part of what people rely on. Who was told that it is down, while it was critical, still hears that it is back.
+  const critical = members.filter(({ meta }) => meta.critical);
+  const sights = (critical.length > 0 ? critical : members).map((member) =>
+    seeMember(view, member, activities.get(member.primitive.id)),
+  );
+  const sight = sights.find(({ is }) => is !== 'there') ?? sights.at(-1) ?? { is: 'unknown' };
+  return sight.is === 'away' && critical.length === 0 ? { is: 'resting' } : sight;
 }
 
 function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: PrimitiveActivity | undefined): Sight {

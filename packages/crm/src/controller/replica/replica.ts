@@ -11,7 +11,7 @@ import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
-import { type Agreed, goOnRegardless, isMajority, type Standing } from '../sync/primary-component.ts';
+import { type Agreed, goOnRegardless, isMajority, isRecorded, type Standing } from '../sync/primary-component.ts';
 import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { applyMessage } from './apply.ts';
@@ -206,7 +206,8 @@ export class Replica {
     const { state, configuration } = this;
     const digest = (state.founding && this.fileDigest) ?? file.digest;
     const fencing = configuration?.fencing.enabled ?? true;
-    const canBeOverruled = this.#past !== null && !isMajority(this.roster, state.component.members);
+    const isOnRecord = configuration === null || isRecorded(state, configuration);
+    const canBeOverruled = this.#past !== null && !(isOnRecord && isMajority(this.roster, state.component.members));
     return {
       type: 'summary',
       epoch: this.epoch,
