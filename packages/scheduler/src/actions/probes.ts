@@ -56,7 +56,8 @@ function probe(cluster: Cluster, resource: Resource, node: Node): boolean {
 }
 
 function probeClone(cluster: Cluster, clone: Resource, node: Node): boolean {
-  if (clone.exclusiveDiscovery && clone.scores.get(node)?.probe !== 'exclusive') return false;
+  const isExcluded = clone.exclusiveDiscovery && clone.scores.get(node)?.probe !== 'exclusive';
+  if (isExcluded && !primitivesOf(clone).some((each) => isSuspected(cluster, each, node))) return false;
   clone.children.sort(compareNumbers);
   if (clone.unique) return clone.children.map((child) => probe(cluster, child, node)).some(Boolean);
   const isKnown = (resource: Resource): boolean => resource.known.has(node) || resource.children.some(isKnown);
@@ -116,9 +117,13 @@ function mayProbe(cluster: Cluster, resource: Resource, node: Node): boolean {
   }
   if (resource.container && !resource.remoteConnection) return false;
   if (resource.removed || resource.known.has(node)) return false;
+  if (isSuspected(cluster, resource, node)) return true;
   // On the guest node that a bundle makes only the bundle's own primitive can run.
   return isSought(resource, node) && (!node.ofBundle || resource.scores.get(node)?.probe === 'exclusive');
 }
+
+const isSuspected = ({ model: { suspected = [] } }: Cluster, { id, baseId }: Resource, node: Node): boolean =>
+  suspected.some((each) => each.node === node.name && (each.resource === id || each.resource === baseId));
 
 /** Whether the `discovery` of its locations lets anybody look for the resource on the node. */
 export function isSought(resource: Resource, node: Node): boolean {

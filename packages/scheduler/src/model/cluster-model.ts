@@ -101,6 +101,8 @@ export interface ClusterModel {
   readonly restarting?: readonly string[];
   readonly tickets: readonly TicketModel[];
   readonly history: readonly ResourceHistory[];
+  /** Where resources were started of which the history has nothing, by their names on record. They are probed there, whatever `discovery` says. */
+  readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
   readonly failCounts: readonly FailCount[];
   readonly inFlight: readonly InFlightAction[];
 }

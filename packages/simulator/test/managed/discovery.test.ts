@@ -37,6 +37,18 @@ describe.each([
     cluster.runUntil(() => cluster.host('node-3').hasLeft, 10_000, 'node-3 gone');
     expect(cluster.fenced).toEqual([]);
   });
+
+  it('what ran on the third node before that was written is found there, and moved', () => {
+    const cluster = constrained('locate: service, prefer: node-3, score: must');
+    cluster.runFor(2000);
+    cluster.expectService('node-3');
+    cluster.restartManager('node-3', 3000);
+    cluster.runFor(1000);
+    const changed = document(`constraints:\n  - { ${constraint} }\n`, 3);
+    cluster.ask('node-1', { type: 'configure', document: changed, origin: 'nyx.yaml' });
+    cluster.runFor(10_000);
+    cluster.expectService('node-1');
+  });
 });
 
 describe('a promotable resource that is not looked for on a node', () => {

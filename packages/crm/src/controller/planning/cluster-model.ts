@@ -107,6 +107,9 @@ export function wholeModel(input: ModelInput): ClusterModel {
     restarting: state.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),
     history: histories(state, configuration),
+    suspected: state.starts
+      .filter(({ resource, node }) => recordsOf(state, resource, node).length === 0)
+      .map(({ resource, node }) => ({ resource, node })),
     failCounts: state.failCounts.map((count) => ({ ...count })),
     inFlight: inFlight(state),
   };
