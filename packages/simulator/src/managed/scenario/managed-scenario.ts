@@ -216,7 +216,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
       ...drawn.terms,
       settings: RARE_SETTINGS.flatMap((choices) => (random.chance(0.3) ? [random.pick(choices)] : [])),
     },
-    faults: { ...drawn.faults, crashResource: 6, standby: 0 },
+    faults: { ...drawn.faults, crashResource: 6, configure: 10, standby: 0 },
   }),
   operators: withFaults(
     'standby',

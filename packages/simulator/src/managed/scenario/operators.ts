@@ -3,6 +3,7 @@ import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
+import { isolatesForFailures, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 
 export type OperatorAct =
   | 'standby'
@@ -120,6 +121,8 @@ export class Operators {
     const latest = this.#latest;
     // No two documents are alike: what is in force tells who wrote it.
     const stickiness = latest.stickiness + 1;
+    if (latest.settings && random.chance(0.7))
+      return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
     switch (random.pick(['stickiness', 'maintenance', 'unmanaged', 'resource', 'parameter', 'node'] as const)) {
       case 'stickiness':
         return { ...latest, stickiness };
@@ -157,6 +160,15 @@ export class Operators {
     this.#written.set(document, terms);
     return { type: 'configure', document, origin: 'changed.yaml' };
   }
+}
+
+/** Some settings come, go, or give way to another of their kind. Whether nodes are isolated for failures stays as it was. */
+function otherSettings(settings: readonly RareSetting[], random: SeededRandom): readonly RareSetting[] {
+  return RARE_SETTINGS.flatMap((choices) => {
+    const kept = choices.filter((choice) => settings.includes(choice));
+    if (isolatesForFailures(choices) || random.chance(0.7)) return kept;
+    return random.chance(0.5) ? [random.pick(choices)] : [];
+  });
 }
 
 function describe(command: ClusterCommand): string {
