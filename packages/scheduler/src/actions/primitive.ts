@@ -141,7 +141,10 @@ function checkMultiplyActive(resource: Resource, all: number, clean: number): bo
   const multiple = resource.needsFencing ? all > 1 : clean > 1;
   if (!multiple) return false;
   if (resource.multipleActive === 'stop_unexpected') {
-    resource.stopUnexpected = true;
+    // Only a healthy copy on the assigned node can go on. Without one, what comes after the resource would start on a start that never was.
+    const { assignedTo, runningOn, failedOperations } = resource;
+    resource.stopUnexpected =
+      runningOn.some((node) => node === assignedTo) && failedOperations.every(({ node }) => node !== assignedTo);
     return true;
   }
   return resource.multipleActive === 'stop_start';

@@ -1,0 +1,31 @@
+/** What becomes of a resource that is found on two nodes and is to be stopped where it is not expected. */
+import { expect, it } from 'vitest';
+import { type Done, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
+
+/** The stops and starts that an agent carries out, where the resource belongs on `home`. */
+const workWith = (home: string, onFirst: readonly Done[]): readonly string[] =>
+  planOf(
+    smallCib({
+      nodes: ['n1', 'n2', 'n3'],
+      resources: '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>',
+      defaults: { 'multiple-active': 'stop_unexpected' },
+      constraints: `<rsc_location id="l" rsc="web" node="${home}" score="1000"/>`,
+      history: { n1: did('web', onFirst), n2: did('web', [STARTED]), n3: did('web', [PROBED]) },
+    }),
+  )
+    .graph.actions.filter(({ kind }) => kind === 'start' || kind === 'stop')
+    .map(({ kind, node }) => `${kind} ${node}`)
+    .toSorted();
+
+it('the copy on its own node goes on', () => {
+  expect(workWith('n1', [STARTED])).toEqual(['stop n2']);
+});
+
+it('a copy that has failed there is recovered', () => {
+  const failed = { operation: 'monitor', intervalMs: 10_000, code: 1 };
+  expect(workWith('n1', [STARTED, failed])).toEqual(['start n1', 'stop n1', 'stop n2']);
+});
+
+it('it is started where it belongs on a third node', () => {
+  expect(workWith('n3', [STARTED])).toEqual(['start n3', 'stop n1', 'stop n2']);
+});
