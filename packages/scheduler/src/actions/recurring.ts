@@ -68,7 +68,9 @@ function addForActive(
   const role = rankOf(operation.role);
   const wrongRole = role === ROLE.unknown ? resource.nextRole === ROLE.promoted : role !== resource.nextRole;
   const rescheduled = running.some((action) => has(action, ACTION.reschedule));
-  const optional = running.length > 0 && has(start, ACTION.optional) && !rescheduled;
+  // What is not managed is never restarted, whatever marker stands for its start: each plan would begin its monitor anew.
+  const restarts = resource.managed && !has(start, ACTION.optional);
+  const optional = running.length > 0 && !restarts && !rescheduled;
   if (wrongRole) {
     // A restart of the resource ends the monitor anyway, and a monitor with other parameters is cancelled where parameters are compared.
     if (optional) cancelForRole(cluster, resource, node, operation, role);

@@ -29,3 +29,15 @@ it('a copy that has failed there is recovered', () => {
 it('it is started where it belongs on a third node', () => {
   expect(workWith('n3', [STARTED])).toEqual(['start n3', 'stop n1', 'stop n2']);
 });
+
+it('a monitor that runs is not begun anew for a restart that nobody carries out', () => {
+  const watched = did('web', [STARTED, { operation: 'monitor', intervalMs: 10_000 }]);
+  const cib = smallCib({
+    nodes: ['n1', 'n2'],
+    resources: `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy">
+      <operations><op id="m" name="monitor" interval="10s"/></operations></primitive>`,
+    defaults: { 'multiple-active': 'stop_unexpected', 'is-managed': 'false' },
+    history: { n1: watched, n2: watched },
+  });
+  expect(planOf(cib).graph.actions.filter(({ kind }) => kind === 'monitor')).toEqual([]);
+});
