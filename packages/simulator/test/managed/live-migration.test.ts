@@ -150,3 +150,36 @@ describe('a migration that arrives after its target was seen without the resourc
     expect([places.length, said]).toEqual([1, places]);
   });
 });
+
+describe('where no migration can have gone', () => {
+  it('a node on which nobody is to look is not asked when all managers end', () => {
+    const never = 'constraints:\n  - { locate: guest, avoid: node-3, score: must, discovery: never }\n';
+    const cluster = withGuest({
+      document: document(`  ${GUEST}\n${never}`, 3),
+      agent: ({ resource }, node) => (resource === 'guest' && node === 'node-3' ? { exitCode: 1 } : null),
+    });
+    const before = cluster.log.length;
+    for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
+    cluster.runFor(15_000);
+    cluster.settle();
+    expect(cluster.log.slice(before)).toEqual([]);
+  });
+
+  it.each(['stop', 'standby'])('on-fail %s holds when the manager of another node ends', (onFail) => {
+    const guest = GUEST.replace('interval: 10s', `$&, on-fail: ${onFail}`);
+    const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
+    const failedOn = nodeOf(cluster);
+    cluster.crash('guest');
+    cluster.runUntil(() => cluster.core(failedOn).state.failures.length > 0, 30_000, 'a failure');
+    cluster.settle();
+    const seen = () => {
+      const { nodes } = cluster.core(failedOn).status();
+      return [nodeOf(cluster), nodes.map(({ state }) => state)];
+    };
+    const before = seen();
+    cluster.restartManager(cluster.placeOf('guest') ?? otherThan(failedOn));
+    cluster.runFor(3000);
+    cluster.settle();
+    expect(seen()).toEqual(before);
+  });
+});

@@ -6,8 +6,16 @@
  * sending any more; whatever was said or begun before is forgotten then, and the next plan asks again.
  */
 import { hasSurelyStopped } from '@nyx/scheduler';
-import { mayMigrate, namesOnRecord, placedPrimitives } from '../../configuration/index.ts';
+import {
+  type ClusterConfiguration,
+  mayMigrate,
+  namesOnRecord,
+  type PlacedPrimitive,
+  placedPrimitives,
+} from '../../configuration/index.ts';
 import type { Result } from '../messages.ts';
+import { isUnsought } from '../planning/discovery.ts';
+import { operationModels } from '../planning/operation-settings.ts';
 import {
   type ClusterState,
   counts,
@@ -55,12 +63,36 @@ export function lookAfterSenders({ state, configuration }: ApplyContext, before:
     .filter((placed) => mayMigrate(configuration, placed))
     .flatMap((placed) => namesOnRecord(configuration, placed).map((resource) => ({ resource, placed })))
     .filter(({ resource, placed }) => placed.clone?.unique === false || !isInSight(state, resource));
-  for (const { resource } of adrift) {
-    for (const { name } of state.nodes.filter(counts)) doubtAbsence(state, resource, name);
+  for (const { resource, placed } of adrift) {
+    const closed = closedByFailure(state, configuration, placed, resource);
+    const mayHaveIt = (node: string): boolean =>
+      !closed.includes(node) && !isUnsought(state, configuration, resource, node);
+    for (const { name } of state.nodes.filter(counts)) if (mayHaveIt(name)) doubtAbsence(state, resource, name);
     // Who cannot be asked now may have it until it can.
     const sent = before.starts.find((start) => start.resource === resource && quiet.includes(start.node));
-    if (sent) for (const name of now.unseen) expectAt(state, sent, name);
+    if (sent) for (const name of now.unseen.filter(mayHaveIt)) expectAt(state, sent, name);
   }
+}
+
+/**
+ * The nodes where the resource has failed so that it is to stay stopped, or the node to stand by. Nothing is sent there until that is forgotten, and it holds
+ * by the very records that a doubt would drop. A probe does not count: it may fail while a migration is on its way.
+ */
+function closedByFailure(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  placed: PlacedPrimitive,
+  resource: string,
+): readonly string[] {
+  const closing = operationModels(configuration, placed, null).filter(
+    ({ onFail }) => onFail === 'stop' || onFail === 'standby',
+  );
+  return state.failures
+    .filter((failure) => failure.resource === resource)
+    .filter(({ operation, intervalMs }) =>
+      closing.some((each) => each.name === operation && each.intervalMs === intervalMs),
+    )
+    .map(({ node }) => node);
 }
 
 /** The sender's migration has ended, whether the state still knew of it or not. */
