@@ -52,10 +52,14 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   /** Types a line whose output must say something. */
   const says = async (line: string, expected: string | RegExp, here: Words = {}): Promise<void> =>
     expect(await type(line, here), line).toMatch(expected);
-  /** Types a line that goes on until Ctrl-C, which comes once it has said something. */
+  const untilSeen = (pattern: string): string =>
+    `timeout ${DEADLINE_MS / 1000} sh -c "until grep -qs '${pattern}' seen; do sleep 0.1; done"`;
+  /** Types a line that goes on until Ctrl-C, which comes once it has said something. `meanwhile` waits for its first word: it might miss what came before. */
   const goesOn = (line: string, expected: string, meanwhile = ''): Promise<string> =>
-    shell(`set -m; ${pages.take(line)} >seen & ${meanwhile}
-      timeout ${DEADLINE_MS / 1000} sh -c "until grep -q '${expected}' seen; do sleep 0.1; done"
+    shell(`rm -f seen; set -m; ${pages.take(line)} >seen &
+      ${untilSeen('.')}
+      ${meanwhile}
+      ${untilSeen(expected)}
       kill -INT $!; wait $!`);
 
   const api = () => cluster().lab.api(PRIMARY);
