@@ -11,6 +11,7 @@ import {
   placedPrimitives,
   placesOf,
   primitiveOf,
+  withoutNumber,
 } from '../../configuration/index.ts';
 import { recordsOf } from '../replica/records.ts';
 import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
@@ -90,7 +91,7 @@ export function blockedResources(
   return placedPrimitives(configuration).flatMap((placed) => {
     const { primitive, clone, meta } = placed;
     const { id } = primitive;
-    const instances = plan.assignment.resources.filter((entry) => nameOf(entry.resource) === id);
+    const instances = plan.assignment.resources.filter((entry) => withoutNumber(entry.resource) === id);
     const running = instances.filter(
       ({ blocked, currentNodes }) => !blocked && currentNodes.some((node) => present.has(node)),
     );
@@ -102,6 +103,3 @@ export function blockedResources(
     return [{ resource: id, why: awaited(state, configuration, id) ?? placementWords(model, plan, id) }];
   });
 }
-
-/** The configured name of an instance. */
-const nameOf = (instance: string): string => instance.split(':', 1)[0] ?? instance;

@@ -9,6 +9,7 @@ import {
   placedPrimitives,
   primitiveOf,
   stoppingBefore,
+  withoutNumber,
 } from '../../configuration/index.ts';
 import type { DispatchedOperation } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
@@ -83,7 +84,7 @@ export function noteRemovals(state: ClusterState, before: ClusterConfiguration, 
     const { primitive } = placed;
     const operations = operationModels(before, placed, state.agents[primitive.agent] ?? null);
     const stopTimeoutMs = operations.find(({ name }) => name === 'stop')?.timeoutMs ?? null;
-    const isOfIt = ({ resource }: { readonly resource: string }): boolean => resource.split(':', 1)[0] === primitive.id;
+    const isOfIt = ({ resource }: { readonly resource: string }): boolean => withoutNumber(resource) === primitive.id;
     const asRemoved = (start: StartRecord): StartRecord =>
       isOfIt(start) ? { ...start, stopTimeoutMs, stopsAfter: stoppingFirst(primitive.id) } : start;
     state.starts = state.starts.map(asRemoved);
