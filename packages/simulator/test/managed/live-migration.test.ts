@@ -165,6 +165,17 @@ describe('where no migration can have gone', () => {
     expect(cluster.log.slice(before)).toEqual([]);
   });
 
+  it('nothing is put down to a lost node that nobody isolates', () => {
+    const unfenced = document(`  ${GUEST}\n`, 3).replace(/fencing:\n(?: {2}.*\n)+/, 'fencing: unfenced\n');
+    const cluster = withGuest({ document: unfenced, isUnjudged: true });
+    cluster.kill('node-3');
+    cluster.runFor(5000);
+    cluster.restartManager(nodeOf(cluster));
+    cluster.runFor(5000);
+    const { starts } = cluster.core('node-1').state;
+    expect(starts.filter(({ resource }) => resource === 'guest').map(({ node }) => node)).toEqual([nodeOf(cluster)]);
+  });
+
   it.each(['stop', 'standby'])('on-fail %s holds when the manager of another node ends', (onFail) => {
     const guest = GUEST.replace('interval: 10s', `$&, on-fail: ${onFail}`);
     const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });

@@ -59,6 +59,10 @@ export function lookAfterSenders({ state, configuration }: ApplyContext, before:
   }
   const quiet = before.unseen.filter((name) => !now.unseen.includes(name));
   if (configuration === null || quiet.length === 0) return;
+  // Where nothing isolates, a lost node counts as running nothing.
+  const awaited = now.unseen.filter(
+    (name) => configuration.fencing.enabled || findNode(state, name)?.condition !== 'lost',
+  );
   const adrift = placedPrimitives(configuration)
     .filter((placed) => mayMigrate(configuration, placed))
     .flatMap((placed) => namesOnRecord(configuration, placed).map((resource) => ({ resource, placed })))
@@ -70,7 +74,7 @@ export function lookAfterSenders({ state, configuration }: ApplyContext, before:
     for (const { name } of state.nodes.filter(counts)) if (mayHaveIt(name)) doubtAbsence(state, resource, name);
     // Who cannot be asked now may have it until it can.
     const sent = before.starts.find((start) => start.resource === resource && quiet.includes(start.node));
-    if (sent) for (const name of now.unseen.filter(mayHaveIt)) expectAt(state, sent, name);
+    if (sent) for (const name of awaited.filter(mayHaveIt)) expectAt(state, sent, name);
   }
 }
 
