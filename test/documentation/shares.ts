@@ -10,7 +10,7 @@ const SHARES = {
     /^nyxctl (setup web|invite|join \d|rehearse|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
-  databases: /^nyxctl cleanup postgresql/,
+  databases: /^nyxctl (cleanup postgresql|(un)?standby "\$\(hostname)/,
   tour: /./,
 } as const;
 
