@@ -115,7 +115,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     const alpha = on('nyx-primary');
     await on('nyx-3').powerOff();
     await untilOnline(2);
-    await alpha.must(pages.take('nyxctl remove beta --confirm=beta', { beta: 'nyx-3' }));
+    // Its links count as up for a moment longer than it counts as a member, and so long the word is refused.
+    await alpha.until(pages.take('nyxctl remove beta --confirm=beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
   });
 
