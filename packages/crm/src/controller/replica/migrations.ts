@@ -20,7 +20,7 @@ import {
   type ClusterState,
   counts,
   findNode,
-  type NodeRecord,
+  isGone,
   type OperationInFlight,
   type StartRecord,
 } from '../state/cluster-state.ts';
@@ -40,8 +40,6 @@ export interface Senders {
   /** What was started where, and how. */
   readonly starts: readonly StartRecord[];
 }
-
-const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
 
 export const sendersIn = ({ operations, nodes, starts }: ClusterState): Senders => ({
   starts,

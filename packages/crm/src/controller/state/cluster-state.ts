@@ -466,3 +466,6 @@ export const findNode = (state: ClusterState, name: string): NodeRecord | undefi
 
 /** A present member that has the state. */
 export const counts = (node: NodeRecord): boolean => node.condition === 'member' && node.caughtUp;
+
+/** Whether no agent of the node can be at work: it was isolated, has taken leave, or was never a member. */
+export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
