@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { statSync } from 'node:fs';
-import { connect } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { nodeId, nodeName } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
 import { encodePreamble, LENGTH_BYTES, writeLength } from '../src/client/frame-stream.ts';
@@ -410,6 +411,45 @@ describe('the clients of a ring', () => {
       events.flatMap((event) => (event.type === 'configuration' ? event.left.map(({ reason }) => reason) : []));
     await reached(() => left().length === 2, left);
     expect(left()).toEqual(['leave', 'leave']);
+  });
+
+  it('are seen to leave, and not to die, where they close while the ring has something to tell them', async () => {
+    const bed = newBed(1);
+    const one = await bed.start(0);
+    const talker = await (await one.client()).join('g');
+    const { events } = keep(talker);
+    const CLOSINGS = 20;
+    for (let count = 0; count < CLOSINGS; count += 1) {
+      const closing = await one.client();
+      const group = await closing.join('g');
+      // Each is answered, so the ring writes between reading them and reading the farewell.
+      for (let message = 0; message < count; message += 1) group.multicast(new Uint8Array(2 ** 14)).catch(() => {});
+      closing.close();
+      await closing.closed;
+    }
+    const left = (): readonly string[] =>
+      events.flatMap((event) => (event.type === 'configuration' ? event.left.map(({ reason }) => reason) : []));
+    await reached(() => left().length === CLOSINGS, left);
+    expect(new Set(left())).toEqual(new Set(['leave']));
+  });
+
+  it('are not held up for ever by a ring that does not take their farewell', async () => {
+    const bed = newBed(1);
+    const one = await bed.start(0);
+    const path = `${one.ring.socketPath}.relayed`;
+    const toRing = connect(one.ring.socketPath);
+    const relay = createServer();
+    await once(relay.listen(path), 'listening');
+    const connecting = bed.connect(path);
+    const [toClient] = (await once(relay, 'connection')) as [Socket];
+    toClient.pipe(toRing).pipe(toClient);
+    const client = await connecting;
+    toClient.unpipe(toRing);
+    toRing.unpipe(toClient);
+    client.close();
+    await expect(client.closed).resolves.toMatchObject({ code: 'NYX_RING_CONNECTION_LOST' });
+    for (const socket of [toClient, toRing]) socket.destroy();
+    relay.close();
   });
 
   it('are disconnected where they do not read, and seen to leave as too slow', async () => {

@@ -38,6 +38,8 @@ const WAITING_EVENTS_MAX = 4096;
 const DEFAULT_STATUS_INTERVAL_MS = 1000;
 /** How long the disks of all members may take to be waited for. */
 const DURABLE_WITHIN_MS = 10_000;
+/** How long a ring that does not take the farewell holds up the program. */
+const FAREWELL_WITHIN_MS = 2000;
 
 interface Pending<Value> {
   readonly resolve: (value: Value) => void;
@@ -52,7 +54,10 @@ export async function connectRing(options: RingClientOptions = {}): Promise<Ring
   const path = options.socketPath ?? DEFAULT_RING_SOCKET;
   const socket = connect(path);
   const connection = new RingConnection(socket, path);
-  options.signal?.addEventListener('abort', () => connection.close(), { once: true });
+  const close = (): void => connection.close();
+  options.signal?.addEventListener('abort', close, { once: true });
+  // One signal may outlive any number of connections.
+  socket.once('close', () => options.signal?.removeEventListener('abort', close));
   if (options.signal?.aborted) connection.close();
   await connection.welcomed;
   return connection;
@@ -98,7 +103,11 @@ class RingConnection implements RingClient {
     socket.on('connect', () => socket.write(encodePreamble(CLIENT_FORMAT, CLIENT_FORMAT)));
     socket.on('data', (chunk) => this.#onData(chunk));
     socket.on('error', (error: NodeJS.ErrnoException) => this.#end(this.#describe(error)));
-    socket.on('close', () => this.#end(this.#lost('the ring has ended it')));
+    socket.on('close', () => {
+      const reason = this.#ended ?? this.#refusal ?? this.#lost('the ring has ended it');
+      this.#end(reason);
+      this.#closing.resolve(reason);
+    });
   }
 
   membership(): AsyncIterable<MembershipView> {
@@ -221,10 +230,22 @@ class RingConnection implements RingClient {
   }
 
   close(): void {
+    if (this.#ended) return;
+    if (this.#self) this.#sayFarewell();
+    else this.#socket.destroy();
+    this.#end(this.#lost('this program has closed it'));
+  }
+
+  /**
+   * The ring hangs up, not this side: a write of the ring's to a closed socket fails, and Node then drops what it has not read yet,
+   * the farewell included.
+   */
+  #sayFarewell(): void {
     this.#post({ type: 'farewell' });
     this.#writer.flush();
-    this.#socket.destroySoon();
-    this.#end(this.#lost('this program has closed it'));
+    this.#socket.resume();
+    const impatience = setTimeout(() => this.#socket.destroy(), FAREWELL_WITHIN_MS);
+    this.#socket.once('close', () => clearTimeout(impatience));
   }
 
   async #register(options: SupervisionOptions): Promise<{ instance: number; state: Uint8Array | null }> {
@@ -290,6 +311,7 @@ class RingConnection implements RingClient {
   }
 
   #onData(chunk: Uint8Array): void {
+    if (this.#ended) return;
     this.#reader.push(chunk);
     try {
       this.#readFrames();
@@ -408,6 +430,7 @@ class RingConnection implements RingClient {
 
   /** Reads the socket or leaves it, by how much waits for the program and whether the program waits for the ring. */
   #balance(): void {
+    if (this.#ended) return;
     let waiting = 0;
     for (const queue of this.#groups.values()) waiting += queue.length;
     for (const queue of this.#views) {
@@ -446,6 +469,5 @@ class RingConnection implements RingClient {
     for (const queue of this.#statuses) queue.end(error);
     this.#requests.clear();
     this.#multicasts.length = 0;
-    this.#closing.resolve(error);
   }
 }

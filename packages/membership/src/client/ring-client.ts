@@ -79,5 +79,9 @@ export interface RingClient {
   leaveCluster(): Promise<void>;
   /** Settles when the connection has ended, with the reason. */
   readonly closed: Promise<Error>;
+  /**
+   * Leaves all groups and the supervision in order, behind what was sent before. A program that ends itself awaits `closed` first:
+   * until then the ring may take it for dead, as it does where it has not come to the farewell within 2 s.
+   */
   close(): void;
 }

@@ -57,8 +57,9 @@ export class ClientConnection {
       this.#read();
     });
     socket.on('drain', () => this.#checkCongestion());
-    socket.on('error', () => this.#end('process-died'));
-    socket.on('close', () => this.#end(this.#saidFarewell ? 'farewell' : 'process-died'));
+    const onEnded = (): void => this.#end(this.#saidFarewell ? 'farewell' : 'process-died');
+    socket.on('error', onEnded);
+    socket.on('close', onEnded);
   }
 
   /** Sends a frame with this content, together with others of the same moment. */
