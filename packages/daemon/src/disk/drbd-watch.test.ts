@@ -1,4 +1,4 @@
-import { appendFileSync, chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ReplicatedCopy } from '@nyx/crm';
@@ -26,7 +26,10 @@ function program(): { readonly path: string; readonly change: (disk: string) => 
     );
   write('UpToDate');
   writeFileSync(events, '');
-  writeFileSync(path, `#!/bin/sh\ncase "$*" in *--now*) exec cat ${state};; *) exec tail -f ${events};; esac\n`);
+  writeFileSync(
+    path,
+    `#!/bin/sh\ncase "$*" in *--now*) exec cat ${state};; *) echo $$ >$0.pid; exec tail -f ${events};; esac\n`,
+  );
   chmodSync(path, 0o755);
   const change = (disk: string): void => {
     write(disk);
@@ -47,6 +50,16 @@ test('tells the copies that are asked for, and each change of them', async () =>
   await vi.waitFor(() => expect(told.at(-1)).toMatchObject([{ name: 'r0', disk: 'Outdated' }]), DEADLINE);
   watch.watch([]);
   await vi.waitFor(() => expect(told.at(-1)).toEqual([]), DEADLINE);
+});
+
+test('ends its program once no copy is asked for', async () => {
+  const { path } = program();
+  const watch = new DrbdWatch(path);
+  watch.watch(['r0']);
+  await vi.waitFor(() => expect(readFileSync(`${path}.pid`, 'utf8')).toMatch(/\n$/), DEADLINE);
+  const pid = Number(readFileSync(`${path}.pid`, 'utf8'));
+  watch.watch([]);
+  await vi.waitFor(() => expect(existsSync(`/proc/${pid}`)).toBe(false), DEADLINE);
 });
 
 test('asks again where DRBD has not answered, though no event comes', async () => {

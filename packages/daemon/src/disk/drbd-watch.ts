@@ -32,7 +32,10 @@ export class DrbdWatch implements ReplicationPort {
 
   watch(names: readonly string[]): void {
     this.#names = names;
-    if (names.length > 0 && this.#events === null) this.#listen();
+    if (names.length === 0) {
+      this.#events?.kill();
+      this.#events = null;
+    } else if (this.#events === null) this.#listen();
     this.#lookIn(0);
   }
 
@@ -51,8 +54,7 @@ export class DrbdWatch implements ReplicationPort {
       isOver = true;
       // Before DRBD's first resource is up there may be no module to ask.
       setTimeout(() => {
-        this.#events = null;
-        if (this.#names.length > 0) this.#listen();
+        if (this.#events === events) this.#listen();
       }, PROGRESS_EVERY_MS).unref();
     };
     events.once('error', listenAgain);
