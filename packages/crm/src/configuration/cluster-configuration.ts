@@ -130,6 +130,9 @@ export interface ResourceOperations {
   readonly demote: OperationSettings;
   /** What instances of a clone are told of each other. */
   readonly notify: OperationSettings;
+  /** The two ends of a live migration: the source sends, and then the target receives. */
+  readonly migrateTo: OperationSettings;
+  readonly migrateFrom: OperationSettings;
   /** `null`: the monitors that the agent advises. An empty list: none. */
   readonly monitors: readonly MonitorSettings[] | null;
 }

@@ -158,6 +158,12 @@ const Operations = Mapping({
   notify: Type.Optional(
     Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Telling an instance what others do.' }),
   ),
+  'migrate-to': Type.Optional(
+    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Sending it away in a live migration.' }),
+  ),
+  'migrate-from': Type.Optional(
+    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Receiving it in a live migration.' }),
+  ),
   monitor: Type.Optional(
     Type.Union([
       Type.Array(Monitor, {

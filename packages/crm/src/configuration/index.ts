@@ -41,7 +41,13 @@ export { ISOLATION_PATIENCE_MS } from './defaults.ts';
 export { SETTINGS } from './document-schema.ts';
 export { type DocumentEdit, type DocumentPath, editDocument, readValue } from './edit-document.ts';
 export { editorSchema } from './editor-schema.ts';
-export { managesSomething, mayMigrate, type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
+export {
+  managesSomething,
+  mayMigrate,
+  type PlacedPrimitive,
+  placedPrimitive,
+  placedPrimitives,
+} from './effective-meta.ts';
 export {
   type DeviceUse,
   devicesFor,

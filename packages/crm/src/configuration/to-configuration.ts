@@ -207,6 +207,8 @@ function operations(value: OperationsValue): ResourceOperations {
     promote: operation(value.promote ?? {}),
     demote: operation(value.demote ?? {}),
     notify: operation(value.notify ?? {}),
+    migrateTo: operation(value['migrate-to'] ?? {}),
+    migrateFrom: operation(value['migrate-from'] ?? {}),
     monitors:
       monitors?.map(
         (written): MonitorSettings => ({

@@ -168,7 +168,7 @@ const primitiveEntry = (primitive: PrimitiveConfiguration): DocumentPart =>
   });
 
 function operationEntries({ monitors, ...single }: PrimitiveConfiguration['operations']): DocumentMapping {
-  const { start, stop, promote, demote, notify } = single;
+  const { start, stop, promote, demote, notify, migrateTo, migrateFrom } = single;
   const [only, ...more] = monitors ?? [];
   return entries({
     start: filled(operationEntry(start)),
@@ -176,6 +176,8 @@ function operationEntries({ monitors, ...single }: PrimitiveConfiguration['opera
     promote: filled(operationEntry(promote)),
     demote: filled(operationEntry(demote)),
     notify: filled(operationEntry(notify)),
+    'migrate-to': filled(operationEntry(migrateTo)),
+    'migrate-from': filled(operationEntry(migrateFrom)),
     monitor: monitors && (only && more.length === 0 ? monitorEntry(only) : monitors.map(monitorEntry)),
   });
 }

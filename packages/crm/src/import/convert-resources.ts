@@ -209,6 +209,12 @@ function convertOperations(
     const found = operations.find((each) => each.name === name && each.intervalMs === 0);
     return { timeoutMs: timeoutOf(found), onFail: onFailOf(found) };
   };
+  const migration = (name: string): OperationSettings => {
+    const { timeoutMs, onFail } = single(name);
+    const id = operations.find((each) => each.name === name)?.id ?? '';
+    if (onFail !== null && onFail !== 'restart') decisions.set(id, changed('a restart follows a failed migration'));
+    return { timeoutMs, onFail: null };
+  };
   const stop = single('stop');
   const hasRoles = clone?.isPromotable === true;
   const none: OperationSettings = { timeoutMs: null, onFail: null };
@@ -237,6 +243,8 @@ function convertOperations(
     promote: hasRoles ? single('promote') : none,
     demote: hasRoles ? single('demote') : none,
     notify: clone ? { ...single('notify'), onFail: null } : none,
+    migrateTo: migration('migrate_to'),
+    migrateFrom: migration('migrate_from'),
     monitors,
   };
 }

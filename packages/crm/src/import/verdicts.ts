@@ -48,7 +48,7 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
   operations: {},
   op: {
     name: (value) =>
-      ['start', 'stop', 'promote', 'demote', 'monitor', 'notify'].includes(value)
+      ['start', 'stop', 'promote', 'demote', 'monitor', 'notify', 'migrate_to', 'migrate_from'].includes(value)
         ? TAKEN
         : changed(`Nyx takes the timeout of ${value} from the agent`),
     interval: TAKEN,

@@ -145,6 +145,7 @@ const allMeta: fc.Arbitrary<ResourceMeta> = fc.record(meta);
 const someMeta: fc.Arbitrary<WrittenMeta> = fc.record({ ...meta, when }, { requiredKeys: [] });
 
 const NO_SETTINGS: OperationSettings = { timeoutMs: null, onFail: null };
+const timeoutAlone = fc.option(between(100, DAY)).map((timeoutMs) => ({ timeoutMs, onFail: null }));
 
 const primitive = (id: string, kind: Kind): fc.Arbitrary<PrimitiveConfiguration> =>
   fc.record({
@@ -161,10 +162,9 @@ const primitive = (id: string, kind: Kind): fc.Arbitrary<PrimitiveConfiguration>
       stop: operation(['ignore', 'block', 'fence']),
       promote: kind === 'promotable' ? anyOperation : fc.constant(NO_SETTINGS),
       demote: kind === 'promotable' ? anyOperation : fc.constant(NO_SETTINGS),
-      notify:
-        kind === 'single'
-          ? fc.constant(NO_SETTINGS)
-          : fc.option(between(100, DAY)).map((timeoutMs) => ({ timeoutMs, onFail: null })),
+      notify: kind === 'single' ? fc.constant(NO_SETTINGS) : timeoutAlone,
+      migrateTo: timeoutAlone,
+      migrateFrom: timeoutAlone,
       monitors: fc.option(monitors(kind)),
     }),
     meta: someMeta,

@@ -22,6 +22,7 @@ import {
   type ClusterConfiguration,
   type ConfiguredParameters,
   type PrimitiveConfiguration,
+  placedPrimitive,
   primitiveOf,
   type ResourceMeta,
   type SettingsWhile,
@@ -230,13 +231,13 @@ function resourceModel(
   configuration: ClusterConfiguration,
   resource: ClusterConfiguration['resources'][number],
 ): ResourceModel {
-  if (resource.kind !== 'clone') return singleModel(state, configuration, resource, null);
+  if (resource.kind !== 'clone') return singleModel(state, configuration, resource);
   return {
     kind: 'clone',
     id: resource.id,
     meta: { ...metaAttributes(resource.meta), ...cloneAttributes(state, configuration, resource) },
     ...conditionalPart(resource.meta),
-    child: singleModel(state, configuration, resource.copied, resource),
+    child: singleModel(state, configuration, resource.copied),
   };
 }
 
@@ -245,16 +246,15 @@ function singleModel(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: CloneConfiguration['copied'],
-  clone: CloneConfiguration | null,
 ): CloneModel['child'] {
-  if (resource.kind === 'primitive') return primitiveModel(state, configuration, resource, clone);
+  if (resource.kind === 'primitive') return primitiveModel(state, configuration, resource);
   return {
     kind: 'group',
     id: resource.id,
     // Said here, because a clone's own `ordered`, which is about its instances, would hold for the members too.
     meta: { ...metaAttributes(resource.meta), ordered: 'true', collocated: 'true' },
     ...conditionalPart(resource.meta),
-    members: resource.members.map((member) => primitiveModel(state, configuration, member, clone)),
+    members: resource.members.map((member) => primitiveModel(state, configuration, member)),
   };
 }
 
@@ -262,8 +262,9 @@ function primitiveModel(
   state: ClusterState,
   configuration: ClusterConfiguration,
   primitive: PrimitiveConfiguration,
-  clone: CloneConfiguration | null,
 ): PrimitiveModel {
+  const placed = placedPrimitive(configuration, primitive.id);
+  assert(placed, 'a primitive of the configuration has its place there');
   return {
     kind: 'primitive',
     id: primitive.id,
@@ -274,7 +275,7 @@ function primitiveModel(
       .map(([nodes, parameters]) => ({ parameters: parameterTexts(parameters), condition: conditionFor(nodes) })),
     meta: metaAttributes(primitive.meta),
     ...conditionalPart(primitive.meta),
-    operations: operationModels(configuration, { primitive, clone }, state.agents[primitive.agent] ?? null),
+    operations: operationModels(configuration, placed, state.agents[primitive.agent] ?? null),
     utilization: { ...primitive.utilization, ...plannedNumbers(state.agentAttributes, 'utilization', primitive.id) },
   };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { placedPrimitives, readConfiguration } from '../../configuration/index.ts';
 import { operationModels } from './operation-settings.ts';
 
-const probeTimeoutOf = (operations: string): number | undefined => {
+const timeoutOf = (operation: string, settings: string): number | undefined => {
   const read = readConfiguration(
     `cluster: nyx
 nodes:
@@ -11,7 +11,7 @@ nodes:
 key: /etc/nyx/cluster.key
 fencing: unfenced
 resources:
-  web: { agent: ocf:heartbeat:nginx${operations} }
+  web: { agent: ocf:heartbeat:nginx${settings} }
 `,
     'file',
   );
@@ -20,15 +20,27 @@ resources:
   if (!web) throw new Error('the document has one primitive');
   const advertised = {
     agent: 'ocf:heartbeat:nginx',
-    operations: [{ name: 'monitor', timeoutMs: 30_000, intervalMs: 10_000, depth: 0, role: null }],
+    operations: [
+      { name: 'monitor', timeoutMs: 30_000, intervalMs: 10_000, depth: 0, role: null },
+      { name: 'migrate_to', timeoutMs: 120_000, intervalMs: 0, depth: 0, role: null },
+      { name: 'migrate_from', timeoutMs: 60_000, intervalMs: 0, depth: 0, role: null },
+    ],
   };
   return operationModels(read.configuration, web, advertised).find(
-    ({ name, intervalMs }) => name === 'monitor' && intervalMs === 0,
+    ({ name, intervalMs }) => name === operation && intervalMs === 0,
   )?.timeoutMs;
 };
 
 test('a probe has as long as the configuration gives the monitor, else as long as the agent advises', () => {
-  expect(probeTimeoutOf(', operations: { monitor: [{ interval: 10s, timeout: 5min }] }')).toBe(300_000);
-  expect(probeTimeoutOf(', operations: { monitor: [{ interval: 10s }] }')).toBe(30_000);
-  expect(probeTimeoutOf('')).toBe(30_000);
+  expect(timeoutOf('monitor', ', operations: { monitor: [{ interval: 10s, timeout: 5min }] }')).toBe(300_000);
+  expect(timeoutOf('monitor', ', operations: { monitor: [{ interval: 10s }] }')).toBe(30_000);
+  expect(timeoutOf('monitor', '')).toBe(30_000);
+});
+
+test.each([
+  ['migrate_to', 'migrate-to', 120_000],
+  ['migrate_from', 'migrate-from', 60_000],
+])('%s has as long as the configuration says, else as long as the agent advises', (operation, key, advisedMs) => {
+  expect(timeoutOf(operation, `, live-migration: true, operations: { ${key}: { timeout: 10min } }`)).toBe(600_000);
+  expect(timeoutOf(operation, ', live-migration: true')).toBe(advisedMs);
 });

@@ -2,11 +2,12 @@
  * How each operation of a primitive is run: as configured, else as its agent advertises, else as the cluster's defaults say.
  */
 import type { OperationModel } from '@nyx/scheduler';
-import type {
-  ClusterConfiguration,
-  MonitorSettings,
-  OperationSettings,
-  PlacedPrimitive,
+import {
+  type ClusterConfiguration,
+  type MonitorSettings,
+  mayMigrate,
+  type OperationSettings,
+  type PlacedPrimitive,
 } from '../../configuration/index.ts';
 import type { AgentAdvice } from '../../ports.ts';
 
@@ -18,9 +19,10 @@ const MONITOR_INTERVAL_MS = 10_000;
  */
 export function operationModels(
   configuration: ClusterConfiguration,
-  { primitive, clone }: Pick<PlacedPrimitive, 'primitive' | 'clone'>,
+  placed: PlacedPrimitive,
   advertised: AgentAdvice | null,
 ): readonly OperationModel[] {
+  const { primitive, clone } = placed;
   const { monitors: configured, ...singles } = primitive.operations;
   const fallback = configuration.defaults.operationTimeoutMs;
   const advertisedTimeout = (name: string, depth = 0): number | null =>
@@ -54,7 +56,10 @@ export function operationModels(
     ...(hasRoles ? (['promote', 'demote'] as const) : []),
     ...(clone === null ? [] : (['notify'] as const)),
   ] as const;
-  return [...names.map((name) => single([name, singles[name]])), probe, ...monitors];
+  const migration = mayMigrate(configuration, placed)
+    ? [single(['migrate_to', singles.migrateTo]), single(['migrate_from', singles.migrateFrom])]
+    : [];
+  return [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
 }
 
 /** The agent's plain monitors; deeper checks cost more and are run where they are asked for. */

@@ -1,0 +1,23 @@
+/** What Pacemaker was told of the two ends of a live migration. */
+import { expect, it } from 'vitest';
+import { importCluster } from '../../src/import/index.ts';
+
+const CIB = `<cib have-quorum="1"><configuration><crm_config/>
+  <nodes><node id="1" uname="alpha"/><node id="2" uname="beta"/></nodes>
+  <resources>
+    <primitive id="mail" class="ocf" provider="heartbeat" type="VirtualDomain">
+      <meta_attributes id="m"><nvpair id="live" name="allow-migrate" value="true"/></meta_attributes>
+      <operations>
+        <op id="to" name="migrate_to" interval="0" timeout="600s"/>
+        <op id="from" name="migrate_from" interval="0" timeout="45s" on-fail="block"/>
+      </operations>
+    </primitive>
+  </resources><constraints/>
+</configuration><status/></cib>`;
+
+it('their timeouts are taken over, and it is said that their on-fail is not', () => {
+  const { document, account } = importCluster({ cib: CIB, corosync: null, beside: false, nowMs: 0 });
+  expect(document).toMatch(/migrate-to:[\s{]+timeout: 10min/);
+  expect(document).toMatch(/migrate-from:[\s{]+timeout: 45s/);
+  expect(JSON.stringify(account)).toContain('a restart follows a failed migration');
+});
