@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { OperationResult, RecurringReport } from '../src/index.ts';
 import { AgentBed, isAlive, until } from './agent-bed.ts';
 
@@ -125,12 +125,15 @@ test('an agent that hangs, deaf to SIGTERM, is killed with every process of its 
   await until('the whole group is gone', () => pids.every((pid) => !isAlive(pid)));
 });
 
-test('an agent that heeds SIGTERM may clean up within its time', async () => {
+test('an agent that heeds SIGTERM gets it when the time that it was told is over, and may clean up', async () => {
   bed.ocfAgent('Polite', `trap 'echo cleaned > ${bed.path('cleaned')}; exit 1' TERM; sleep 600 & wait`);
   const { executor } = bed.agents();
-  // A tenth of it is for cleaning up.
+  const timers = vi.spyOn(globalThis, 'setTimeout');
+  onTestFinished(() => timers.mockRestore());
+  // A tenth of it is added for cleaning up.
   const result = await executor.execute(bed.request('Polite', 'start', { timeoutMs: 8000 }));
   expect(result.status).toBe('timed-out');
+  expect(timers.mock.calls.map(([, delayMs]) => delayMs)).toEqual(expect.arrayContaining([8000, 800]));
   expect(bed.read('cleaned')).toBe('cleaned\n');
 });
 

@@ -2,8 +2,8 @@
  * Runs one process of an agent to its end, and never waits longer than its time allows.
  *
  * Decides how an agent's process is started (own session, ordinary scheduling, no standard input or a given
- * one, output into bounded memory), and how it is ended: SIGTERM to its group a little before its time is up,
- * SIGKILL when it is. The process's own end counts, not that of its output: a daemon that it leaves behind may
+ * one, output into bounded memory), and how it is ended: SIGTERM to its group a little before its time is up, or then where it
+ * reckons with that time, and SIGKILL after a grace. The process's own end counts, not that of its output: a daemon that it leaves behind may
  * hold the pipes for good.
  */
 import { closeSync, readSync } from 'node:fs';
@@ -34,6 +34,8 @@ export interface AgentProcessRequest {
   /** Given to the process as its standard input; without it that is `/dev/null`. */
   readonly input?: string;
   readonly timeoutMs: number;
+  /** It is told its timeout and may use all of it: agents begin to stop by force a few seconds before its end. The grace comes on top. */
+  readonly knowsTimeout?: boolean;
   readonly stdoutBytesMax?: number;
   /** The `cgroup.procs` file of the control group in which the process and all it starts shall be. */
   readonly joinGroup?: string;
@@ -146,7 +148,7 @@ class RunningProcess implements AgentProcess {
     ended: Promise<ProcessEnd>,
     startedMs: number,
     streams: readonly [CapturedStream, CapturedStream],
-    timeoutMs: number,
+    { timeoutMs, knowsTimeout = false }: AgentProcessRequest,
     surroundings: AgentProcessSurroundings,
   ) {
     this.#streams = streams;
@@ -159,7 +161,7 @@ class RunningProcess implements AgentProcess {
     this.#pid = pid;
     void ended.then((end) => this.#ended(end));
     const graceMs = Math.min(GRACE_MAX_MS, timeoutMs / 10);
-    this.#after(timeoutMs - graceMs, () => this.#terminate('timed-out', graceMs));
+    this.#after(knowsTimeout ? timeoutMs : timeoutMs - graceMs, () => this.#terminate('timed-out', graceMs));
   }
 
   cancel(): void {
@@ -257,7 +259,7 @@ export async function startAgentProcess(
     const { promise: ended, resolve: onEnd } = Promise.withResolvers<ProcessEnd>();
     const startedMs = surroundings.clock.nowMs();
     const pid = await surroundings.startProcess(command, onEnd);
-    const running = new RunningProcess(pid, ended, startedMs, [stdout, stderr], request.timeoutMs, surroundings);
+    const running = new RunningProcess(pid, ended, startedMs, [stdout, stderr], request, surroundings);
     if (pid !== undefined) onStarted(pid);
     return running;
   } catch (error) {

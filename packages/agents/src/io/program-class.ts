@@ -144,6 +144,7 @@ export class ProgramClass implements ResourceAgentClass {
             args: [argument],
             environment: this.#convention.environment(request, agent, base),
             timeoutMs: request.timeoutMs,
+            knowsTimeout: true,
             ...(group === null ? {} : { joinGroup: group }),
             ...(request.action === 'meta-data' ? { stdoutBytesMax: METADATA_BYTES_MAX } : {}),
           },
