@@ -51,6 +51,12 @@ describe('why', () => {
     expect(reasons(answer)).toEqual(['nyx-primary is in standby']);
   });
 
+  it('speaks of no stop where a node is merely without its manager', () => {
+    const nodes = [{ ...member('nyx-primary', '1'), presence: 'joining' as const }, member('nyx-secondary', '2')];
+    const answer = why(twoNodes({ nodes, history: serviceOn('nyx-primary') }), 'res_ip');
+    expect(answer.sentence).toBe('res_ip may run on nyx-primary, where nobody can be asked at present');
+  });
+
   it('names every constraint that forbids a node', () => {
     const locations = ['a', 'b'].map((id) => ({ id, resource: 'nyx-service', node: 'nyx-primary', score: -1_000_000 }));
     const model = twoNodes({ history: serviceOn('nyx-secondary') });

@@ -107,6 +107,10 @@ function predicate(survey: Survey, members: readonly ResourceAssignment[]): stri
   const now = placesNow(members);
   const next = placesNext(members);
   if (entries.some(({ verb, blocked }) => verb === 'Stop' && blocked)) {
+    // The plan wants nothing on a node whose manager is away, and has it stay there once that is back.
+    const isAway = (node: string): boolean =>
+      survey.model.nodes.some(({ name, presence }) => name === node && presence === 'joining');
+    if (now.on.every(isAway)) return `may run on ${listed(now.on)}, where nobody can be asked at present`;
     return `is to be stopped on ${listed(now.on)}, and cannot be`;
   }
   if (entries.length > 0 && entries.every(({ blocked }) => blocked)) {
