@@ -128,12 +128,17 @@ describe('a migration that arrives after its target was seen without the resourc
     expect(nodeOf(cluster)).toBe('nowhere');
   });
 
-  it('is ended as it was begun, and restarted then, where its parameters have changed meanwhile', () => {
+  it.each([
+    ['meanwhile', 0],
+    ['since', 15_000],
+  ])('is restarted without a failure where its parameters have changed %s', (_, afterMs) => {
     const [cluster] = migrating();
+    cluster.runFor(afterMs);
     const changed = GUEST.replace('live-migration', 'parameters: { state: other }, live-migration');
     cluster.ask('node-3', { type: 'configure', document: document(`  ${changed}\n`, 3), origin: 'nyx.yaml' });
     cluster.runFor(15_000);
     expect(cluster.host(nodeOf(cluster)).agents?.waysOf('guest')).toEqual([expect.stringContaining('other')]);
+    expect(cluster.core('node-3').status().failures).toEqual([]);
   });
 
   it.each(Object.entries(disturbances))('leaves it running once where %s', (_, disturb) => {

@@ -184,8 +184,8 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
     secrets: { ...what.secrets },
     meta: { ...what.meta, ...action.meta },
     checkLevel: placed ? checkLevelOf(placed.primitive, action) : null,
-    // What arrives runs as it was sent: with parameters that have changed on the way it is restarted afterwards.
-    digest: (asStarted || action.kind === 'migrateFrom' ? what : configured)?.digest ?? null,
+    // What arrives runs as it was sent: by this digest it is restarted when its parameters change, on the way or later.
+    digest: (asStarted || action.migrateTarget !== null ? what : configured)?.digest ?? null,
     asStarted,
     migration:
       action.migrateSource !== null && action.migrateTarget !== null
