@@ -66,6 +66,8 @@ export class LocalDuties {
   #fencingCount = 0;
   /** The live migrations that this node is carrying out, by the ids of their operations. */
   readonly #sending = new Map<string, NonNullable<Result['sent']>>();
+  /** Those of them that it has ended, because their target was isolated. */
+  readonly #givenUp = new Set<string>();
   /** The unfencing of this node that is under way, and the one that was ordered since. */
   #unfencing: BegunUnfencing | null = null;
   #nextUnfencing: UnfencingOrder | null = null;
@@ -194,7 +196,9 @@ export class LocalDuties {
         const { type: _, ...result } = input;
         const sent = this.#sending.get(input.operationId);
         this.#sending.delete(input.operationId);
-        effects.send.push({ type: 'result', ...result, ...(sent ? { sent } : {}) });
+        const isGivenUp = this.#givenUp.delete(input.operationId) && result.status === 'cancelled';
+        const exitReason = sent && isGivenUp ? `its target ${sent.target} was isolated` : result.exitReason;
+        effects.send.push({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) });
         return;
       }
       case 'recurring-report': {
@@ -302,6 +306,7 @@ export class LocalDuties {
     this.#attributes.tend(replica, effects);
     if (!configuration || !replica.inStep) return;
     this.#endNeedless(state, effects);
+    this.#endHopeless(state, effects);
     this.#powerChecks.tend(replica, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
     const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
@@ -325,6 +330,15 @@ export class LocalDuties {
       );
       if (isIsolated && action !== 'reboot' && !fencing.some((operation) => operation.target === target))
         effects.agents.push({ type: 'cancel-fence', run });
+    }
+  }
+
+  /** Ends live migrations to nodes that are isolated. A host without power refuses nothing, so the agent would wait for all of its timeout, with nobody watching the resource. */
+  #endHopeless(state: ClusterState, effects: Effects): void {
+    for (const [operationId, { target }] of this.#sending) {
+      if (findNode(state, target)?.condition !== 'fenced' || this.#givenUp.has(operationId)) continue;
+      this.#givenUp.add(operationId);
+      effects.agents.push({ type: 'cancel', operationId });
     }
   }
 

@@ -156,6 +156,110 @@ describe('a migration that arrives after its target was seen without the resourc
   });
 });
 
+describe('a migration that takes long', () => {
+  /** The agent of the target takes what is half received for running, as that of libvirt does. */
+  function migrating(durationMs: number, isFound = true): readonly [Scene, ReturnType<typeof move>] {
+    let receiving: string | null = null;
+    const cluster: Scene = withGuest({
+      agent: ({ operation, resource, migration }, node) => {
+        if (operation === 'migrate_to') receiving ??= migration?.target ?? null;
+        if (operation === 'migrate_to') return { durationMs, effectAt: 0.9 };
+        return isFound && resource === 'guest' && operation === 'monitor' && node === receiving
+          ? { exitCode: 0 }
+          : null;
+      },
+    });
+    const ends = move(cluster);
+    cluster.runUntil(() => receiving !== null, 10_000, 'a migration');
+    return [cluster, ends];
+  }
+
+  it.each<[string, (cluster: Scene, target: string) => unknown]>([
+    ['the manager of the target ends', (cluster, target) => cluster.restartManager(target)],
+    ['somebody cleans up', (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null })],
+    [
+      'somebody cleans up at the target',
+      (cluster, node) => cluster.ask('node-3', { type: 'cleanup', resource: null, node }),
+    ],
+  ])('is not broken off, nor followed by a restart, where %s', (_, disturb) => {
+    const [cluster, { source, target }] = migrating(4000);
+    const before = cluster.log.length;
+    disturb(cluster, target);
+    cluster.runFor(1500);
+    expect(
+      cluster
+        .core(source)
+        .status()
+        .resources.find(({ id }) => id === 'guest')?.why,
+    ).toMatch(/once its migration has ended/);
+    cluster.runFor(3500);
+    cluster.settle();
+    expect(logSince(cluster, before).filter((line) => !line.endsWith(source))).not.toContainEqual(
+      expect.stringMatching(/^(start|stop) /),
+    );
+    expect([nodeOf(cluster), cluster.core(source).status().failures]).toEqual([target, []]);
+    expect(cluster.story()).not.toContain(`and on ${source} too`);
+  });
+
+  it.each<[string, (cluster: Scene, ends: ReturnType<typeof move>) => unknown, string]>([
+    [
+      'the target stands by',
+      (cluster, { target }) => cluster.ask('node-3', { type: 'standby', nodes: [target], stopServices: true }),
+      'node-[23]',
+    ],
+    [
+      'somebody has it move elsewhere',
+      (cluster) => cluster.ask('node-3', { type: 'move', resource: 'guest', node: 'node-3' }),
+      'node-3',
+    ],
+  ])('is finished and followed by another where %s meanwhile', (_, disturb, place) => {
+    const [cluster, ends] = migrating(2000, false);
+    const before = cluster.log.length;
+    disturb(cluster, ends);
+    cluster.runFor(5000);
+    cluster.settle();
+    expect(nodeOf(cluster)).toMatch(new RegExp(place));
+    expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toEqual([]);
+  });
+
+  it('is named in the status with both its ends', () => {
+    const [cluster, { source, target }] = migrating(4000);
+    const guest = cluster
+      .core(source)
+      .status()
+      .resources.find(({ id }) => id === 'guest');
+    expect(guest?.operation).toBe(`live migration from ${source} to ${target}`);
+  });
+
+  it.each([true, false])(
+    'has its remains stopped at the target once its source is isolated (found off: %s)',
+    (isOff) => {
+      const [cluster, { source, target }] = migrating(15_000);
+      const before = cluster.log.length;
+      if (isOff) cluster.kill(source);
+      else cluster.cut(source);
+      cluster.runUntil(() => cluster.fenced.length > 0);
+      cluster.settle();
+      expect(logSince(cluster, before).slice(-2)).toEqual([`stop guest ${target}`, `start guest ${target}`]);
+      expect(
+        cluster
+          .core(target)
+          .status()
+          .resources.find(({ id }) => id === 'guest')?.failCounts,
+      ).toEqual({});
+    },
+  );
+
+  it('is ended once its target is isolated, and the failure says so', () => {
+    const [cluster, { source, target }] = migrating(15_000);
+    cluster.lose(target);
+    expect(cluster.core(source).status().failures).toMatchObject([
+      { operation: 'migrate_to', reason: expect.stringContaining(`its target ${target} was isolated`) },
+    ]);
+    expect(nodeOf(cluster)).not.toBe('nowhere');
+  });
+});
+
 describe('where no migration can have gone', () => {
   it('a node on which nobody is to look is not asked when all managers end', () => {
     const never = 'constraints:\n  - { locate: guest, avoid: node-3, score: must, discovery: never }\n';

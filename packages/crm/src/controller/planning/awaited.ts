@@ -14,7 +14,7 @@ import {
   withoutNumber,
 } from '../../configuration/index.ts';
 import { recordsOf } from '../replica/records.ts';
-import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
+import { type ClusterState, counts, type NodeCondition, type OperationInFlight } from '../state/cluster-state.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { awaitsProbe, isUnsought } from './discovery.ts';
 import { isCatchingUpUncertain, mayBeGivenMore } from './safety.ts';
@@ -45,8 +45,13 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   const unprobed = state.nodes.filter(
     (node) => counts(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
-  if (unprobed.length > 0) return `it is being probed on ${unprobed.map((node) => node.name).join(', ')}`;
-  return null;
+  if (unprobed.length === 0) return null;
+  const where = unprobed.map((node) => node.name).join(', ');
+  const isProbed = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'probe' && names.includes(name);
+  const isSent = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'migrateTo' && names.includes(name);
+  return state.operations.some(isSent) && !state.operations.some(isProbed)
+    ? `it is looked for on ${where} once its migration has ended`
+    : `it is being probed on ${where}`;
 }
 
 /** What the resource may do on an absent node that it can do on few nodes at once, so that others wait for the end of it; or `null`. */

@@ -33,6 +33,7 @@ import { dispatchOf } from './dispatch.ts';
 import { HeadStart } from './head-start.ts';
 import { readyActions } from './next-steps.ts';
 import { stepNotices, toldInstances } from './notices.ts';
+import { sourcesFirst } from './onward-migration.ts';
 import { OperationWatch } from './operation-watch.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
 import {
@@ -171,7 +172,7 @@ export class Controller {
         maySafelyBegin(state, configuration, standing, action) &&
         (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, unsure)),
     );
-    const ready = inOrderOfRemoval(state, configuration, allowed);
+    const ready = sourcesFirst(state, inOrderOfRemoval(state, configuration, allowed));
     // What is found may lead to another plan.
     const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
     const told = new Set([...toldInstances(state, configuration).values()].flatMap((names) => [...names]));
@@ -188,7 +189,10 @@ export class Controller {
         !(action.recordedAs !== null && told.has(action.recordedAs)),
       // An operation under way may tell.
       unsure: unsure.filter(
-        ({ resource, node }) => !state.operations.some((each) => each.resource === resource && each.node === node),
+        ({ resource, node }) =>
+          !state.operations.some(
+            (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
+          ),
       ),
       news: attributeNews(this.#knownAttributes, state.agentAttributes, model),
       nextOperationId: () => this.#nextOperationId(view),

@@ -1,21 +1,23 @@
 /**
- * What is still believed of a resource that live migration may have brought to a node.
+ * What is still believed of a resource that live migration may have brought to a node, and when that node receives it.
  *
  * All else that makes a resource run on a node is done there, one operation after the other. A migration is done by its source, and may
  * arrive after a stop or a probe of the target has said that nothing runs. So such a word counts only from the moment on at which nobody can be
  * sending any more; whatever was said or begun before is forgotten then, and the next plan asks again.
  */
-import { hasSurelyStopped } from '@nyx/scheduler';
+import { type EndedOperation, hasSurelyStopped, OCF, recordResult } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
   mayMigrate,
   namesOnRecord,
   type PlacedPrimitive,
   placedPrimitives,
+  primitiveOf,
 } from '../../configuration/index.ts';
-import type { Result } from '../messages.ts';
+import type { DispatchedOperation, Result } from '../messages.ts';
 import { isUnsought } from '../planning/discovery.ts';
 import { operationModels } from '../planning/operation-settings.ts';
+import { maySafelyBegin } from '../planning/safety.ts';
 import {
   type ClusterState,
   counts,
@@ -48,12 +50,15 @@ export const sendersIn = ({ operations, nodes, starts }: ClusterState): Senders 
 });
 
 /** Has it asked anew wherever something may have arrived from those of `before` that have ceased to send since. */
-export function lookAfterSenders({ state, configuration }: ApplyContext, before: Senders): void {
+export function lookAfterSenders(context: ApplyContext, before: Senders): void {
+  const { state, configuration } = context;
   const now = sendersIn(state);
   for (const operation of before.migrations) {
     const { operationId, migration } = operation;
     const isOver = now.migrations.every((each) => each.operationId !== operationId);
-    if (isOver && migration !== null) expectAt(state, operation, migration.target);
+    if (!isOver || migration === null) continue;
+    expectAt(state, operation, migration.target);
+    if (findNode(state, migration.source)?.condition === 'fenced') noteBrokenOff(context, operation, migration);
   }
   const quiet = before.unseen.filter((name) => !now.unseen.includes(name));
   if (configuration === null || quiet.length === 0) return;
@@ -97,6 +102,32 @@ function closedByFailure(
     .map(({ node }) => node);
 }
 
+/** Whether the node to which a resource is to move is there, and stays. */
+export function receives(state: ClusterState, { migration }: DispatchedOperation): boolean {
+  const target = findNode(state, migration?.target ?? '');
+  return target !== undefined && counts(target) && !target.leaving;
+}
+
+/**
+ * The `migrate_from` that follows an operation which has succeeded, or `null`. What has come over is received wherever it is wanted by now, and can migrate again
+ * from there: a plan that wants it elsewhere would stop it at both ends. Instances of a clone are left to the plan, which tells the others.
+ */
+export function receptionOf(
+  { state, configuration, standing }: ApplyContext,
+  { startedSeq: _, ...sent }: OperationInFlight,
+): DispatchedOperation | null {
+  const { resource, migration } = sent;
+  const placed = configuration && primitiveOf(configuration, resource);
+  if (sent.kind !== 'migrateTo' || migration === null || !placed || placed.clone !== null) return null;
+  const { source: migrateSource, target: node } = migration;
+  const action = { kind: 'migrateFrom', recordedAs: resource, node, migrateSource, migrateTarget: node } as const;
+  if (!startOf(state, resource, node) || !maySafelyBegin(state, configuration, standing, action)) return null;
+  const operation = 'migrate_from';
+  const settings = operationModels(configuration, placed, state.agents[sent.agent] ?? null);
+  const timeoutMs = settings.find(({ name }) => name === operation)?.timeoutMs ?? sent.timeoutMs;
+  return { ...sent, operationId: `${sent.operationId}-from`, kind: action.kind, node, operation, timeoutMs };
+}
+
 /** The sender's migration has ended, whether the state still knew of it or not. */
 export function noteSent({ state, sender }: ApplyContext, { resource, target }: NonNullable<Result['sent']>): void {
   const start = startOf(state, resource, sender);
@@ -110,6 +141,35 @@ function expectAt(state: ClusterState, sent: OperationInFlight | StartRecord, ta
   if (!node || isGone(node)) return;
   doubtAbsence(state, sent.resource, target);
   if (!startOf(state, sent.resource, target)) noteStart(state, { ...sent, node: target });
+}
+
+/**
+ * The source was isolated while it sent. An agent may take the half that has arrived for running, in a probe and in a start alike, so it is on record as
+ * failed and is stopped first. That is no fault of the target, and does not count against it.
+ */
+function noteBrokenOff(
+  { state, writer }: ApplyContext,
+  { operationId: id, resource }: OperationInFlight,
+  { source, target }: NonNullable<OperationInFlight['migration']>,
+): void {
+  if (!startOf(state, resource, target)) return;
+  const ended: EndedOperation = {
+    id,
+    resource,
+    node: target,
+    agent: null,
+    operation: 'migrate_from',
+    intervalMs: 0,
+    status: 'error',
+    exitCode: OCF.error,
+    expectedExitCode: OCF.ok,
+    exitReason: `its source ${source} was isolated`,
+    migrateSource: source,
+    migrateTarget: target,
+  };
+  state.callId += 1;
+  const rules = { nowMs: writer.epochMs, callId: state.callId, startFailureIsFatal: false, managed: false };
+  state.history = recordResult({ history: state.history, failCounts: state.failCounts }, ended, rules).history;
 }
 
 /** Whether the resource is on a node that can be asked, and not on its way there: then nobody else has it to send. */

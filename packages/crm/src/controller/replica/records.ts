@@ -18,9 +18,16 @@ export const makesRun = (kind: GraphAction['kind']): boolean =>
 export const mayRun = (records: readonly OperationRecord[]): boolean =>
   records.length > 0 && !hasSurelyStopped(records);
 
-/** Whether it was seen to run, and not to stop since. A probe that failed has not seen that. */
+/** Whether the last that was done with it there is a live migration that has taken it away. Its stop is still to come. */
+export function hasSent(records: readonly OperationRecord[]): boolean {
+  const last = records.findLast(({ intervalMs }) => intervalMs === 0);
+  return last?.operation === 'migrate_to' && last.status === 'done' && last.exitCode === OCF.ok;
+}
+
+/** Whether it was seen to run, and not to stop or leave since. A probe that failed has not seen that. */
 export const isRunning = (records: readonly OperationRecord[]): boolean =>
   mayRun(records) &&
+  !hasSent(records) &&
   records.some(
     ({ operation, status, exitCode }) =>
       operation !== 'stop' && status === 'done' && (exitCode === OCF.ok || exitCode === OCF.promoted),

@@ -99,12 +99,17 @@ function resourceStatus(
     since: place === undefined ? null : activeSince(state, names, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
-    operation: operation ? `${operation.kind === 'probe' ? 'probe' : operation.operation} on ${operation.node}` : null,
+    operation: operation ? operationWords(operation) : null,
     failCounts: failCounts(state, names),
     detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(state, names)),
     implementation: (activeOn.length === 0 ? undefined : implementations[0]) ?? null,
     why: reasonOf(input, model, subject),
   };
+}
+
+function operationWords({ kind, operation, node, migration }: OperationInFlight): string {
+  if (migration) return `live migration from ${migration.source} to ${migration.target}`;
+  return `${kind === 'probe' ? 'probe' : operation} on ${node}`;
 }
 
 /** When the resource last began to be what it is on the node, by the records that are kept of it there. */
