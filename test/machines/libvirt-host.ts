@@ -5,7 +5,7 @@
 import type { SystemdHost } from '../namespaces/systemd-host.ts';
 
 /** A host made of namespaces has no devices or controllers to give to a guest. */
-const DRIVER_SETTINGS = `user = "root"
+export const DRIVER_SETTINGS = `user = "root"
 group = "root"
 security_driver = "none"
 stdio_handler = "file"

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodesConfiguration } from '../lab/cluster-files.ts';
 import type { ClusterSession } from '../lab/cluster-session.ts';
-import { DEADLINE_MS } from './bed.ts';
+import { DEADLINE_MS } from '../lab/deadline.ts';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/crm/recipes.md'), 'utf8');
 

@@ -1,0 +1,269 @@
+/**
+ * Tries live migration with the recipe of `docs/crm/recipes.md`: the agent `VirtualDomain` as it is, and a real libvirt on each of three nodes of the lab.
+ * Prints a line for each thing that must hold, and exits with 1 where one does not.
+ *
+ *   node test/machines/live-migration.ts [--tell] [STORY...]
+ *
+ * Needs root, a quarter of an hour, and the packages that it names. `--tell` prints what people would read.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import type { StatusView } from '@nyx/crm/contract';
+import { nodesConfiguration } from '../lab/cluster-files.ts';
+import { ClusterSession } from '../lab/cluster-session.ts';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { layOutInstalled } from '../lab/installed-form.ts';
+import { LabDirectory } from '../lab/lab-directory.ts';
+import { findProgram, missingPackages } from '../lab/packages.ts';
+import { putInForce, recipe, runOn } from '../namespaces/recipes.ts';
+import { failureCount, report } from './findings.ts';
+import { beginHypervisors, GUEST, type Run, runsOn, SERVICE } from './guest-nodes.ts';
+
+const TOOLS = {
+  libvirtd: 'libvirt-daemon',
+  virsh: 'libvirt-clients',
+  sshd: 'openssh-server',
+  'qemu-system-x86_64': 'qemu-system-x86',
+};
+const LOOK_EVERY_MS = 500;
+
+/** The guest has no system that could shut down, so each stop takes nearly all the time that it is given. Half a minute goes by where libvirt is busy receiving it. */
+const DOCUMENT = recipe('A virtual machine').documents.join().replace('timeout: 90s', 'timeout: 45s');
+
+interface Ends {
+  readonly source: string;
+  readonly target: string;
+  /** The node that is neither. */
+  readonly third: string;
+}
+
+interface Story {
+  /** What has the guest leave, where that is not a move. */
+  readonly begin?: (bed: Bed, ends: Ends) => Promise<unknown>;
+  /** What happens while it is on its way. */
+  readonly meanwhile?: (bed: Bed, ends: Ends) => Promise<unknown>;
+  /** It takes longer than a new manager waits for the agents of the former one. */
+  readonly isSlow?: true;
+  /** Which part the DC has. */
+  readonly dc?: keyof Ends;
+  /** Whether the migration is broken off, and the guest runs on where it was. */
+  readonly stays?: true;
+  /** Whether the guest may be started anew. */
+  readonly mayBoot?: true;
+  /** The operation whose failure is remembered afterwards; no other may be. */
+  readonly fails?: string;
+}
+
+const STORIES: Readonly<Record<string, Story>> = {
+  move: {},
+  standby: { begin: (bed, { source, third }) => bed.api(third).standby([source], false, null) },
+  shutdown: { begin: async (bed, { source }) => void bed.shutDown(source), meanwhile: (bed) => bed.shuttingDown },
+  'source-manager': { meanwhile: (bed, { source }) => bed.killManager(source) },
+  'source-manager-slow': { meanwhile: (bed, { source }) => bed.killManager(source), isSlow: true, stays: true },
+  'target-manager': { meanwhile: (bed, { target }) => bed.killManager(target) },
+  'dc-manager': { dc: 'third', meanwhile: (bed, { third }) => bed.killManager(third) },
+  'dc-node': { dc: 'third', meanwhile: (bed, { third }) => bed.cutPower(third) },
+  'source-node': { meanwhile: (bed, { source }) => bed.cutPower(source), mayBoot: true },
+  'target-node': { meanwhile: (bed, { target }) => bed.cutPower(target), mayBoot: true, fails: 'migrate_to' },
+  'target-shutdown': { meanwhile: (bed, { target }) => bed.shutDown(target), mayBoot: true },
+  'target-standby': { meanwhile: (bed, { target, third }) => bed.api(third).standby([target], false, null) },
+  cleanup: { meanwhile: (bed, { third }) => bed.api(third).cleanup(null, null, null) },
+  parameter: {
+    meanwhile: (bed) => putInForce(bed.session, DOCUMENT.replace('ssh }', 'ssh, migration_user: root }')),
+    mayBoot: true,
+  },
+  timeout: {
+    begin: async (bed, { target, third }) => {
+      await putInForce(bed.session, DOCUMENT.replace('timeout: 10min', 'timeout: 10s'));
+      await bed.api(third).move(GUEST, target, null);
+    },
+    mayBoot: true,
+    fails: 'migrate_to',
+  },
+};
+
+const guestIn = ({ resources }: StatusView) => resources.find(({ id }) => id === GUEST);
+
+class Bed {
+  readonly session: ClusterSession;
+  shuttingDown: Promise<unknown> = Promise.resolve();
+  readonly #powerCuts: { readonly node: string; readonly atMs: number }[] = [];
+
+  constructor(session: ClusterSession) {
+    this.session = session;
+  }
+
+  api = (node: string) => this.session.lab.api(node);
+
+  killManager = (node: string): Promise<string> => runOn(this.session, node, 'pkill -9 -f nyx-manager');
+
+  shutDown(node: string): Promise<unknown> {
+    this.shuttingDown = this.session.lab.stop(node, 2 * DEADLINE_MS);
+    return this.shuttingDown;
+  }
+
+  async cutPower(node: string): Promise<void> {
+    await this.session.lab.kill(node);
+    this.#powerCuts.push({ node, atMs: Date.now() });
+  }
+
+  get runs(): readonly Run[] {
+    const cutsOf = (name: string) => this.#powerCuts.filter(({ node }) => node === name).map(({ atMs }) => atMs);
+    const all = this.session.nodes.flatMap((node) => runsOn(this.session, node, cutsOf(node)));
+    return all.toSorted((one, other) => one.fromMs - other.fromMs);
+  }
+
+  async nodesWithPower(): Promise<readonly string[]> {
+    const { machines } = await this.session.lab.status();
+    return this.session.nodes.filter((node) => machines.some(({ name, power }) => name === node && power === 'on'));
+  }
+
+  /** The nodes on which libvirt has the guest, also paused or half received. */
+  async holders(): Promise<readonly string[]> {
+    const nodes = await this.nodesWithPower();
+    const lists = await Promise.all(nodes.map((node) => runOn(this.session, node, 'virsh list --name')));
+    return nodes.filter((_, index) => lists[index] === GUEST);
+  }
+
+  /** Until all that have power take part and say that nothing is left to do, and nothing is on its way. */
+  async untilAtRest(): Promise<StatusView> {
+    const look = async (): Promise<StatusView | undefined> => {
+      const [nodes, views] = [await this.nodesWithPower(), await this.session.statuses()];
+      const isAtRest = (view: StatusView): boolean =>
+        view.settled &&
+        guestIn(view)?.state === 'started' &&
+        view.nodes.every(({ name, state }) =>
+          (nodes.includes(name) ? ['online', 'standby'] : ['fenced', 'left']).includes(state),
+        );
+      return views.length === nodes.length && views.every(isAtRest) ? views[0] : undefined;
+    };
+    return waitFor('a cluster at rest', 2 * DEADLINE_MS, look, () => this.told(0), LOOK_EVERY_MS);
+  }
+
+  /** All nodes are there, nothing is remembered, and the recipe is in force. */
+  async reset(): Promise<StatusView> {
+    const on = await this.nodesWithPower();
+    for (const node of this.session.nodes) if (!on.includes(node)) await this.session.lab.start(node);
+    const { seenBy } = await this.untilAtRest();
+    const wait = { timeoutMs: DEADLINE_MS };
+    await this.api(seenBy).unstandby('all', wait);
+    await this.api(seenBy).cleanup(null, null, wait);
+    await putInForce(this.session, DOCUMENT);
+    return this.untilAtRest();
+  }
+
+  /** What people would read now, with the journal after an entry where one is given. */
+  async told(since?: number): Promise<string> {
+    const node = (await this.session.status())?.seenBy ?? '';
+    const events = since === undefined ? '' : `; nyxctl events --since ${since}`;
+    const { stdout, stderr } = await this.session.lab.exec(node, ['sh'], `nyxctl status; nyxctl why ${GUEST}${events}`);
+    return stdout + stderr;
+  }
+}
+
+/** Chooses the ends so that the DC has the part which the story gives it; the guest leaves the DC first where it must. */
+async function castFor(bed: Bed, { dc: part }: Story): Promise<Ends> {
+  let status = await bed.reset();
+  const dc = status.dc ?? '';
+  const others = (node: string) => bed.session.nodes.filter((each) => each !== node);
+  if (part === 'third' && guestIn(status)?.node === dc) {
+    await runOn(bed.session, dc, `virsh migrate-setspeed ${GUEST} 1000`);
+    await bed.api(dc).move(GUEST, others(dc)[0] ?? '', { timeoutMs: DEADLINE_MS });
+    status = await bed.untilAtRest();
+  }
+  const source = guestIn(status)?.node ?? '';
+  const [one = '', other = ''] = others(source);
+  return part === 'third' && one === dc ? { source, target: other, third: one } : { source, target: one, third: other };
+}
+
+async function play(bed: Bed, name: string, story: Story, tells: boolean): Promise<void> {
+  const ends = await castFor(bed, story);
+  const { source, target, third } = ends;
+  const [runsBefore, since] = [bed.runs.length, (await bed.api(third).status()).lastEvent];
+  await runOn(bed.session, source, `virsh migrate-setspeed ${GUEST} ${story.isSlow ? 1 : 4}`);
+  await (story.begin?.(bed, ends) ?? bed.api(third).move(GUEST, target, null));
+  const isSending = async () =>
+    /Data processed: +[1-9]/.test(await runOn(bed.session, source, `virsh domjobinfo ${GUEST}`));
+  await waitFor('a migration', DEADLINE_MS, isSending, () => bed.told(since), LOOK_EVERY_MS);
+  await story.meanwhile?.(bed, ends);
+  if (tells) process.stdout.write(`\n== ${name}, from ${source} to ${target}: meanwhile\n${await bed.told()}`);
+  const powered = await bed.nodesWithPower();
+  await waitFor(
+    'the end of the migration',
+    DEADLINE_MS,
+    async () => (await bed.holders()).length < 2,
+    () => bed.told(since),
+    LOOK_EVERY_MS,
+  );
+  const status = await bed.untilAtRest();
+  if (tells) process.stdout.write(`== ${name}: afterwards\n${await bed.told(since)}`);
+
+  const { runs } = bed;
+  const overlaps = runs.filter((run, index) => runs.slice(0, index).some(({ untilMs }) => untilMs > run.fromMs));
+  report(`${name}: the guest never ran on two nodes`, overlaps.length === 0, overlaps.map(({ node }) => node).join());
+  const places = [
+    await bed.holders(),
+    runs.filter(({ untilMs }) => untilMs === Infinity).map(({ node }) => node),
+    guestIn(status)?.activeOn,
+  ];
+  const said = guestIn(status)?.node;
+  report(
+    `${name}: it runs on one, which the status names`,
+    places.every((each) => each?.join() === said),
+    said ?? '',
+  );
+  const later = runs.slice(runsBefore);
+  if (!story.mayBoot) report(`${name}: it was not started anew`, !later.some(({ isBoot }) => isBoot));
+  if (!story.mayBoot && !story.stays) report(`${name}: it has migrated`, later.length > 0);
+  const failed = status.failures.map(({ operation }) => operation).join();
+  report(
+    `${name}: the status has ${story.fails ? `a failed ${story.fails}` : 'no failure'}`,
+    failed === (story.fails ?? ''),
+    failed,
+  );
+  report(`${name}: no node was switched off for it`, (await bed.nodesWithPower()).length === powered.length);
+}
+
+async function main(): Promise<number> {
+  const { values, positionals } = parseArgs({ options: { tell: { type: 'boolean' } }, allowPositionals: true });
+  const tools = Object.entries(TOOLS).flatMap(([program, name]) => (findProgram(program) === null ? [name] : []));
+  const missing = [...missingPackages(), ...tools];
+  const refusals = [
+    ...(process.getuid?.() === 0 ? [] : ['it needs root']),
+    ...(missing.length > 0 ? [`install first: apt-get install --no-install-recommends ${missing.join(' ')}`] : []),
+    ...(positionals.every((name) => name in STORIES) ? [] : [`the stories are: ${Object.keys(STORIES).join(' ')}`]),
+  ];
+  if (refusals.length > 0) {
+    process.stderr.write(`${refusals.join('\n')}\n`);
+    return 3;
+  }
+  const parent = mkdtempSync(join(tmpdir(), 'nyx-migration-'));
+  const cluster = { nodes: 3, fencingTakesSeconds: 0 };
+  const session = await ClusterSession.begin(new LabDirectory(join(parent, 'lab')), {
+    ...cluster,
+    configuration: nodesConfiguration(cluster),
+    service: SERVICE,
+    installed: await layOutInstalled(),
+    owned: true,
+  });
+  try {
+    await beginHypervisors(session);
+    await session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) =>
+      nodes.every(({ state }) => state === 'online'),
+    );
+    await putInForce(session, DOCUMENT);
+    const bed = new Bed(session);
+    for (const [name, story] of Object.entries(STORIES)) {
+      if (positionals.length === 0 || positionals.includes(name)) await play(bed, name, story, values.tell === true);
+    }
+  } catch (error) {
+    report('the run came to its end', false, String(error));
+  }
+  await session.end();
+  rmSync(parent, { recursive: true, force: true });
+  return failureCount() > 0 ? 1 : 0;
+}
+
+process.exit(await main());
