@@ -20,6 +20,8 @@ export const ACTION = {
   onDc: 64,
   /** A reschedule of a recurring operation whose parameters changed. */
   reschedule: 128,
+  /** A recurring operation of which only a failure is known that has expired: it may still run, and its present result is not known. */
+  expired: 256,
 } as const;
 
 /** What an order between a first and a then action entails. */

@@ -41,6 +41,7 @@ export function addRecurringActions(cluster: Cluster, resource: Resource): void 
   if (resource.blocked || resource.maintenance) return;
   const node = resource.assignedTo;
   const operations = recurringOperations(resource);
+  if (!node && resource.managed) endWithStop(resource);
   if (node && !node.maintenance && (resource.nextRole !== ROLE.stopped || !resource.managed)) {
     const start = startAction(cluster, resource, node, true);
     for (const operation of operations) {
@@ -52,9 +53,18 @@ export function addRecurringActions(cluster: Cluster, resource: Resource): void 
   }
 }
 
+/** What watches a resource that has no node ends with its stop. Begun anew, as after the restart of a connection, it would only fail. */
+function endWithStop(resource: Resource): void {
+  for (const action of resource.actions) {
+    if (action.intervalMs > 0 && action.task !== 'cancel') clearFlag(action, ACTION.runnable);
+  }
+}
+
 /** Recurring actions that the history says are running. */
 const runningOf = (resource: Resource, key: string, node: Node): readonly Action[] =>
   actionsWithKey(resource, key).filter((action) => action.node === node);
+
+const hasResult = (action: Action): boolean => !has(action, ACTION.expired);
 
 function addForActive(
   cluster: Cluster,
@@ -70,13 +80,13 @@ function addForActive(
   const rescheduled = running.some((action) => has(action, ACTION.reschedule));
   // What is not managed is never restarted, whatever marker stands for its start: each plan would begin its monitor anew.
   const restarts = resource.managed && !has(start, ACTION.optional);
-  const optional = running.length > 0 && !restarts && !rescheduled;
+  const goesOn = running.length > 0 && !restarts && !rescheduled;
   if (wrongRole) {
     // A restart of the resource ends the monitor anyway, and a monitor with other parameters is cancelled where parameters are compared.
-    if (optional) cancelForRole(cluster, resource, node, operation, role);
+    if (goesOn) cancelForRole(cluster, resource, node, operation, role);
     return;
   }
-  const action = obtainAction(cluster, resource, key, operation.name, node, optional);
+  const action = obtainAction(cluster, resource, key, operation.name, node, goesOn && running.some(hasResult));
   if (!has(start, ACTION.runnable) || !node.online || node.unclean) clearFlag(action, ACTION.runnable);
   action.role = operation.role ?? null;
   action.expectedExitCode = resource.nextRole === ROLE.promoted ? 8 : 0;
@@ -136,12 +146,13 @@ function addForInactive(cluster: Cluster, resource: Resource, place: Node | null
   if (!resource.unique) return;
   const key = operationKey(resource.id, operation.name, operation.intervalMs);
   for (const node of cluster.nodes) {
-    const optional = runningOf(resource, key, node).length > 0;
+    const running = runningOf(resource, key, node);
     if (node === place) {
       // The monitor that watched that the resource stays stopped here ends before the resource starts.
-      if (optional) cancelForRole(cluster, resource, node, operation, ROLE.stopped);
+      if (running.length > 0) cancelForRole(cluster, resource, node, operation, ROLE.stopped);
       continue;
     }
+    const optional = running.some(hasResult);
     if (!optional && !isSought(resource, node)) continue;
     const action = obtainAction(cluster, resource, key, operation.name, node, optional);
     action.expectedExitCode = 7;

@@ -21,7 +21,7 @@ import {
 import { thresholdReached } from '../state/failures.ts';
 import { metaFlag } from '../state/meta.ts';
 import { addToScore, ban, copyScores, replaceScore } from '../state/node-scores.ts';
-import { currentNode, placeResource } from '../state/place.ts';
+import { currentNode, locationsOf, placeResource } from '../state/place.ts';
 import { applyColocation } from './colocate.ts';
 import { addDependentScores } from './colocated-scores.ts';
 import { colocationsOf, dependentsOf } from './colocations.ts';
@@ -250,6 +250,8 @@ function keepInPlace(cluster: Cluster, instance: Resource, current: Node, perNod
       kept = true;
       break;
     }
+    // A group of which no member has any node gains nothing by a second try.
+    if (reserved === 0 && instance.kind === 'group' && locationsOf(instance, false).length === 0) break;
     restoreScores(saved);
     giveUpStaying(cluster, instance);
     if (!chosen) break;

@@ -2,13 +2,14 @@
  * Reads the history of every node into the resources: which entry belongs to which resource, where each is active,
  * and what its failures lead to there.
  */
-import { operationKey, setNextRole } from '../actions/action.ts';
+import { clearFlag, operationKey, setFlag, setNextRole } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
 import { demoteAction, forgetShutdownLock, obtainAction, stopAction } from '../actions/obtain.ts';
 import { hasExpired } from '../history/result.ts';
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
 import { addBuiltIn } from './build-nodes.ts';
 import {
+  type Action,
   type Cluster,
   isBundled,
   isGuest,
@@ -141,13 +142,16 @@ function applyShutdownLock(cluster: Cluster, resource: Resource, node: Node, sin
 function noteRecurring(cluster: Cluster, resource: Resource, node: Node, records: readonly OperationRecord[]): void {
   if (!node.online) return;
   const { start, stop } = activeFrom(records);
+  const told = new Set<Action>();
   records.forEach((record, index) => {
     if (start < stop && index <= stop) return;
     if (index < start) return;
     if (record.intervalMs === 0 || record.status === 'pending') return;
-    if (isExpiredFailure(cluster, resource, record)) return;
     const key = operationKey(resource.id, record.operation, record.intervalMs);
-    obtainAction(cluster, resource, key, record.operation, node, true);
+    const action = obtainAction(cluster, resource, key, record.operation, node, true);
+    if (!isExpiredFailure(cluster, resource, record)) told.add(action);
+    if (told.has(action)) clearFlag(action, ACTION.expired);
+    else setFlag(action, ACTION.expired);
   });
 }
 

@@ -1,6 +1,6 @@
 /** Which recurring operations a plan begins, keeps and cancels. */
 import { describe, expect, it } from 'vitest';
-import { actionsOf, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
+import { actionsOf, type Done, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
 const web = (
   role: string,
@@ -113,5 +113,62 @@ describe('a resource whose start is blocked with what it must be with', () => {
     const order = '<rsc_order id="o2" first="web" then="mail"/>';
     expect(plan(['web', 'disk', 'files', 'mail'], order)).toEqual([]);
     expect(plan(['mail', 'web', 'disk', 'files'], order)).toEqual([]);
+  });
+});
+
+describe('a monitor whose failure has expired', () => {
+  const expiring = { 'failure-timeout': '60' };
+  const failed = { ...MONITORED, code: 1 };
+  const pending = { ...MONITORED, code: 193, status: -1, secondsAgo: 5 };
+  const plan = (records: readonly Done[], transient: Record<string, string>): readonly string[] =>
+    actionsOf(
+      smallCib({
+        nodes: ['n1'],
+        resources: `<clone id="c">${web('Unpromoted')}</clone>`,
+        defaults: { ...expiring, promotable: 'true' },
+        history: { n1: did('web', [STARTED, ...records]) },
+        transient: { n1: transient },
+      }),
+    );
+
+  it.each([
+    ['alone', [failed]],
+    ['and pending again', [failed, pending]],
+  ])('is begun anew, or cancelled where the role changes (%s)', (_, records) => {
+    expect(plan(records, {})).toEqual(['web:0_monitor_11000@n1']);
+    expect(plan(records, { 'master-web': '10' })).toEqual(['web:0_cancel-monitor_11000@n1', 'web:0_promote_0@n1']);
+  });
+
+  it('is cancelled where it has watched that the resource is stopped, which now starts', () => {
+    const history = { n1: did('web', [PROBED, { ...failed, expected: 7 }]) };
+    expect(actionsOf(smallCib({ nodes: ['n1'], resources: web('Stopped'), defaults: expiring, history }))).toEqual([
+      'web_cancel-monitor_11000@n1',
+      'web_start_0@n1',
+    ]);
+  });
+});
+
+describe('a monitor in a cloned group that is to be stopped', () => {
+  const resources = `<clone id="c"><meta_attributes id="t"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes>
+    <group id="g">${web('Started')}</group></clone>`;
+
+  it('is cancelled where it is no longer configured', () => {
+    const history = { n1: did('web', [STARTED, { ...MONITORED, intervalMs: 7000 }]) };
+    expect(actionsOf(smallCib({ nodes: ['n1'], resources, history }))).toEqual([
+      'web:0_cancel-monitor_7000@n1',
+      'web:0_stop_0@n1',
+    ]);
+  });
+
+  it('is not begun anew where the connection to its node restarts', () => {
+    const remote = 'class="ocf" provider="pacemaker" type="remote"';
+    const cib = smallCib({
+      nodes: ['n1'],
+      resources: `<primitive id="far" ${remote}/>${resources}`,
+      history: { n1: did('far', [{ ...STARTED, ...changed }], remote) + did('web', [PROBED]) },
+      otherStates: `<node_state id="far" uname="far" remote_node="true">
+        <lrm id="far"><lrm_resources>${did('web', [STARTED, MONITORED])}</lrm_resources></lrm></node_state>`,
+    });
+    expect(actionsOf(cib)).toEqual(['far_start_0@n1', 'far_stop_0@n1', 'web:0_stop_0@far']);
   });
 });
