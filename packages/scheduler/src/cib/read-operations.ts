@@ -1,6 +1,7 @@
 /**
  * Reads configured operations, with those of the template and the operation defaults that hold for the agent.
  */
+import { impliedMonitorMs } from '../model/implied-agents.ts';
 import type { ConditionalOnFail, OnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
 import { parseMoment } from '../rules/calendar.ts';
 import type { RuleContext } from '../rules/evaluate.ts';
@@ -88,6 +89,18 @@ function impliedOperations(
     const isGeneral = Object.entries(settings).every(([key, value]) => general[key] === value);
     return isGeneral ? [] : [{ name, intervalMs: 0, ...readSettings(settings) }];
   });
+}
+
+/** What the defaults say of the operations of a resource that the configuration implies; nothing where no default has a condition. */
+export function readOperationsOfImplied(context: ResourceContext, agent: ResourceAgent): readonly OperationModel[] {
+  const { document, operationDefaults } = context;
+  if (operationDefaults.every(({ condition }) => condition === null)) return [];
+  const operation = { name: 'monitor', intervalMs: impliedMonitorMs(agent) };
+  const settings: Record<string, string> = {};
+  mergeDefaults(settings, operationDefaults, { nowMs: document.nowMs, agent, operation });
+  for (const own of OWN_SETTINGS) delete settings[own];
+  const monitor = { ...operation, ...readSettings(settings) };
+  return [monitor, ...impliedOperations(context, agent, [monitor])];
 }
 
 /** What failures lead to by default, strongest first; nothing where no default depends on the operation. */

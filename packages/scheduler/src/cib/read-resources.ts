@@ -16,6 +16,7 @@ import {
   readConditionalMeta,
   readOwnMeta,
 } from './read-meta.ts';
+import { readOperationsOfImplied } from './read-operations.ts';
 import { readPrimitive } from './read-primitive.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
@@ -47,6 +48,8 @@ export function readResources(document: CibDocument, writtenOptions: Readonly<Re
   });
   const agentDefaults = IMPLIED_AGENTS.flatMap((agent) => {
     const meta = completeMeta(context, {}, {}, agent);
+    const operations = readOperationsOfImplied(context, agent);
+    if (operations.length > 0) return [{ agent, meta, operations }];
     return Object.keys(meta).length > 0 ? [{ agent, meta }] : [];
   });
   return {

@@ -33,10 +33,12 @@ export interface FencingLevel {
   readonly devices: readonly string[];
 }
 
-/** Meta attributes that resources of an agent have by default. */
+/** What the implied resources of an agent have by default. */
 export interface AgentDefaults {
   readonly agent: ResourceAgent;
   readonly meta: MetaAttributes;
+  /** Their operations, where defaults depend on the agent or the operation. */
+  readonly operations?: readonly OperationModel[];
 }
 
 /** A constraint that names a resource which does not exist: a name that was misspelt, or a resource that is gone. */

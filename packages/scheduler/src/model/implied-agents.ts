@@ -13,6 +13,10 @@ export const containerAgent = (technology: string): ResourceAgent => ({
   type: technology,
 });
 
+/** How often a resource of one of these agents is monitored. */
+export const impliedMonitorMs = (agent: ResourceAgent): number =>
+  isSameAgent(agent, CONNECTION_AGENT) ? 30_000 : 60_000;
+
 /** All of them. */
 export const IMPLIED_AGENTS: readonly ResourceAgent[] = [
   CONNECTION_AGENT,

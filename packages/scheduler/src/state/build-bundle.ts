@@ -2,10 +2,16 @@
  * Expands a bundle: for each replica a container, an address and a connection where it has them, and one clone of the
  * primitive that runs inside, whose instances live on the replicas' guest nodes.
  */
-import { ADDRESS_AGENT, containerAgent } from '../model/implied-agents.ts';
+import { ADDRESS_AGENT, containerAgent, impliedMonitorMs } from '../model/implied-agents.ts';
 import type { BundleModel, PrimitiveModel } from '../model/resource.ts';
 import { ensureRemoteNode, impliedConnection } from './build-remote.ts';
-import { buildPrimitive, checkInstances, createInstance, newResource } from './build-resources.ts';
+import {
+  buildPrimitive,
+  checkInstances,
+  createInstance,
+  newResource,
+  withOperationDefaults,
+} from './build-resources.ts';
 import type { BundleReplica, BundleState, Cluster, Node, Resource } from './cluster.ts';
 import { metaFlag, metaNumber } from './meta.ts';
 import { applyTarget } from './target.ts';
@@ -84,7 +90,13 @@ function buildInner(cluster: Cluster, bundle: Resource, model: BundleModel, prim
 }
 
 function part(cluster: Cluster, bundle: Resource, primitive: PrimitiveModel): Resource {
-  const resource = buildPrimitive(cluster, primitive, bundle, sharedMeta(bundleModel(bundle)), '');
+  const resource = buildPrimitive(
+    cluster,
+    withOperationDefaults(cluster, primitive),
+    bundle,
+    sharedMeta(bundleModel(bundle)),
+    '',
+  );
   resource.unique = true;
   return resource;
 }
@@ -140,7 +152,7 @@ function addressModel(model: BundleModel, address: string): PrimitiveModel {
       cidr_netmask: hostNetmask ?? '32',
     },
     meta: {},
-    operations: [{ name: 'monitor', intervalMs: 60_000 }],
+    operations: [{ name: 'monitor', intervalMs: impliedMonitorMs(ADDRESS_AGENT) }],
   };
 }
 
@@ -163,7 +175,7 @@ function containerModel(model: BundleModel, offset: number, address: string | nu
       monitor_cmd: '/bin/true',
     },
     meta: {},
-    operations: [{ name: 'monitor', intervalMs: 60_000 }],
+    operations: [{ name: 'monitor', intervalMs: impliedMonitorMs(containerAgent(technology)) }],
   };
 }
 

@@ -7,7 +7,7 @@ import type { PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { buildBundle } from './build-bundle.ts';
 import { buildNodes, judgeNodes } from './build-nodes.ts';
 import { addRemoteNodes, linkConnections } from './build-remote.ts';
-import { buildClone, buildGroup, buildPrimitive, giveInitialNodes } from './build-resources.ts';
+import { buildClone, buildGroup, buildPrimitive, giveInitialNodes, withOperationDefaults } from './build-resources.ts';
 import type { Cluster, PlacementRules, Resource } from './cluster.ts';
 import { indexFailCounts } from './failures.ts';
 import { applyHistory } from './history-apply.ts';
@@ -98,7 +98,7 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
   const connections = addRemoteNodes(cluster);
   for (const resource of model.resources) cluster.resources.push(buildResource(cluster, resource));
   for (const connection of connections) {
-    cluster.resources.push(buildPrimitive(cluster, connection, null, {}, ''));
+    cluster.resources.push(buildPrimitive(cluster, withOperationDefaults(cluster, connection), null, {}, ''));
   }
   for (const resource of cluster.resources) {
     giveInitialNodes(cluster, resource);

@@ -2,7 +2,7 @@
  * Remote and guest nodes: which resources make them, and the connection resource that a guest's container implies.
  */
 
-import { CONNECTION_AGENT, isSameAgent } from '../model/implied-agents.ts';
+import { CONNECTION_AGENT, impliedMonitorMs, isSameAgent } from '../model/implied-agents.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { parseIntervalMs } from '../rules/calendar.ts';
@@ -47,7 +47,7 @@ export function impliedConnection(
       ...(meta['is-managed'] === undefined ? {} : { 'is-managed': meta['is-managed'] }),
     },
     operations: [
-      { id: `${id}-monitor-30s`, name: 'monitor', intervalMs: 30_000, timeoutMs: 30_000 },
+      { id: `${id}-monitor-30s`, name: 'monitor', intervalMs: impliedMonitorMs(CONNECTION_AGENT), timeoutMs: 30_000 },
       { id: `${id}-start-0`, name: 'start', intervalMs: 0, timeoutMs: timeout },
     ],
   };

@@ -199,6 +199,15 @@ export function buildPrimitive(
   return resource;
 }
 
+/** A primitive that the configuration implies, with the defaults for what its operations do not set themselves. */
+export function withOperationDefaults({ model }: Cluster, implied: PrimitiveModel): PrimitiveModel {
+  const defaults = model.agentDefaults?.find((each) => isSameAgent(each.agent, implied.agent))?.operations;
+  if (!defaults) return implied;
+  const own = implied.operations.map((each) => ({ ...defaults.find(({ name }) => name === each.name), ...each }));
+  const others = defaults.filter(({ name }) => own.every((each) => each.name !== name));
+  return { ...implied, operations: [...own, ...others] };
+}
+
 export function buildGroup(
   cluster: Cluster,
   model: GroupModel,
