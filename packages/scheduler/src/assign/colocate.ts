@@ -107,6 +107,9 @@ function addToPromotion(cluster: Cluster, dependent: Resource, colocation: Coloc
   dependent.promotionPriority = addScores(dependent.promotionPriority, gain);
 }
 
+/** Whether one partner is all that an instance needs to look at. What must never be beside the primary must avoid each of its instances. */
+const isPairwise = ({ score }: Colocation): boolean => score > -INFINITY;
+
 function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, colocation: Colocation): void {
   if (clone.provisional) return;
   if (clone.clone?.promotable && colocation.primaryRole !== ROLE.unknown) {
@@ -115,9 +118,7 @@ function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, 
     return;
   }
   // With interleave=true an instance (or the first member of a cloned group) goes with the primary's instance on the same node.
-  if (colocation.dependent.clone?.interleave) {
-    // The clone is not promotable, so that none of its instances ever has that role.
-    if (colocation.primaryRole !== ROLE.unknown) return;
+  if (colocation.dependent.clone?.interleave && isPairwise(colocation)) {
     const instance = findCompatibleInstance(cluster, dependent, clone, ROLE.unknown, false);
     if (instance) applyColocation(cluster, dependent, instance, colocation);
     else if (colocation.score >= INFINITY) {
@@ -193,7 +194,7 @@ function keepOnly(dependent: Resource, colocation: Colocation, places: ReadonlyM
 function applyWithBundle(cluster: Cluster, dependent: Resource, bundle: Resource, colocation: Colocation): void {
   if (bundle.provisional) return;
   const replicas = bundle.bundle?.replicas ?? [];
-  if (colocation.dependent.clone || colocation.dependent.bundle) {
+  if ((colocation.dependent.clone || colocation.dependent.bundle) && isPairwise(colocation)) {
     const own = dependent.parent?.parent?.bundle?.replicas.find((replica) => replica.child === dependent);
     const container = findCompatibleInstance(cluster, own?.container ?? dependent, bundle, ROLE.unknown, false);
     if (container) applyColocation(cluster, dependent, container, colocation);

@@ -218,3 +218,18 @@ it('a colocation may name a template or tag at one end, and binds nothing with o
   expect(placed('a', 'u')).toEqual(['Start a n2', 'Start b n2']);
   expect(placed('t', 'u')).toEqual(['Start a n1', 'Start b n2']);
 });
+
+it('an interleaved clone or a bundle that must never be beside another avoids each of its instances', () => {
+  const constraints = together('d', 'c', '-INFINITY');
+  const clones = clone('c', primitive('a')) + clone('d', primitive('b'), { interleave: 'true' });
+  expect(plan({ resources: clones, constraints })).toEqual(['Start a:0 n1', 'Start a:1 n2']);
+  const bundles = ['c', 'd'].map((id) => `<bundle id="${id}"><docker image="i" replicas="2"/></bundle>`).join('');
+  expect(plan({ resources: bundles, constraints })).toEqual(['Start c-docker-0 n1', 'Start c-docker-1 n2']);
+});
+
+it('an interleaved clone needs an instance of its primary, also where it asks for a role that the primary never has', () => {
+  const resources = clone('c', primitive('a')) + clone('d', primitive('b'), { interleave: 'true' });
+  const constraints = together('d', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
+  const banned = likes('c', 'n1', '-INFINITY') + likes('c', 'n2', '-INFINITY');
+  expect(plan({ resources, constraints: constraints + banned, history: { n1: on('b') } })).toEqual(['Stop b:0 n1']);
+});
