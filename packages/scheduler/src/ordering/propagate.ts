@@ -112,6 +112,8 @@ function update(propagation: Propagation, then: Action): void {
   if (counting) changes.then = before !== then.flags;
   // A marker takes on by itself that none of its instances can be promoted any more; what waits for it must learn that.
   if (before & ~then.flags & ACTION.runnable && originalTask(then) === 'promote') changes.then = true;
+  // So it does that one of its instances begins anew.
+  if (before & ~then.flags & ACTION.optional && then.task === 'running') changes.then = true;
   if (changes.then) {
     blockColocated(propagation, then);
     propagation.revisit(then);

@@ -135,3 +135,20 @@ describe('a device that cuts nodes off and leaves them running', () => {
     expect(placesOf({ ...model, resourceDefaults: { requires: 'fencing' } })).toEqual(['nyx-primary']);
   });
 });
+
+it('what is ordered after a clone is begun anew where an instance of that restarts for an unfencing', () => {
+  const dummy = 'class="ocf" provider="heartbeat" type="Dummy"';
+  const document = smallCib({
+    nodes: ['n1', 'n2'],
+    options: { 'stonith-enabled': 'true' },
+    resources: `${resources}<clone id="d"><meta_attributes id="d-m"><nvpair id="d-p" name="promotable" value="true"/></meta_attributes>
+      <primitive id="b" ${dummy}/></clone>`,
+    constraints: `<rsc_order id="o" first="c" then="d" then-action="promote"/>
+      <rsc_location id="l" rsc="c" node="n1" score="-INFINITY"/>`,
+    history: { n1: did('b', [{ operation: 'promote' }]), n2: did('a', [STARTED]) },
+    transient: { n1: { 'master-b': '10' } },
+  });
+  expect(actionsOf(document)).toEqual(
+    expect.arrayContaining(['a:0_start_0@n2', 'b:0_demote_0@n1', 'b:0_promote_0@n1']),
+  );
+});
