@@ -174,7 +174,8 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
   for (const instance of clone.children) {
     instance.sortScore = instance.promotionPriority;
     // Of instances on equally good nodes, the one with the higher promotion score of its own goes first.
-    instance.priority = instance.promotionPriority;
+    // One that must stay promoted has not been given a score for that, and keeps the one by which it got its node.
+    if (nextRoleOf(instance) !== ROLE.promoted) instance.priority = instance.promotionPriority;
     const place = locationOf(instance, false);
     const score = place && instance.sortScore >= 0 ? clone.scores.get(place) : undefined;
     if (score) addToScore(score, instance.sortScore, 'promotion', instance.id);

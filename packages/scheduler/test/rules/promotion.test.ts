@@ -192,3 +192,18 @@ describe('a chain of interleaved clones whose first is never promoted', () => {
     expect(plan(parts, ['n1'])).toContain('Start ip n1 blocked');
   });
 });
+
+it('of two promoted instances that are not managed, the one with the higher score takes the one place', () => {
+  const history = did('a', [{ operation: 'monitor', code: 8, expected: 7 }], STATEFUL);
+  const cib = smallCib({
+    nodes: ['n1', 'n2'],
+    resources: `<clone id="c"><primitive id="a" ${STATEFUL}>
+      <operations><op id="m" name="monitor" interval="10s" role="Promoted"/></operations></primitive></clone>`,
+    defaults: { promotable: 'true' },
+    // Without a fence device nothing is managed.
+    options: { 'stonith-enabled': 'true' },
+    history: { n1: history, n2: history },
+    transient: { n2: { 'master-a': '100' } },
+  });
+  expect(planOf(cib).graph.actions.map(({ id }) => id)).toEqual(['a:1_monitor_10000@n2']);
+});
