@@ -65,17 +65,18 @@ function probeClone(cluster: Cluster, clone: Resource, node: Node): boolean {
     clone.children.find(isKnown) ??
     clone.children.find((child) => locationsOf(child, false).includes(node)) ??
     clone.children[0];
-  if (instance?.removed && instance.kind === 'group') return probeOtherMembers(cluster, clone, node);
+  if (instance?.kind === 'group') return probeUnknownMembers(cluster, clone, instance, node);
   return instance ? probe(cluster, instance, node) : false;
 }
 
 /**
- * Where all instances are active elsewhere, what is known of a node belongs to a surplus one, which is never probed. A member that is new in
- * the group is looked for there in the name of the first instance.
+ * What is known of a member on a node is known, whichever instance the record has gone to. Where all instances are active elsewhere, that is a
+ * surplus one, which is never probed: a member that is new in the group is looked for there in the name of the first instance.
  */
-function probeOtherMembers(cluster: Cluster, clone: Resource, node: Node): boolean {
+function probeUnknownMembers(cluster: Cluster, clone: Resource, instance: Resource, node: Node): boolean {
   const known = new Set(primitivesOf(clone).flatMap((each) => (each.known.has(node) ? [each.baseId] : [])));
-  const unknown = (clone.children[0]?.children ?? []).filter(({ baseId }) => !known.has(baseId));
+  const members = (instance.removed ? clone.children[0] : instance)?.children ?? [];
+  const unknown = members.filter(({ baseId }) => !known.has(baseId));
   return unknown.map((member) => probe(cluster, member, node)).some(Boolean);
 }
 

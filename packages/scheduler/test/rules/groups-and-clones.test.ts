@@ -283,3 +283,12 @@ it('instances that precede each other in a circle are assigned in the order in w
   // Active twice, active once where it may not stay, and stopped: each goes before the next one, and the last before the first.
   expect(changesOf(cib)).toEqual(['Restart a:0 n2', 'Stop a:1 n4', 'Start a:2 n1', 'Start a:3 n3', 'Start a:4 n4']);
 });
+
+it('a member of a cloned group is not probed where it is known, whichever instance the record has gone to', () => {
+  const cib = smallCib({
+    nodes: ['n1', 'n2'],
+    resources: `<clone id="c"><group id="g">${dummy('a')}${dummy('b')}</group></clone>`,
+    history: { n1: did('a', [{ operation: 'stop', code: 193, status: -1 }]), n2: off('a', 'b') },
+  });
+  expect(actionsOf(cib).filter((id) => id.endsWith('_monitor_0@n2'))).toEqual([]);
+});
