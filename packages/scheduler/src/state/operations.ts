@@ -113,7 +113,9 @@ function handlingOf(cluster: Cluster, resource: Resource, name: string, interval
     default:
       if (resource.container) return HANDLING.restartContainer;
   }
-  if (resource.remoteConnection && !(name === 'monitor' && intervalMs === 0) && name !== 'start') {
+  // Where a template alone names the agent, there is no node that could be reset.
+  const hasNode = resource.remoteConnection && !resource.model?.agentInherited;
+  if (hasNode && !(name === 'monitor' && intervalMs === 0) && name !== 'start') {
     return resource.managed ? HANDLING.resetRemote : HANDLING.stop;
   }
   if (name === 'stop') return fencingEnabled ? HANDLING.fence : HANDLING.block;

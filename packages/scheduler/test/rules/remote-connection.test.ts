@@ -222,3 +222,12 @@ it('failures on a node whose status is not read do not count', () => {
   expect(start('false')).toContain('Start web far');
   expect(start('true')).toContain('Start web n1');
 });
+
+it('a resource that has the agent of a connection from a template alone is blocked by a failed stop like any other', () => {
+  const cib = smallCib({
+    nodes: ['n1'],
+    resources: `<template id="t" ${REMOTE}/><primitive id="far" template="t"/>`,
+    history: { n1: did('far', [{ operation: 'stop', code: 1 }], REMOTE) },
+  });
+  expect(changesOf(cib)).toEqual([]);
+});
