@@ -2,7 +2,7 @@
  * The manager without its shell: what decides, the form of its messages and of its disk. The simulator runs nodes by it.
  */
 export { placedPrimitives, settingsOfHost } from './configuration/index.ts';
-export type { ClusterCommand } from './contract/commands.ts';
+export type { ClusterCommand, TicketState } from './contract/commands.ts';
 export type { JournalEntry } from './contract/journal.ts';
 export type { StatusView } from './contract/status-view.ts';
 export type { AgentWork, AlertEffect, Effects, Ending, InputBody, Reply, Write } from './controller/effects.ts';
@@ -15,6 +15,7 @@ export { findAttribute } from './controller/state/agent-attributes.ts';
 export type { ClusterState, OperationInFlight } from './controller/state/cluster-state.ts';
 export { editions } from './controller/state/editions.ts';
 export { maintenanceOf } from './controller/state/holds.ts';
+export { ticketChanges } from './controller/state/tickets.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';
 export { rememberingEnvironment } from './io/environment.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';

@@ -5,6 +5,7 @@
  *
  *     It must be caught within 60 seeds.                       of rings
  *     It must be caught within 20 clusters from seed 117.      the first is one that notices it
+ *     It must be caught within 3 clusters of tickets from seed 9.   of a named scenario
  *     It must be caught by cut-while-managers-stand-still.     a script in `test/clusters`
  */
 import { spawn } from 'node:child_process';
@@ -35,9 +36,10 @@ export interface Mutant {
 function optionsOf(line: string): readonly string[] | null {
   const [, rings] = /^It must be caught within (\d+) seeds\.$/.exec(line) ?? [];
   if (rings !== undefined) return ['--seeds', rings, '--until-violation', '--json'];
-  const [, clusters, from] = /^It must be caught within (\d+) clusters from seed (\d+)\.$/.exec(line) ?? [];
+  const [, clusters, scenario, from] = /^It must be caught within (\d+) clusters (?:of ([a-z-]+) )?from seed (\d+)\.$/.exec(line) ?? [];
   if (clusters !== undefined && from !== undefined) {
-    return ['--cluster', '--seeds', clusters, '--from', from, '--until-violation', '--json'];
+    const named = scenario === undefined ? [] : ['--scenario', scenario];
+    return ['--cluster', ...named, '--seeds', clusters, '--from', from, '--until-violation', '--json'];
   }
   const [, script] = /^It must be caught by ([a-z-]+)\.$/.exec(line) ?? [];
   return script === undefined ? null : ['--script', `${SCRIPTS}${script}.txt`];

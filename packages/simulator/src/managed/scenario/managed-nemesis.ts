@@ -87,15 +87,20 @@ export class ManagedNemesis {
     const delayMs = isTogether ? this.#random.unit() * TOGETHER_MS : low + this.#random.unit() * (high - low);
     this.#cluster.queue.after(delayMs, () => {
       if (this.#isOver) return;
-      const index = this.#index++;
-      const strike = this.#random.stream(`fault ${index}`);
-      const name = this.#draw(strike);
-      if (name !== null && !this.#skipped.has(index)) {
-        const words = this.#strike(name, strike);
-        this.#onFault({ index, atMs: this.#cluster.queue.nowMs, name, words });
-      }
+      this.strikeNow();
       this.#scheduleNext();
     });
+  }
+
+  /** The next fault, unless they have ended. */
+  strikeNow(): void {
+    if (this.#isOver) return;
+    const index = this.#index++;
+    const strike = this.#random.stream(`fault ${index}`);
+    const name = this.#draw(strike);
+    if (name === null || this.#skipped.has(index)) return;
+    const words = this.#strike(name, strike);
+    this.#onFault({ index, atMs: this.#cluster.queue.nowMs, name, words });
   }
 
   #draw(random: SeededRandom): FaultName | null {

@@ -1,7 +1,8 @@
 /** One seed's managed cluster: its size, its configuration, how its agents and devices behave, and which faults strike it. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import { DATA, type DocumentTerms, MIGRATING, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
+import { DATA, type DocumentTerms, MIGRATING, SERVICE, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
 import { RARE_SETTINGS } from '../world/rare-settings.ts';
+import type { TicketNeed } from '../world/tickets.ts';
 
 /** How often each fault strikes, as a weight among the others. */
 export interface ManagedFaultWeights {
@@ -148,6 +149,46 @@ const withFaults =
     faults: weightsOf((name) => (names.includes(name) ? 3 : 0)),
   });
 
+/** One ticket for the service or its disk, and perhaps another for what moves without a stop. */
+function drawTickets(resources: readonly string[], random: SeededRandom): readonly TicketNeed[] {
+  const need = (ticket: string, allows: string, isForPromotion: boolean): TicketNeed => ({
+    ticket,
+    allows,
+    resources: allows === SERVICE ? SERVICE_MEMBERS : [allows],
+    isForPromotion,
+    onLoss: random.pick(['stop', 'demote', 'fence', 'freeze'] as const),
+  });
+  const isForData = resources.includes(DATA) && random.chance(0.8);
+  return [
+    isForData ? need('site', DATA, random.chance(0.75)) : need('site', SERVICE, false),
+    ...(resources.includes(MIGRATING) ? [need('post', MIGRATING, false)] : []),
+  ];
+}
+
+/** A stop whose failure is ignored is not among them: who asks for that asks for a resource that runs twice. */
+const ON_FAIL: readonly NonNullable<DocumentTerms['onFail']>[] = [
+  { monitor: 'block' },
+  { stop: 'block' },
+  { start: 'block', promote: 'block' },
+  { monitor: 'block', start: 'block', stop: 'block' },
+  { monitor: 'ignore' },
+  { monitor: 'ignore', start: 'ignore', stop: 'block' },
+];
+
+/** Tickets come and go, and half of these worlds block or ignore what fails. */
+const withTickets: Narrowed = (drawn, random) => {
+  const resources = drawn.terms.resources.filter((each) => !SINGLE_RESOURCES.includes(each) || each === MIGRATING);
+  const onFail = random.chance(0.5) ? random.pick(ON_FAIL) : null;
+  return {
+    ...drawn,
+    terms: { ...drawn.terms, resources, tickets: drawTickets(resources, random), ...(onFail ? { onFail } : {}) },
+    faults: { ...drawn.faults, crashManager: 6, crashAllManagers: 3, cutOff: 4, crashResource: onFail ? 8 : 2 },
+    failProbability: onFail ? 0.1 : drawn.failProbability,
+    faultIntervalMs: [500, 6000],
+    faultPhaseMs: 30_000,
+  };
+};
+
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
@@ -218,6 +259,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     },
     faults: { ...drawn.faults, crashResource: 6, configure: 10, standby: 0 },
   }),
+  tickets: withTickets,
   operators: withFaults(
     'standby',
     'unstandby',

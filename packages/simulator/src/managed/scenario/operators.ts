@@ -22,6 +22,8 @@ export type OperatorAct =
 /** A request may be refused, or lost with its manager. */
 const RELEASE_INTERVAL_MS = 5000;
 
+const CHANGES = ['stickiness', 'maintenance', 'unmanaged', 'resource', 'parameter', 'node'] as const;
+
 export class Operators {
   readonly #cluster: ManagedCluster;
   /** What the documents that were ever written say, by their text. */
@@ -123,7 +125,8 @@ export class Operators {
     const stickiness = latest.stickiness + 1;
     if (latest.settings && random.chance(0.7))
       return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
-    switch (random.pick(['stickiness', 'maintenance', 'unmanaged', 'resource', 'parameter', 'node'] as const)) {
+    // What needs a ticket stays, and stays managed: else nothing could be promised of it.
+    switch (random.pick(latest.tickets ? (['stickiness', 'parameter'] as const) : CHANGES)) {
       case 'stickiness':
         return { ...latest, stickiness };
       case 'maintenance':

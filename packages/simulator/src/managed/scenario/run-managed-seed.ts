@@ -2,8 +2,10 @@
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
+import { WhatIsBlockedIsLeftAlone } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
-import { documentOf } from '../world/documents.ts';
+import { TicketsAreHeeded } from '../checkers/tickets.ts';
+import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { isolatesForFailures } from '../world/rare-settings.ts';
 import { DrawnBehaviour } from './drawn-behaviour.ts';
@@ -12,6 +14,7 @@ import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
 import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
 import { Operators } from './operators.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
+import { TicketKeepers } from './ticket-keepers.ts';
 import { whatIsMissing } from './wholeness.ts';
 import { WritingAgents } from './writing-agents.ts';
 
@@ -46,6 +49,15 @@ export interface ManagedRunResult {
   readonly coverage: ReadonlyMap<string, number>;
 }
 
+const isolatesWhoAnswers = ({ settings, tickets = [] }: DocumentTerms): boolean =>
+  isolatesForFailures(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
+
+/** The properties that only some documents have. */
+const checkersOf = (cluster: ManagedCluster, { tickets, onFail }: DocumentTerms): readonly ManagedChecker[] => [
+  ...(tickets ? [new TicketsAreHeeded(cluster, tickets)] : []),
+  ...(onFail ? [new WhatIsBlockedIsLeftAlone(cluster, (operation) => onFail[operation] === 'block')] : []),
+];
+
 export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const { seed, skippedFaults, onTrace, except = [] } = options;
   const random = new SeededRandom(`managed seed ${seed}`);
@@ -69,10 +81,10 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   );
   const isWanted = ({ property, needsOneHistory, needsLenience }: ManagedChecker): boolean =>
     !(needsOneHistory && scenario.hasRecoveries) &&
-    !(needsLenience && isolatesForFailures(scenario.terms.settings)) &&
+    !(needsLenience && isolatesWhoAnswers(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const checkers = [...managedCheckers(cluster), writers].filter(isWanted);
+  const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario.terms), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   const operators = new Operators(cluster, scenario.terms);
   const parts = { scenario, behaviour, operators };
@@ -120,10 +132,15 @@ function runPhases(
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.firstBootsMs);
   nemesis.begin();
+  const { tickets } = scenario.terms;
+  const keepers = tickets && new TicketKeepers(cluster, tickets, random.stream('tickets'));
+  if (keepers) cluster.addChecker(keepers);
+  keepers?.begin(scenario.firstBootsMs + scenario.faultPhaseMs, () => nemesis.strikeNow());
   runUntil(scenario.firstBootsMs + scenario.faultPhaseMs);
   nemesis.healAll();
   cluster.say('everything works again');
-  const missing = (): string | null => whatIsMissing(cluster, (document) => operators.termsOf(document));
+  const missing = (): string | null =>
+    keepers?.tidyUp() ?? whatIsMissing(cluster, (document) => operators.termsOf(document));
   const endMs = queue.nowMs + RECOVERY_MS;
   let wholeSinceMs: number | null = null;
   while (wholeSinceMs === null || queue.nowMs - wholeSinceMs < REST_MS) {

@@ -49,11 +49,8 @@ function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { i
   return null;
 }
 
-/** What is still missing, in a sentence, or `null`: all nodes take part, nothing is left to do, and whatever can run does. */
-export function whatIsMissing(
-  cluster: ManagedCluster,
-  termsOf: (document: string) => DocumentTerms | null,
-): string | null {
+/** What keeps the cluster from rest, in a sentence, or `null`: all nodes take part, and nothing is left to do. */
+export function whatIsUnsettled(cluster: ManagedCluster): string | null {
   const states = cluster.hosts.map((host) => ({ host, state: host.answers ? host.manager?.core.state : undefined }));
   const silent = states.find(({ state }) => state === undefined);
   if (silent) return `${silent.host.name} has no manager that answers`;
@@ -63,7 +60,17 @@ export function whatIsMissing(
     if (away) return `for ${host.name} ${away.name} is ${away.condition}${away.caughtUp ? '' : ' and not caught up'}`;
     if (!state?.settled) return `${host.name} knows of work that is not done`;
   }
-  const state = states[0]?.state;
+  return null;
+}
+
+/** What is still missing, in a sentence, or `null`: the cluster is at rest, and whatever can run does. */
+export function whatIsMissing(
+  cluster: ManagedCluster,
+  termsOf: (document: string) => DocumentTerms | null,
+): string | null {
+  const unsettled = whatIsUnsettled(cluster);
+  if (unsettled !== null) return unsettled;
+  const state = cluster.hosts[0]?.manager?.core.state;
   const terms = state ? termsOf(state.document) : null;
   const [hold] = state?.holds ?? [];
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} is held still`;

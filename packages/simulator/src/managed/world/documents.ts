@@ -1,5 +1,6 @@
 /** The configuration documents of managed worlds: a service in a group, perhaps on a promotable disk, and a few resources beside it. */
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
+import { type TicketNeed, ticketConstraint } from './tickets.ts';
 
 /** What a document says, as far as operators change it here. */
 export interface DocumentTerms {
@@ -18,6 +19,9 @@ export interface DocumentTerms {
   /** What a device does with its node. */
   readonly fenceAction: 'off' | 'reboot';
   readonly settings?: readonly RareSetting[];
+  readonly tickets?: readonly TicketNeed[];
+  /** What follows the failure of an operation, where that is not a recovery. */
+  readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
 }
 
 /** The agent of the device that cuts hosts off from the disk which they share, and leaves them running. */
@@ -75,10 +79,16 @@ const more = (terms: DocumentTerms, place: SettingPlace): string =>
     .join('');
 
 function operationsOf(terms: DocumentTerms, resource: string): string {
-  if (resource === DATA) return `monitor: { interval: 10s${more(terms, 'its monitor')} }`;
-  const monitor = `{ interval: 10s${more(terms, 'their monitor')} }`;
+  const { monitor: ofMonitor, ...ofOthers } = terms.onFail ?? {};
+  const every = `interval: 10s${ofMonitor ? `, on-fail: ${ofMonitor}` : ''}`;
+  const oneOff = Object.entries(ofOthers)
+    .filter(([operation]) => resource === DATA || operation !== 'promote')
+    .map(([operation, policy]) => `, ${operation}: { on-fail: ${policy} }`)
+    .join('');
+  if (resource === DATA) return `monitor: { ${every}${more(terms, 'its monitor')} }${oneOff}`;
+  const monitor = `{ ${every}${more(terms, 'their monitor')} }`;
   const others = more(terms, 'their other monitors');
-  return `monitor: ${others === '' ? monitor : `[${monitor}${others}]`}${more(terms, 'their operations')}`;
+  return `monitor: ${others === '' ? monitor : `[${monitor}${others}]`}${more(terms, 'their operations')}${oneOff}`;
 }
 
 function resourceLine(terms: DocumentTerms, resource: string): string {
@@ -113,6 +123,7 @@ export function documentOf(terms: DocumentTerms): string {
   const constraints = [
     ...(resources.includes(DATA) ? dataConstraints(nodes, members.length > 0) : []),
     ...settingsAt(terms, 'constraints').map((constraint) => `  - ${constraint}`),
+    ...(terms.tickets ?? []).map((need) => `  - ${ticketConstraint(need)}`),
   ];
   return [
     'cluster: simulated',

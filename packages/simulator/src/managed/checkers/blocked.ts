@@ -1,0 +1,90 @@
+/**
+ * What has failed in an operation with `on-fail: block` is left as it is, there and everywhere: until a person has seen to it, its monitor finds it
+ * well again, or Nyx has been started anew on its node, or isolated.
+ */
+import type { ClusterState, Effects, InputBody, JournalEntry, OperationInFlight } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import { nodesAllowedFor } from '../world/documents.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import { type ManagedChecker, managedResources, type OperatorRequest } from './checker.ts';
+
+interface Block {
+  readonly host: ManagedHost;
+  readonly incarnation: ManagedHost['ring']['incarnation'];
+  readonly resource: string;
+  readonly operation: string;
+  readonly seq: number;
+  readonly atMs: number;
+}
+
+/** Commands after which everything is looked at anew. */
+const ENDS_BLOCKS: readonly string[] = ['cleanup', 'configure', 'maintenance'];
+const TOUCHES: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migrate_to'];
+/** What was decided before the failure was known arrives within this. */
+const ON_ITS_WAY_MS = 20;
+
+export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
+  readonly property = 'a blocked resource is not touched, and not started elsewhere';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #blocks: (operation: string) => boolean;
+  #standing: readonly Block[] = [];
+
+  /** `blocks`: whether the failure of an operation does. */
+  constructor(cluster: ManagedCluster, blocks: (operation: string) => boolean) {
+    this.#cluster = cluster;
+    this.#blocks = blocks;
+  }
+
+  onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
+    // A failure is not acknowledged to anybody: whoever goes on may not have heard of it.
+    if (input.type === 'group') this.#keep((block) => this.#isOnAllDisks(block));
+    if (input.type === 'recurring-report' && input.status === 'done' && input.exitCode === input.expectedExitCode)
+      this.#keep((block) => block.host !== host || block.resource !== input.resource || block.operation !== 'monitor');
+    for (const entry of effects.journal) {
+      if (entry.kind === 'fencing-succeeded') this.#keep((block) => block.host.name !== entry.node);
+      if (entry.kind === 'failure' && entry.node === host.name) this.#noteFailure(host, entry);
+    }
+  }
+
+  #noteFailure(host: ManagedHost, { resource, data, seq }: JournalEntry): void {
+    const { manager, name, ring } = host;
+    const operation = String(data.operation);
+    const isProbe = operation === 'monitor' && data.intervalMs === 0;
+    if (resource === null || isProbe || !this.#blocks(operation) || !manager?.core.mayStartAnew) return;
+    if (!managedResources(manager.core, name).includes(resource)) return;
+    // A state that was taken over tells old failures again.
+    if (manager.core.state.lastSeq !== seq) return;
+    const atMs = this.#cluster.queue.nowMs;
+    this.#standing = [...this.#standing, { host, incarnation: ring.incarnation, resource, operation, seq, atMs }];
+  }
+
+  #keep(stands: (block: Block) => boolean): void {
+    this.#standing = this.#standing.filter(stands);
+  }
+
+  #isOnAllDisks({ host, resource }: Block): boolean {
+    const has = (state: ClusterState | null): boolean =>
+      state?.failCounts.some((count) => count.node === host.name && count.resource === resource) ?? false;
+    return this.#cluster.hosts.every(({ disk }) => has(disk.read()));
+  }
+
+  onOperation(host: ManagedHost, { operation, resource, startedSeq }: OperationInFlight): void {
+    const { requests, queue } = this.#cluster;
+    const isSeenTo = ({ atMs }: Block): boolean =>
+      requests.some(
+        ({ command, answeredMs }: OperatorRequest) =>
+          ENDS_BLOCKS.includes(command.type) && (answeredMs ?? Number.POSITIVE_INFINITY) >= atMs,
+      );
+    this.#keep((block) => block.host.ring.incarnation === block.incarnation && !isSeenTo(block));
+    for (const block of this.#standing) {
+      this.evaluations++;
+      if (block.resource !== resource || !TOUCHES.includes(operation) || !this.#cluster.canWrite(block.host)) continue;
+      if (startedSeq < block.seq || queue.nowMs - block.atMs < ON_ITS_WAY_MS) continue;
+      if (block.host !== host && (operation !== 'start' || nodesAllowedFor(resource) > 1)) continue;
+      const since = `whose ${block.operation} has failed on ${block.host.name} at ${(block.atMs / 1000).toFixed(3)}`;
+      throw new Violation(this.property, `${host.name} is to ${operation} ${resource}, ${since}`);
+    }
+  }
+}

@@ -1,0 +1,128 @@
+/** People and booth, who give tickets and take them away while faults strike, and who see to it afterwards that everything may run. */
+
+import type { Effects, InputBody } from '@nyx/crm/core';
+import { type TicketState, ticketChanges } from '@nyx/crm/core';
+import type { SeededRandom } from '../../world/seeded-random.ts';
+import type { ManagedChecker } from '../checkers/checker.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { TicketNeed } from '../world/tickets.ts';
+import { whatIsUnsettled } from './wholeness.ts';
+
+/** More is given than taken, or hardly anything would run. */
+const WORDS: readonly TicketState[] = [
+  'granted',
+  'granted',
+  'granted',
+  'active',
+  'active',
+  'revoked',
+  'revoked',
+  'standby',
+];
+/** A request may be refused, or lost with its manager. */
+const REPEAT_MS = 5000;
+
+export class TicketKeepers implements ManagedChecker {
+  readonly property = 'nothing: they hear answers';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #needs: readonly TicketNeed[];
+  readonly #random: SeededRandom;
+  /** The ids of commands and writes that take a ticket away. */
+  readonly #takings = new Set<string>();
+  #strike: () => void = () => {};
+  #count = 0;
+  #repeatMs = 0;
+  #hasStopped = false;
+
+  constructor(cluster: ManagedCluster, needs: readonly TicketNeed[], random: SeededRandom) {
+    this.#cluster = cluster;
+    this.#needs = needs;
+    this.#random = random;
+  }
+
+  /** `strike` brings a fault about: words and their answers are followed by one far more often than chance would have it. */
+  begin(untilMs: number, strike: () => void): void {
+    this.#strike = strike;
+    for (const { ticket } of this.#needs) this.#speakLater(ticket, untilMs, 'granted');
+  }
+
+  #speakLater(ticket: string, untilMs: number, state: TicketState): void {
+    const random = this.#random;
+    const { queue, hosts } = this.#cluster;
+    queue.after(random.pick([10, 300, 3000, 6000]) * (0.5 + random.unit()), () => {
+      if (queue.nowMs > untilMs) return;
+      if (random.chance(0.1)) this.#strike();
+      const id = this.#say(random.pick(hosts), ticket, state, random.chance(0.5));
+      if (id !== null && (state === 'revoked' || state === 'standby')) this.#takings.add(id);
+      this.#speakLater(ticket, untilMs, random.pick(WORDS));
+    });
+  }
+
+  #say(host: ManagedHost, ticket: string, state: TicketState, isBooth: boolean): string | null {
+    const writeId = `ticket-${++this.#count}`;
+    this.#cluster.say(`${host.name} is told by ${isBooth ? `booth (${writeId})` : 'a person'}: ${ticket} ${state}`);
+    if (!isBooth) return this.#cluster.ask(host, { type: 'ticket', ticket, state })?.id ?? null;
+    host.manager?.take({ type: 'write-attributes', writeId, changes: ticketChanges(ticket, state, 0) });
+    return writeId;
+  }
+
+  onStep(host: ManagedHost, _input: InputBody, { replies, attributesWritten }: Effects): void {
+    for (const { writeId, refusal } of attributesWritten) {
+      if (writeId.startsWith('ticket-'))
+        this.#cluster.say(`${host.name} answers ${writeId}: ${refusal?.message ?? 'done'}`);
+    }
+    for (const id of [
+      ...replies.map(({ commandId }) => commandId),
+      ...attributesWritten.map(({ writeId }) => writeId),
+    ]) {
+      if (this.#takings.delete(id) && this.#random.chance(0.4)) this.#cluster.queue.after(0, this.#strike);
+    }
+  }
+
+  /**
+   * Once everything works again they have failures forgotten, wait until what has no ticket has stopped, and then give all tickets. Returns what they
+   * are waiting for, or `null`.
+   */
+  tidyUp(): string | null {
+    const { hosts, queue } = this.#cluster;
+    const host = hosts.find(({ answers }) => answers);
+    const core = host?.manager?.core;
+    if (!host || !core) return 'no manager answers';
+    const isDue = queue.nowMs >= this.#repeatMs;
+    if (isDue) this.#repeatMs = queue.nowMs + REPEAT_MS;
+    if (core.state.failures.length > 0) {
+      if (isDue) this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
+      return 'failures are not forgotten';
+    }
+    const { tickets = [] } = core.status();
+    const withheld = this.#needs.flatMap((need) => {
+      const { granted = false, standby = false } = tickets.find(({ id }) => id === need.ticket) ?? {};
+      return granted && !standby ? [] : [{ need, granted }];
+    });
+    if (!this.#hasStopped) {
+      const ending = withheld.filter(({ need, granted }) => granted || need.onLoss !== 'freeze');
+      const words = whatIsUnsettled(this.#cluster) ?? ending.flatMap(({ need }) => this.#stillRuns(need))[0];
+      if (words !== undefined) return words;
+      this.#hasStopped = true;
+      this.#repeatMs = 0;
+    }
+    for (const { need, granted } of isDue ? withheld : []) {
+      this.#say(host, need.ticket, 'active', false);
+      if (!granted) this.#say(host, need.ticket, 'granted', false);
+    }
+    return withheld.length === 0 ? null : 'a ticket cannot be given';
+  }
+
+  #stillRuns({ ticket, resources, isForPromotion }: TicketNeed): readonly string[] {
+    return this.#cluster.hosts.flatMap(({ name, agents }) =>
+      resources
+        .filter((resource) => (isForPromotion ? agents?.promoted : agents?.active)?.has(resource))
+        .map(
+          (resource) =>
+            `${resource} ${isForPromotion ? 'is promoted' : 'runs'} on ${name} without the ticket ${ticket}`,
+        ),
+    );
+  }
+}
