@@ -18,9 +18,12 @@ export interface OptionWords {
 
 export class Options {
   readonly #given: ReadonlyMap<string, string>;
+  /** Each option as it was given, for those that may be given several times. */
+  readonly inOrder: readonly (readonly [meaning: string, value: string])[];
 
-  constructor(given: ReadonlyMap<string, string>) {
-    this.#given = given;
+  constructor(inOrder: Options['inOrder']) {
+    this.inOrder = inOrder;
+    this.#given = new Map(inOrder);
   }
 
   has(meaning: string): boolean {
@@ -33,7 +36,7 @@ export class Options {
 
   /** The one of `meanings` that was given last. */
   last(...meanings: readonly string[]): string | undefined {
-    return [...this.#given.keys()].findLast((meaning) => meanings.includes(meaning));
+    return this.inOrder.findLast(([meaning]) => meanings.includes(meaning))?.[0];
   }
 
   /** The value of an option that must be there. */
@@ -67,10 +70,9 @@ export function readOptionWords(words: readonly string[], known: OptionWords): O
     allowPositionals: true,
     tokens: true,
   });
-  const given = new Map<string, string>();
+  const given: (readonly [string, string])[] = [];
   const give = (meaning: string, value: string): void => {
-    given.delete(meaning);
-    given.set(meaning, value);
+    given.push([meaning, value]);
   };
   let open: { readonly meaning: string; readonly index: number } | null = null;
   for (const token of tokens) {

@@ -1,9 +1,10 @@
 /** `crm_ticket`, by which booth and people grant and revoke tickets. */
 import type { TicketState } from '../contract/commands.ts';
+import type { AttributeChange } from '../controller/messages.ts';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
 import { ticketChanges } from '../controller/state/tickets.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
-import { type OptionWords, readOptionWords } from './option-words.ts';
+import { type Options, type OptionWords, readOptionWords } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 
 const TICKET_OPTIONS: OptionWords = {
@@ -48,14 +49,23 @@ export const ticketProgram: AgentProgram = async ({ words }, cluster) => {
     if (value === undefined) throw new ProgramFailure(PROGRAM_EXIT.noSuch, `${name} of the ticket ${owner} is not set`);
     return `${value}\n`;
   }
-  const state = STATES[command];
-  if (state) await cluster.write(ticketChanges(owner, state, known.model.nowMs));
-  else {
-    const value = command === 'set' ? options.required('value') : null;
-    await cluster.write([{ scope: 'ticket', owner, name: options.required(command), value, delayMs: null }]);
-  }
+  await cluster.write(changesOf(options, owner, known.model.nowMs));
   return '';
 };
+
+/** booth grants or revokes a ticket and sets its attributes in one call. The first value is that of the first attribute, and so on. */
+function changesOf({ inOrder }: Options, owner: string, nowMs: number): readonly AttributeChange[] {
+  const values = inOrder.flatMap(([meaning, value]) => (meaning === 'value' ? [value] : []));
+  return inOrder.flatMap(([meaning, name]): readonly AttributeChange[] => {
+    const state = STATES[meaning];
+    if (state) return ticketChanges(owner, state, nowMs);
+    if (meaning !== 'set' && meaning !== 'delete') return [];
+    const value = meaning === 'set' ? values.shift() : null;
+    if (name === '' || value === undefined || value === '')
+      throw new ProgramFailure(PROGRAM_EXIT.usage, `it needs --${name === '' ? meaning : 'value'}`);
+    return [{ scope: 'ticket', owner, name, value, delayMs: null }];
+  });
+}
 
 function ticketLines({ model }: KnownCluster, named: string | undefined): string {
   const ids = new Set([...model.constraints.tickets.map(({ ticket }) => ticket), ...model.tickets.map(({ id }) => id)]);

@@ -64,6 +64,9 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['crm_ticket -t site-a -G owner', '7\n'],
     ['crm_ticket --info', 'site-a\tgranted\n'],
     ['crm_ticket -t site-a -r --force', ''],
+    ['crm_ticket -t site-a -g --force -S owner -v8 -S expires -v-1 -S term -v3; crm_ticket -L', 'site-a\tgranted\n'],
+    ['crm_ticket -t site-a -G owner; crm_ticket -t site-a -G expires', '8\n-1\n'],
+    ['crm_ticket -t site-a -r --force -S owner -v-1 -S expires -v0 -S term -v4; crm_ticket -L', 'site-a\trevoked\n'],
     ['crm_ticket -t site-a -s; crm_ticket -L', 'site-a\trevoked [standby]\n'],
   ],
   db2: [
