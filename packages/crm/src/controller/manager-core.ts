@@ -211,7 +211,7 @@ export class ManagerCore {
   #followReplica(): void {
     const view = this.#submissionView();
     for (const consequence of this.#replica.consequences.splice(0)) this.#follow(consequence, view);
-    this.#submissions.review(view, this.#effects);
+    if (this.#replica.isPrimary) this.#submissions.review(view, this.#effects);
   }
 
   #follow(consequence: Consequence, view: SubmissionView): void {
@@ -238,10 +238,15 @@ export class ManagerCore {
       case 'written':
       case 'state-written':
         return this.#submissions.take(consequence, view, this.#effects);
+      case 'ticket-written':
+        if (consequence.node === this.#options.self.name) this.#submissions.take(consequence, view, this.#effects);
+        return;
+      case 'component-changed':
+        this.#submissions.take(consequence, view, this.#effects);
+        return this.#disk.take(consequence, this.#replica, this.#effects);
       case 'write':
       case 'snapshot':
       case 'diverged':
-      case 'component-changed':
       case 'configuration-changed':
         return this.#disk.take(consequence, this.#replica, this.#effects);
       default:

@@ -185,12 +185,20 @@ const isPresent = (node: NodeRecord): boolean => node.condition === 'member';
 /** A request whose effect, or whose end, is not on every disk yet. */
 interface Unwritten {
   /** The answer once enough disks have it, and otherwise. */
-  readonly answer: Answer;
+  readonly answer: Answer | { readonly writeId: string };
   readonly answerWithoutDisks: Refusal;
   /** The state's revision with its effect. */
   readonly revision: number;
+  /** The members have changed since: a disk counts only if it has their record too, or one who has not heard of it could still prevail. */
+  readonly needsRecord: boolean;
   awaited: readonly string[];
   readonly durableOn: Set<string>;
+}
+
+/** Answers a command, or what an agent has written of a ticket: as it was decided, or with `refusal`. */
+function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null, effects: Effects): void {
+  if ('writeId' in answer) effects.attributesWritten.push({ writeId: answer.writeId, refusal });
+  else effects.replies.push(refusal === null ? { commandId, ...answer } : { commandId, refusal });
 }
 
 export class Submissions {
@@ -209,7 +217,18 @@ export class Submissions {
         return this.#refuse(consequence, view, effects);
       case 'written': {
         const { commandId, node, isDurable } = consequence;
-        this.#noteWritten(this.#unwritten.get(commandId), node, isDurable);
+        const request = this.#unwritten.get(commandId);
+        if (request && !request.needsRecord) this.#noteWritten(request, node, isDurable);
+        return;
+      }
+      case 'component-changed':
+        for (const [commandId, request] of this.#unwritten) this.#awaitDisks(commandId, request, view, true);
+        return;
+      case 'ticket-written': {
+        const { writeId, commandId } = consequence;
+        const answerWithoutDisks = onNoDisk({ summary: 'the change of the ticket' });
+        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: KNOWN_HERE_ALONE });
+        else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
         return;
       }
       case 'state-written':
@@ -250,18 +269,24 @@ export class Submissions {
     commandId: string,
     answers: Pick<Unwritten, 'answer' | 'answerWithoutDisks'>,
     { state }: SubmissionView,
+    needsRecord = false,
   ): void {
     const awaited = state.nodes.filter(isPresent).map((node) => node.name);
-    this.#unwritten.set(commandId, { ...answers, revision: state.revision, awaited, durableOn: new Set() });
+    this.#unwritten.set(commandId, {
+      ...answers,
+      revision: state.revision,
+      needsRecord,
+      awaited,
+      durableOn: new Set(),
+    });
   }
 
-  #noteWritten(request: Unwritten | undefined, node: string, isDurable: boolean): void {
-    if (!request) return;
+  #noteWritten(request: Unwritten, node: string, isDurable: boolean): void {
     request.awaited = request.awaited.filter((name) => name !== node);
     if (isDurable) request.durableOn.add(node);
   }
 
-  /** Answers what is on every disk that can be waited for. */
+  /** Answers what is on every disk that can be waited for. Only for members that may decide: others may be overruled by who has not heard of it. */
   review(view: SubmissionView, effects: Effects): void {
     for (const [commandId, request] of this.#unwritten) {
       request.awaited = request.awaited.filter((name) =>
@@ -270,8 +295,7 @@ export class Submissions {
       if (request.awaited.length > 0) continue;
       this.#unwritten.delete(commandId);
       const isKept = isOnEnoughDisks(view, [...request.durableOn]);
-      const { answer, answerWithoutDisks: refusal } = request;
-      effects.replies.push(isKept ? { commandId, ...answer } : { commandId, refusal });
+      reply(commandId, request, isKept ? null : request.answerWithoutDisks, effects);
     }
   }
 
@@ -284,11 +308,13 @@ export class Submissions {
       code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
       message: 'the members came apart while the command was under way',
     };
-    for (const commandId of [...this.#open, ...this.#unwritten.keys()]) {
+    for (const commandId of [...this.#open]) {
       if (commandId === cause) continue;
       effects.replies.push({ commandId, refusal });
       this.#open.delete(commandId);
     }
+    for (const [commandId, request] of this.#unwritten)
+      if (commandId !== cause) reply(commandId, request, refusal, effects);
     this.#unwritten.clear();
   }
 
@@ -316,7 +342,14 @@ function isOnEnoughDisks({ configuration, isRecovered }: SubmissionView, durable
   return isMajority(nodes, durableOn);
 }
 
-const onNoDisk = ({ summary }: Acceptance): Refusal => ({
+/** What is said of a ticket holds for these members all the same: it may stop what runs on without a quorum. */
+const KNOWN_HERE_ALONE: Refusal = {
+  code: 'NYX_CLUSTER_NOT_DURABLE',
+  message:
+    'the ticket is changed here, but these members may not decide for the cluster: that is forgotten if others go on without them',
+};
+
+const onNoDisk = ({ summary }: Pick<Acceptance, 'summary'>): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message: `it is carried out (${summary}), but too few disks could be written to: it is forgotten if the nodes lose their power now`,
 });

@@ -20,7 +20,16 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
     if (all.every((scope) => scope === 'private')) state.lightRevisions.private += 1;
     else if (all.every((scope) => scope === 'private' || scope === 'transient')) state.lightRevisions.transient += 1;
   }
-  context.consequences.push({ type: 'attributes-written', writeId, node: context.sender, changes });
+  const { sender: node, consequences } = context;
+  // Another site may be given a ticket as soon as booth has its answer: that must be worth as much as the answer to a person.
+  const isOfTicket = writeId !== null && changes.some(({ scope }) => scope === 'ticket');
+  consequences.push({ type: 'attributes-written', writeId: isOfTicket ? null : writeId, node, changes });
+  if (!isOfTicket) return;
+  // Also what was so already may be on no disk yet.
+  state.revision += 1;
+  const commandId = context.standing === 'primary' ? `${node} ${state.revision} ${writeId}` : null;
+  consequences.push({ type: 'ticket-written', writeId, node, commandId });
+  if (commandId !== null) consequences.push({ type: 'write', commandId });
 }
 
 /** The DC's word that the delay of an attribute is over. */

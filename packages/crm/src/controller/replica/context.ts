@@ -138,6 +138,13 @@ export type Consequence =
       readonly node: string;
       readonly changes: readonly AttributeChange[];
     }
+  /** The same of a ticket, which is answered once disks have it by the name `commandId`; `null` where the members write nothing. */
+  | {
+      readonly type: 'ticket-written';
+      readonly writeId: string;
+      readonly node: string;
+      readonly commandId: string | null;
+    }
   | {
       readonly type: 'accepted';
       readonly commandId: string;

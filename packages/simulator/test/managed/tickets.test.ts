@@ -1,0 +1,103 @@
+/** A ticket that was taken away stays away, whoever has taken it and whatever comes between: another site may have it by now. */
+import { type TicketState, ticketChanges } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { TicketsAreHeeded } from '../../src/managed/checkers/tickets.ts';
+import { ticketConstraint } from '../../src/managed/world/tickets.ts';
+import { document, GROUP } from './documents.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+
+const NEED = { ticket: 'site', allows: 'service', resources: GROUP, isForPromotion: false, onLoss: 'stop' } as const;
+const REVOKE = { type: 'ticket', ticket: 'site', state: 'revoked' } as const;
+
+/** A cluster whose service runs on node-1, by a ticket that is on all disks. */
+function granted({ nodeCount = 2, ...options }: SceneOptions = {}): Scene {
+  const text = document(`constraints:\n  - ${ticketConstraint(NEED)}\n`, nodeCount);
+  const cluster = new Scene({ ...options, nodeCount, document: text });
+  cluster.cluster.addChecker(new TicketsAreHeeded(cluster.cluster, [NEED]));
+  cluster.boot();
+  cluster.settle();
+  cluster.ask('node-1', { ...REVOKE, state: 'granted' });
+  cluster.settle();
+  cluster.expectService('node-1');
+  return cluster;
+}
+
+/** Calls `then` at the very step in which a manager answers a command or a write, with the code of its refusal. */
+function onAnswer(cluster: Scene, then: (refusal: string | null) => void): void {
+  cluster.cluster.addChecker({
+    property: 'nothing: it hears answers',
+    evaluations: 0,
+    onStep(_host, _input, { replies, attributesWritten }) {
+      for (const answer of [...replies, ...attributesWritten]) {
+        const code = 'refusal' in answer ? (answer.refusal?.code ?? null) : null;
+        cluster.cluster.queue.after(0, () => then(code));
+      }
+    },
+  });
+}
+
+function tellAsBooth(cluster: Scene, name: string, state: TicketState): void {
+  const changes = ticketChanges('site', state, 0);
+  cluster.host(name).manager?.take({ type: 'write-attributes', writeId: state, changes });
+}
+
+const isGranted = (cluster: Scene, name: string): boolean =>
+  cluster.read(name, { scope: 'ticket', owner: 'site', name: 'granted' }) === 'true';
+
+describe('what booth says of a ticket', () => {
+  it.each(['revoked', 'standby'] as const)('outlives all managers once it is answered: %s', (state) => {
+    const cluster = granted();
+    const answers: (string | null)[] = [];
+    onAnswer(cluster, (refusal) => {
+      answers.push(refusal);
+      for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
+    });
+    tellAsBooth(cluster, 'node-2', state);
+    cluster.runUntil(() => answers.length > 0);
+    cluster.settle();
+    expect(answers).toEqual([null]);
+    expect(cluster.placeOf('disk')).toBeNull();
+  });
+
+  it('holds in a minority too, which does not answer as if the cluster knew', () => {
+    const cluster = granted({ nodeCount: 3, deviceWorks: () => false });
+    cluster.cut('node-3');
+    cluster.runUntil(() => cluster.core('node-3').state.dc === 'node-3');
+    const answers: (string | null)[] = [];
+    onAnswer(cluster, (refusal) => answers.push(refusal));
+    tellAsBooth(cluster, 'node-3', 'revoked');
+    cluster.runUntil(() => answers.length > 0);
+    expect(answers).toEqual(['NYX_CLUSTER_NOT_DURABLE']);
+    expect(isGranted(cluster, 'node-3')).toBe(false);
+  });
+});
+
+describe('a revocation of which a node has not heard', () => {
+  it('is not acknowledged by one of two, whom the other may isolate', () => {
+    const cluster = granted({ deviceWorks: (target) => target === 'node-1' });
+    // The token of an idle ring rests at node-1, which so hears its own message before anybody else.
+    cluster.runFor(2000);
+    cluster.cut('node-2');
+    const request = cluster.submit('node-1', REVOKE);
+    cluster.runUntil(() => cluster.fenced.length > 0);
+    cluster.settle();
+    expect(isGranted(cluster, 'node-2')).toBe(true);
+    expect(request.answer ?? {}).not.toHaveProperty('acceptance');
+  });
+
+  it('is acknowledged once the disks of the others know that they have gone on without it', () => {
+    const cluster = granted({ nodeCount: 3, deviceWorks: () => false });
+    let isAnswered = false;
+    onAnswer(cluster, () => {
+      isAnswered = true;
+      for (const name of ['node-1', 'node-2']) cluster.restartManager(name);
+      cluster.heal();
+    });
+    cluster.cut('node-3');
+    const request = cluster.submit('node-1', REVOKE);
+    cluster.runUntil(() => isAnswered);
+    expect(request.answer).toHaveProperty('acceptance');
+    cluster.settle();
+    expect(isGranted(cluster, 'node-1')).toBe(false);
+  });
+});
