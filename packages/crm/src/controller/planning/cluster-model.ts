@@ -31,6 +31,7 @@ import {
 
 import { nodesNamed } from '../../configuration/text-forms.ts';
 import { accessRecord, definitionOf, unfencingTrouble } from '../fencing/access.ts';
+import { standsByMeanwhile } from '../replica/lasting-failures.ts';
 import { type KnownNode, knownNodes, makesRun, mayRunOn, recordsOf } from '../replica/records.ts';
 import { readDigests, startOf } from '../replica/starts.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
@@ -151,7 +152,8 @@ function nodeModel(
     id: String(id),
     name,
     presence: node ? presenceOf(state, node) : 'left',
-    standby: !isConfigured || (state.attributes[name]?.standby ?? false),
+    standby:
+      !isConfigured || (state.attributes[name]?.standby ?? false) || standsByMeanwhile(state, configuration, name),
     shutdownRequested: node?.leaving ?? false,
     ...(request ? { fenceRequested: request.reason } : {}),
     maintenance: effectiveHolds(state, configuration).some((hold) => hold.kind === 'maintenance' && hold.node === name),

@@ -9,6 +9,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
+import { dropRecords } from './lasting-failures.ts';
 import { forgetFailuresOf } from './operations.ts';
 import { abandonFencingBy, determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
 import { mayRun } from './records.ts';
@@ -93,7 +94,7 @@ export function beginFromDisk(state: ClusterState): void {
   state.transitionSeq = null;
   state.dc = null;
   state.ranBefore = [...new Set(state.starts.map(({ resource }) => resource))];
-  state.history = state.history.filter((entry) => mayRun(entry.operations));
+  dropRecords(state, (entry) => !mayRun(entry.operations));
   for (const node of state.nodes) {
     node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
     doubtAccess(state, node.name, FORGOTTEN);
@@ -102,6 +103,6 @@ export function beginFromDisk(state: ClusterState): void {
 
 /** Drops what was known of a node's resources: it runs nothing any more, or it is being probed. */
 export function forgetResources(state: ClusterState, name: string): void {
-  state.history = state.history.filter((entry) => entry.node !== name);
+  dropRecords(state, (entry) => entry.node === name);
   state.operations = state.operations.filter((operation) => operation.node !== name);
 }

@@ -137,6 +137,7 @@ function forgetAll(state: ClusterState, node: NodeRecord): void {
   node.isGivenUp = false;
   node.uncertain = false;
   state.history = state.history.filter((entry) => entry.node !== node.name);
+  state.failuresAside = state.failuresAside.filter((entry) => entry.node !== node.name);
   state.starts = state.starts.filter((start) => start.node !== node.name);
   state.operations = state.operations.filter((operation) => operation.node !== node.name);
   state.fencing = state.fencing.filter((operation) => operation.target !== node.name);

@@ -329,6 +329,8 @@ export interface ClusterState {
   callId: number;
   starts: readonly StartRecord[];
   failCounts: readonly FailCount[];
+  /** Records of failures where the resource is being probed anew: see `replica/lasting-failures.ts`. */
+  failuresAside: readonly ResourceHistory[];
   failures: FailureRecord[];
   operations: OperationInFlight[];
   /** What begins once operations in flight have succeeded; see `follow-ups.ts`. */
@@ -420,6 +422,7 @@ export function emptyState(): ClusterState {
     callId: 0,
     starts: [],
     failCounts: [],
+    failuresAside: [],
     failures: [],
     operations: [],
     followUps: [],

@@ -1,0 +1,90 @@
+/** What `on-fail` asks for beyond a recovery lasts until a person has seen to it, whatever becomes of managers meanwhile. */
+import { describe, expect, it } from 'vitest';
+import { WhatIsBlockedIsLeftAlone } from '../../src/managed/checkers/blocked.ts';
+import { DATA, documentOf } from '../../src/managed/world/documents.ts';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
+
+/** A cluster of three in which an operation of `single` has failed once, and the node on which. */
+function failed(operation: string, policy: string): { readonly cluster: Scene; readonly node: string } {
+  const own = operation === 'monitor' ? `, on-fail: ${policy} }` : ` }, ${operation}: { on-fail: ${policy} }`;
+  const single = `  single: { agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 10s${own} } }\n`;
+  let isBroken = false;
+  const cluster = Scene.started({
+    nodeCount: 3,
+    document: document(single, 3),
+    deviceWorks: () => false,
+    agent: ({ kind, resource }) =>
+      isBroken && kind === operation && resource === 'single' ? { exitCode: 1, takesEffect: false } : null,
+  });
+  cluster.cluster.addChecker(
+    new WhatIsBlockedIsLeftAlone(cluster.cluster, (each) => policy === 'block' && each === operation),
+  );
+  const node = cluster.placeOf('single') ?? '';
+  if (operation === 'monitor') cluster.crash('single');
+  else {
+    isBroken = true;
+    cluster.ask('node-1', { type: 'restart', resource: 'single' });
+  }
+  cluster.runUntil(() => cluster.cluster.hosts.every(({ name }) => cluster.onDisk(name)?.failures.length === 1));
+  cluster.settle();
+  isBroken = false;
+  return { cluster, node };
+}
+
+const INTERRUPTIONS: Readonly<Record<string, (cluster: Scene, node: string) => void>> = {
+  'a restart of the manager': (cluster, node) => cluster.restartManager(node),
+  'a restart of all managers': (cluster) => {
+    for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
+  },
+  'a short cut': (cluster, node) => {
+    cluster.cut(node);
+    cluster.runUntil(() => cluster.core(node).state.nodes.some(({ condition }) => condition === 'lost'));
+    cluster.heal();
+  },
+};
+
+describe.each([
+  ['monitor', 'block'],
+  ['start', 'block'],
+  ['stop', 'block'],
+  ['monitor', 'stop'],
+  ['start', 'stop'],
+  ['monitor', 'standby'],
+])('a failed %s with on-fail %s', (operation, policy) => {
+  it.each(Object.entries(INTERRUPTIONS))('outlasts %s, and ends with a cleanup', (_, interrupt) => {
+    const { cluster, node } = failed(operation, policy);
+    const before = cluster.log.length;
+    interrupt(cluster, node);
+    cluster.settle();
+    if (policy === 'standby') expect(cluster.warnings(node)).toContain('NYX_CLUSTER_STANDBY_ON_FAIL');
+    else expect(cluster.log.slice(before).filter((line) => line.includes('single'))).toEqual([]);
+    cluster.ask(node, CLEANUP);
+    cluster.settle();
+    expect(cluster.placeOf('single')).not.toBeNull();
+    expect(cluster.warnings(node)).not.toContain('NYX_CLUSTER_STANDBY_ON_FAIL');
+  });
+});
+
+it('an instance that is blocked is left alone where another is to be promoted, which waits for the cleanup', () => {
+  const text = documentOf({
+    ...{ nodes: [1, 2], resources: [DATA], stickiness: 0, variants: {}, unmanaged: [] },
+    ...{ failureTimeout: 'never', fencing: 'devices', fenceAction: 'off', onFail: { start: 'block' } },
+  });
+  let isBroken = true;
+  const cluster = Scene.started({
+    document: text,
+    agent: ({ kind }, node) => (isBroken && kind === 'start' && node === 'node-2' ? { exitCode: 1 } : null),
+  });
+  expect(cluster.log.filter((line) => !line.startsWith('notify')).toSorted()).toEqual([
+    'start data node-1',
+    'start data node-2',
+  ]);
+  expect(cluster.core('node-1').state.blocked).toEqual([{ resource: DATA, why: expect.stringContaining('node-2') }]);
+  isBroken = false;
+  cluster.ask('node-1', CLEANUP);
+  cluster.settle();
+  expect(cluster.log.filter((line) => line.startsWith('promote'))).toHaveLength(1);
+});
