@@ -31,7 +31,7 @@ const GOOD: readonly string[] = ['service-back', 'redundancy-back', 'node-joined
 
 function colourOf({ kind, event }: AlertNews): string {
   if (GOOD.includes(event)) return GREEN;
-  return event === 'service-down' || kind === 'fencing' ? RED : YELLOW;
+  return event === 'service-down' || event === 'multiply-active' || kind === 'fencing' ? RED : YELLOW;
 }
 
 export function mattermostAlert(news: AlertNews): MattermostPost {

@@ -27,6 +27,7 @@ const STYLES: Partial<Record<JournalKind, 'good' | 'warn' | 'bad' | 'dim'>> = {
   'service-back': 'good',
   'redundancy-lost': 'warn',
   'redundancy-back': 'good',
+  'multiply-active': 'bad',
   divergence: 'bad',
 };
 

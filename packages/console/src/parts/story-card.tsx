@@ -14,6 +14,7 @@ const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'operation-failed': 'bad',
   'fencing-failed': 'bad',
   'service-down': 'bad',
+  'multiply-active': 'bad',
   divergence: 'bad',
   'link-down': 'warn',
   'redundancy-lost': 'warn',

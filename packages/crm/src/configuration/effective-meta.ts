@@ -23,6 +23,14 @@ export function managesSomething(configuration: ClusterConfiguration): boolean {
   return all.length === 0 || all.some(({ meta }) => meta.isManaged && !meta.maintenance);
 }
 
+/** Whether every copy of the primitive is stopped where it is found twice, at whatever time that is. */
+export function restartsIfTwice({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
+  const group = resources.find(({ id }) => id === placed.group);
+  const conditional = [defaults, group?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);
+  const all = [placed.meta, ...conditional.map(({ settings }) => settings)];
+  return placed.clone === null && all.every(({ multipleActive = 'stop-start' }) => multipleActive === 'stop-start');
+}
+
 /** Whether the primitive moves without a stop, at some time at least. */
 export function mayMigrate({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
   const top = placed.clone ?? resources.find(({ id }) => id === placed.group);

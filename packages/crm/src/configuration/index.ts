@@ -47,6 +47,7 @@ export {
   type PlacedPrimitive,
   placedPrimitive,
   placedPrimitives,
+  restartsIfTwice,
 } from './effective-meta.ts';
 export {
   type DeviceUse,

@@ -28,6 +28,9 @@ export const JournalKind = Type.Union(
     Type.Literal('operation-finished', { description: 'An agent ended as expected.' }),
     Type.Literal('operation-failed', { description: 'An agent ended otherwise than expected.' }),
     Type.Literal('failure', { description: 'A resource failed.' }),
+    Type.Literal('multiply-active', {
+      description: 'A resource was found running, or promoted, on more nodes than its one.',
+    }),
     Type.Literal('failover', { description: 'A resource runs on another node than before.' }),
     Type.Literal('service-down', { description: 'A service has been away for longer than a moment.' }),
     Type.Literal('service-back', { description: 'A service that was away has run again for a moment.' }),
@@ -70,7 +73,7 @@ export const JournalEntry = Type.Object(
  * `node-lost` has `silentMs` (from the last answer to the new membership); `fencing-started`,
  * `fencing-succeeded` and `fencing-failed` have `agent`, `device`, `action`, `attempt` and, when over,
  * `durationMs` (delay included) and `delayMs`; operations have `operation`, `intervalMs`, `exitCode`,
- * `expectedExitCode` and `durationMs`, a probe that finds something twice `alsoOn`; `failover` has `from` and `to`; `settled` has `version`; `service-back` has `from`, `to` and
+ * `expectedExitCode` and `durationMs`, a probe that finds something twice `alsoOn`; `multiply-active` has `nodes`; `failover` has `from` and `to`; `settled` has `version`; `service-back` has `from`, `to` and
  * `awayMs` (from the last proof of the service to the next, null where nobody knows).
  */
 export type JournalEntry = Static<typeof JournalEntry>;

@@ -54,10 +54,11 @@ const isProbe = ({ kind, data }: JournalEntry): boolean =>
 
 function eventOf(entry: JournalEntry): AlertEvent | null {
   const { kind } = entry;
-  if (isProbe(entry)) return null;
+  if (isProbe(entry) && !('alsoOn' in entry.data)) return null;
   switch (kind) {
     case 'service-down':
     case 'service-back':
+    case 'multiply-active':
       return 'service';
     case 'redundancy-lost':
     case 'redundancy-back':

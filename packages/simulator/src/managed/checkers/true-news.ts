@@ -55,6 +55,8 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} says again what people know: ${news.text}`);
     this.#read.set(name, { atMs: nowMs, from: host, text: news.text });
+    // No world that is judged has anything run twice.
+    if (news.event === 'multiply-active') throw new Violation(this.property, `${host.name} says: ${news.text}`);
     if (before) return;
     const services = typeof news.data.services === 'string' ? news.data.services.split(', ') : ['redundancy'];
     for (const service of services) this.#last.set(service, { event: news.event, from: host });
