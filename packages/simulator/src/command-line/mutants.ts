@@ -36,7 +36,8 @@ export interface Mutant {
 function optionsOf(line: string): readonly string[] | null {
   const [, rings] = /^It must be caught within (\d+) seeds\.$/.exec(line) ?? [];
   if (rings !== undefined) return ['--seeds', rings, '--until-violation', '--json'];
-  const [, clusters, scenario, from] = /^It must be caught within (\d+) clusters (?:of ([a-z-]+) )?from seed (\d+)\.$/.exec(line) ?? [];
+  const [, clusters, scenario, from] =
+    /^It must be caught within (\d+) clusters (?:of ([a-z-]+) )?from seed (\d+)\.$/.exec(line) ?? [];
   if (clusters !== undefined && from !== undefined) {
     const named = scenario === undefined ? [] : ['--scenario', scenario];
     return ['--cluster', ...named, '--seeds', clusters, '--from', from, '--until-violation', '--json'];

@@ -70,13 +70,16 @@ export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
     return this.#cluster.hosts.every(({ disk }) => has(disk.read()));
   }
 
+  /** A request that was never answered is over once another manager has taken the place of the one that was asked. */
+  #endMs({ host, askedMs, answeredMs }: OperatorRequest): number {
+    const startedMs = this.#cluster.host(host).manager?.startedMs ?? 0;
+    return answeredMs ?? (startedMs > askedMs ? startedMs : Number.POSITIVE_INFINITY);
+  }
+
   onOperation(host: ManagedHost, { operation, resource, startedSeq }: OperationInFlight): void {
     const { requests, queue } = this.#cluster;
     const isSeenTo = ({ atMs }: Block): boolean =>
-      requests.some(
-        ({ command, answeredMs }: OperatorRequest) =>
-          ENDS_BLOCKS.includes(command.type) && (answeredMs ?? Number.POSITIVE_INFINITY) >= atMs,
-      );
+      requests.some((request) => ENDS_BLOCKS.includes(request.command.type) && this.#endMs(request) >= atMs);
     this.#keep((block) => block.host.ring.incarnation === block.incarnation && !isSeenTo(block));
     for (const block of this.#standing) {
       this.evaluations++;

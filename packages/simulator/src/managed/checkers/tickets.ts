@@ -1,6 +1,6 @@
 /**
- * Once it is acknowledged that a ticket is revoked or in standby, it stays so until somebody says otherwise, and nothing that needs it is started or
- * promoted. It is all one whether a person has said so, or booth.
+ * Once it is acknowledged that a ticket is revoked or in standby, it stays so until somebody says otherwise, and what needs it ends, and is not
+ * started or promoted. It is all one whether a person has said so, or booth.
  *
  * Words overlap, and of some nobody knows what became of them. A ticket is surely withheld where that was acknowledged, and every word to the
  * contrary had ended before that was asked.
@@ -10,7 +10,7 @@ import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagerProcess } from '../world/manager-process.ts';
-import type { TicketNeed } from '../world/tickets.ts';
+import type { TicketTerms } from '../world/tickets.ts';
 import type { ManagedChecker } from './checker.ts';
 
 /** The attributes of a ticket, and whether their being true withholds it. */
@@ -35,17 +35,21 @@ const isWithheldFor = ({ core }: ManagerProcess, owner: string, name: Aspect): b
   (findAttribute(core.state.agentAttributes, { scope: 'ticket', owner, name })?.value === 'true') ===
   WITHHOLDS_IF[name];
 
+/** The DC has planned by then. */
+const LOOKS_TO_PLAN = 2;
 const STARTS: readonly string[] = ['start', 'migrate_to'];
 
 export class TicketsAreHeeded implements ManagedChecker {
-  readonly property = 'a ticket that was taken away stays away, and nothing that needs it is started or promoted';
+  readonly property =
+    'a ticket that was taken away stays away, and what needs it stops, and is not started or promoted';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  readonly #needs: readonly TicketNeed[];
+  readonly #needs: readonly TicketTerms[];
   /** By the id of the command or the write. */
   readonly #words = new Map<string, Word>();
+  #looksRunningOn = 0;
 
-  constructor(cluster: ManagedCluster, needs: readonly TicketNeed[]) {
+  constructor(cluster: ManagedCluster, needs: readonly TicketTerms[]) {
     this.#cluster = cluster;
     this.#needs = needs;
   }
@@ -105,23 +109,51 @@ export class TicketsAreHeeded implements ManagedChecker {
       this.evaluations++;
       const aspect = ASPECTS.find((each) => this.#isSurelyWithheld(ticket, each, manager));
       if (aspect)
-        throw new Violation(this.property, `${name} is to ${operation} ${resource}, and ${words(ticket, aspect)}`);
+        throw new Violation(this.property, `${name} is to ${operation} ${resource}, and ${stateWords(ticket, aspect)}`);
     }
   }
 
   onLook(): void {
+    this.#refuseReturns();
+    const words = this.#runsOn();
+    this.#looksRunningOn = words === null ? 0 : this.#looksRunningOn + 1;
+    if (words !== null && this.#looksRunningOn > LOOKS_TO_PLAN) throw new Violation(this.property, words);
+  }
+
+  /** What goes on without its ticket although nothing is in the way of its end, and the cluster says that nothing is left to do. */
+  #runsOn(): string | null {
+    const { hosts } = this.#cluster;
+    const isFree = ({ manager, answers }: ManagedHost): boolean => {
+      if (manager === null || !answers || !manager.core.mayStartAnew) return false;
+      const { settled, holds, failures } = manager.core.state;
+      return settled && holds.length + failures.length === 0;
+    };
+    if (!hosts.every(isFree)) return null;
+    for (const { name, manager, agents } of hosts) {
+      for (const { ticket, resources, isForPromotion, onLoss } of this.#needs) {
+        const resource = resources.find((each) => (isForPromotion ? agents?.promoted : agents?.active)?.has(each));
+        if (manager === null || resource === undefined) continue;
+        const isFrozen = onLoss === 'freeze' && isWithheldFor(manager, ticket, 'granted');
+        const aspect = ASPECTS.find((each) => this.#isSurelyWithheld(ticket, each, manager));
+        if (aspect && !isFrozen) return `${resource} goes on on ${name}, and ${stateWords(ticket, aspect)}`;
+      }
+    }
+    return null;
+  }
+
+  #refuseReturns(): void {
     for (const { name, manager, answers } of this.#cluster.hosts) {
       if (manager === null || !answers || !manager.core.mayStartAnew) continue;
       for (const { ticket } of this.#needs) {
         for (const aspect of ASPECTS.filter((each) => this.#isSurelyWithheld(ticket, each, manager))) {
           this.evaluations++;
           if (!isWithheldFor(manager, ticket, aspect))
-            throw new Violation(this.property, `${words(ticket, aspect)}, and ${name} decides as if it were not`);
+            throw new Violation(this.property, `${stateWords(ticket, aspect)}, and ${name} decides as if it were not`);
         }
       }
     }
   }
 }
 
-const words = (ticket: string, aspect: Aspect): string =>
+const stateWords = (ticket: string, aspect: Aspect): string =>
   `the ticket ${ticket} is ${aspect === 'granted' ? 'revoked' : 'in standby'}`;

@@ -2,7 +2,7 @@
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DATA, type DocumentTerms, MIGRATING, SERVICE, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
 import { RARE_SETTINGS } from '../world/rare-settings.ts';
-import type { TicketNeed } from '../world/tickets.ts';
+import type { TicketTerms } from '../world/tickets.ts';
 
 /** How often each fault strikes, as a weight among the others. */
 export interface ManagedFaultWeights {
@@ -150,8 +150,8 @@ const withFaults =
   });
 
 /** One ticket for the service or its disk, and perhaps another for what moves without a stop. */
-function drawTickets(resources: readonly string[], random: SeededRandom): readonly TicketNeed[] {
-  const need = (ticket: string, allows: string, isForPromotion: boolean): TicketNeed => ({
+function drawTickets(resources: readonly string[], random: SeededRandom): readonly TicketTerms[] {
+  const need = (ticket: string, allows: string, isForPromotion: boolean): TicketTerms => ({
     ticket,
     allows,
     resources: allows === SERVICE ? SERVICE_MEMBERS : [allows],

@@ -6,7 +6,7 @@ import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import type { TicketNeed } from '../world/tickets.ts';
+import type { TicketTerms } from '../world/tickets.ts';
 import { whatIsUnsettled } from './wholeness.ts';
 
 /** More is given than taken, or hardly anything would run. */
@@ -27,7 +27,7 @@ export class TicketKeepers implements ManagedChecker {
   readonly property = 'nothing: they hear answers';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  readonly #needs: readonly TicketNeed[];
+  readonly #needs: readonly TicketTerms[];
   readonly #random: SeededRandom;
   /** The ids of commands and writes that take a ticket away. */
   readonly #takings = new Set<string>();
@@ -36,7 +36,7 @@ export class TicketKeepers implements ManagedChecker {
   #repeatMs = 0;
   #hasStopped = false;
 
-  constructor(cluster: ManagedCluster, needs: readonly TicketNeed[], random: SeededRandom) {
+  constructor(cluster: ManagedCluster, needs: readonly TicketTerms[], random: SeededRandom) {
     this.#cluster = cluster;
     this.#needs = needs;
     this.#random = random;
@@ -115,7 +115,7 @@ export class TicketKeepers implements ManagedChecker {
     return withheld.length === 0 ? null : 'a ticket cannot be given';
   }
 
-  #stillRuns({ ticket, resources, isForPromotion }: TicketNeed): readonly string[] {
+  #stillRuns({ ticket, resources, isForPromotion }: TicketTerms): readonly string[] {
     return this.#cluster.hosts.flatMap(({ name, agents }) =>
       resources
         .filter((resource) => (isForPromotion ? agents?.promoted : agents?.active)?.has(resource))

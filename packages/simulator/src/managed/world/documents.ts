@@ -1,6 +1,6 @@
 /** The configuration documents of managed worlds: a service in a group, perhaps on a promotable disk, and a few resources beside it. */
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
-import { type TicketNeed, ticketConstraint } from './tickets.ts';
+import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
 /** What a document says, as far as operators change it here. */
 export interface DocumentTerms {
@@ -19,7 +19,7 @@ export interface DocumentTerms {
   /** What a device does with its node. */
   readonly fenceAction: 'off' | 'reboot';
   readonly settings?: readonly RareSetting[];
-  readonly tickets?: readonly TicketNeed[];
+  readonly tickets?: readonly TicketTerms[];
   /** What follows the failure of an operation, where that is not a recovery. */
   readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
 }

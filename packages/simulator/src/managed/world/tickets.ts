@@ -1,6 +1,6 @@
 /** What needs a ticket in a document, and what becomes of it when the ticket is gone. */
 
-export interface TicketNeed {
+export interface TicketTerms {
   readonly ticket: string;
   /** As the constraint names it. */
   readonly allows: string;
@@ -10,5 +10,5 @@ export interface TicketNeed {
   readonly onLoss: 'stop' | 'demote' | 'fence' | 'freeze';
 }
 
-export const ticketConstraint = ({ ticket, allows, isForPromotion, onLoss }: TicketNeed): string =>
+export const ticketConstraint = ({ ticket, allows, isForPromotion, onLoss }: TicketTerms): string =>
   `{ ticket: ${ticket}, allows: ${isForPromotion ? 'promoted ' : ''}${allows}, on-loss: ${onLoss} }`;
