@@ -1,4 +1,5 @@
 /** Where resources run, and in which order they start and stop. */
+import type { JournalEntry } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -76,10 +77,10 @@ describe('resources', () => {
     cluster.expectService('node-1');
     const { journal } = cluster.core('node-1').state;
     expect(journal.filter(({ kind }) => kind === 'failover')).toEqual([]);
-    const plan = journal.findLast(({ kind }) => kind === 'transition-started');
-    expect(journal.find(({ seq }) => seq === plan?.cause)?.message).toBe(
-      'probe of web on node-2 done: it runs there, and on node-1 too',
-    );
+    const causeOf = (entry?: JournalEntry) => journal.find(({ seq }) => seq === entry?.cause);
+    const [stop, start] = journal.filter(({ kind }) => kind === 'transition-started').slice(-2);
+    expect(causeOf(stop)?.message).toBe('probe of web on node-2 done: it runs there, and on node-1 too');
+    expect(causeOf(causeOf(start))?.kind).toBe('multiply-active');
   });
 
   it('go on undisturbed while the manager of their node is away and comes back', () => {

@@ -5,6 +5,7 @@
 import type { AlertEffect, Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { ON_ITS_WAY_MS } from '../world/alert-courier.ts';
+import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -24,13 +25,21 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
   readonly #last = new Map<string, { readonly event: string; readonly from: ManagedHost }>();
   /** When the managers' group last changed anywhere: only then may the word on a delivery have been lost. */
   #changedMs = 0;
+  /** What was on more nodes than it may when an agent ended: a story has put it there, or a node that is cut off runs on. */
+  readonly #twice = new Set<string>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
   }
 
-  onStep(_host: ManagedHost, input: InputBody, _effects: Effects): void {
+  onStep(host: ManagedHost, input: InputBody, _effects: Effects): void {
     if (input.type === 'group') this.#changedMs = this.#cluster.queue.nowMs;
+    if (input.type !== 'operation-ended' && input.type !== 'recurring-report') return;
+    for (const resource of host.agents?.active ?? []) {
+      const role = nodesAllowedFor(resource) === 1 ? 'active' : 'promoted';
+      if (this.#cluster.hosts.filter(({ agents }) => agents?.[role].has(resource)).length > 1)
+        this.#twice.add(resource);
+    }
   }
 
   /** What a manager has said while it was apart, and has not written down, is lost with it: decision 0040 names that limit. */
@@ -55,9 +64,10 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} says again what people know: ${news.text}`);
     this.#read.set(name, { atMs: nowMs, from: host, text: news.text });
-    // No world that is judged has anything run twice.
-    if (news.event === 'multiply-active') throw new Violation(this.property, `${host.name} says: ${news.text}`);
-    if (before) return;
+    const isOfCopies = news.event === 'multiply-active';
+    if (isOfCopies && !this.#twice.has(news.resource ?? ''))
+      throw new Violation(this.property, `${host.name} says what never was so: ${news.text}`);
+    if (before || isOfCopies) return;
     const services = typeof news.data.services === 'string' ? news.data.services.split(', ') : ['redundancy'];
     for (const service of services) this.#last.set(service, { event: news.event, from: host });
   }
