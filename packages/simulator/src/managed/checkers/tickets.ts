@@ -125,8 +125,9 @@ export class TicketsAreHeeded implements ManagedChecker {
     const { hosts } = this.#cluster;
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
       if (manager === null || !answers || !manager.core.mayStartAnew) return false;
-      const { settled, holds, failures } = manager.core.state;
-      return settled && holds.length + failures.length === 0;
+      const { settled, holds, failures, fencing } = manager.core.state;
+      // An isolation that nobody could carry out is tried again after a pause, in which nothing is left to do.
+      return settled && holds.length + failures.length + fencing.length === 0;
     };
     if (!hosts.every(isFree)) return null;
     for (const { name, manager, agents } of hosts) {
