@@ -222,6 +222,19 @@ describe('a migration that takes long', () => {
     expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toEqual([]);
   });
 
+  it('is stopped at its target without a quorum, though its stop at the source is not heard to end', () => {
+    const cluster = withGuest({
+      deviceWorks: () => false,
+      agent: ({ kind }) => (kind === 'migrateTo' || kind === 'stop' ? { durationMs: 1000 } : null),
+    });
+    const { source, target } = move(cluster);
+    cluster.runUntil(() => cluster.log.includes(`migrate_to guest ${source}`));
+    cluster.ask('node-3', { type: 'stop', resource: 'guest' });
+    cluster.runUntil(() => cluster.log.includes(`stop guest ${source}`));
+    cluster.cut(target);
+    cluster.runUntil(() => nodeOf(cluster) === 'nowhere', 10_000, 'its stop');
+  });
+
   it('is named in the status with both its ends', () => {
     const [cluster, { source, target }] = migrating(4000);
     const guest = cluster

@@ -3,14 +3,19 @@
  */
 import type { GraphAction } from '@nyx/scheduler';
 import { hasSent, recordsOf } from '../replica/records.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, counts } from '../state/cluster-state.ts';
 
-/** `ready` without the stops that wait for one at the source of a migration. That one is among them or under way, so nothing waits for ever. */
+/** `ready` without the stops that wait for one at the source of a migration. That one is among them or under way, on a node that will say how it ends, so nothing waits for ever. */
 export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[]): readonly GraphAction[] {
   const stops = [...state.operations, ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
+  const present = state.nodes.filter(counts).map(({ name }) => name);
   const atSources = stops.filter(
     ({ kind, resource, node }) =>
-      kind === 'stop' && resource !== null && node !== null && hasSent(recordsOf(state, resource, node)),
+      kind === 'stop' &&
+      resource !== null &&
+      node !== null &&
+      present.includes(node) &&
+      hasSent(recordsOf(state, resource, node)),
   );
   return ready.filter(({ kind, recordedAs, node }) => {
     const first = atSources.filter(({ resource }) => resource === recordedAs);
