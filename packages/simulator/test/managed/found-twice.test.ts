@@ -48,3 +48,38 @@ it('one copy goes on where multiple-active is stop-unexpected', () => {
     expect.stringMatching(/^stop single/),
   ]);
 });
+
+it('nobody is told of the instances of a clone that is taken out while they are probed', () => {
+  const text = document('  cache: { clone: {}, primitive: { agent: "ocf:heartbeat:Dummy" } }\n', 3);
+  const cluster = Scene.started({
+    nodeCount: 3,
+    document: text,
+    agent: ({ kind }) => (kind === 'probe' ? { durationMs: 500 } : null),
+  });
+  cluster.ask('node-1', CLEANUP);
+  cluster.ask('node-1', { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
+  cluster.settle();
+  expect([cluster.placeOf('cache'), isTold(cluster, /at once/)]).toEqual([null, false]);
+});
+
+it('people are told of what is not managed, where probes find it on several nodes', () => {
+  const cluster = everywhere('multiple-active: stop-start');
+  cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['single'] });
+  cluster.ask('node-1', CLEANUP);
+  cluster.runUntil(() => isTold(cluster, /^single runs on .* at once/), 5000, 'the alert');
+});
+
+it.each(['single', 'its node'])('nobody is told of what was moved by hand, with %s in maintenance', (held) => {
+  const text = document('  single: { agent: "ocf:heartbeat:Dummy" }\n', 3);
+  const cluster = Scene.started({ nodeCount: 3, document: text, isUnjudged: true });
+  const from = cluster.placeOf('single') ?? '';
+  const to = from === 'node-1' ? 'node-2' : 'node-1';
+  const [nodes, resources] = held === 'single' ? [[], [held]] : [[from], []];
+  cluster.ask('node-1', { type: 'maintenance', begins: true, nodes, resources });
+  cluster.settle();
+  cluster.crash('single');
+  cluster.host(to).agents?.startByHand('single');
+  cluster.ask('node-1', { ...CLEANUP, node: to });
+  cluster.settle();
+  expect(cluster.core(to).state.journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
+});

@@ -27,6 +27,8 @@ export function foundTwice(
   { resource, node, status, exitCode }: Finding,
 ): Twice | null {
   if (!configuration || status !== 'done' || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return null;
+  // Of what was taken out nobody knows any more how many places it had, and it is stopped everywhere.
+  if (!primitiveOf(configuration, resource)) return null;
   const { running, promoted } = placesOf(configuration, resource);
   if (running !== 1 && (promoted !== 1 || exitCode !== OCF.promoted)) return null;
   const isSo = (name: string): boolean => (running === 1 ? isRunning : isPromoted)(recordsOf(state, resource, name));
@@ -36,10 +38,11 @@ export function foundTwice(
 
 /**
  * Whether a copy that counts as running is worth an alarm. Records of a node that is away may be old, one that was cut off can change nothing, and
- * what has died, or has gone over to another node, counts as running until it was stopped.
+ * what has died, or has gone over to another node, counts as running until it was stopped. What is not managed others may move at any time: there only a probe counts.
  */
-function isBeyondDoubt(state: ClusterState, resource: string, node: NodeRecord): boolean {
+function isBeyondDoubt(state: ClusterState, resource: string, node: NodeRecord, mayHaveMoved: boolean): boolean {
   const latest = recordsOf(state, resource, node.name).at(-1);
+  if (mayHaveMoved && !(latest?.operation === 'monitor' && latest.intervalMs === 0)) return false;
   const isGone = latest?.operation === 'migrate_to' || latest?.exitCode === OCF.notRunning;
   const isMigrating = state.operations.some((each) => each.resource === resource && each.migration !== null);
   return counts(node) && !isCutOff(state, node.name) && !isGone && !isMigrating;
@@ -49,11 +52,17 @@ function isBeyondDoubt(state: ClusterState, resource: string, node: NodeRecord):
  * Tells people, and has every copy stop where `multiple-active` says so. Each plan is made of what is left, and to it the copy that is probed last,
  * or is slowest to stop, is the only one: so the restart is noted as one that a person has asked for is. `cause`: the entry about the finding.
  */
-export function noteTwice(context: ApplyContext, twice: Twice, isManaged: boolean, cause: number): void {
+export function noteTwice(
+  context: ApplyContext,
+  twice: Twice,
+  isManagedOn: (node: string) => boolean,
+  cause: number,
+): void {
   const { state, writer, configuration } = context;
   const { resource, what, node, alsoOn } = twice;
   const places = state.nodes
-    .filter((each) => (each.name === node || alsoOn.includes(each.name)) && isBeyondDoubt(state, resource, each))
+    .filter(({ name }) => name === node || alsoOn.includes(name))
+    .filter((each) => isBeyondDoubt(state, resource, each, each.name !== node && !isManagedOn(each.name)))
     .map(({ name }) => name);
   if (places.length < 2 || !places.includes(node)) return;
   const seq = writeEntry(state, writer, {
@@ -65,7 +74,7 @@ export function noteTwice(context: ApplyContext, twice: Twice, isManaged: boolea
     data: { nodes: places.join(', ') },
   });
   const placed = configuration && primitiveOf(configuration, resource);
-  if (!placed || !isManaged || !restartsIfTwice(configuration, placed)) return;
+  if (!placed || !isManagedOn(node) || !restartsIfTwice(configuration, placed)) return;
   if (state.restarts.some((restart) => restart.resource === resource)) return;
   state.restarts = [...state.restarts, { resource, top: placed.group ?? resource, from: null, seq }];
 }
