@@ -88,3 +88,31 @@ it('an instance that is blocked is left alone where another is to be promoted, w
   cluster.settle();
   expect(cluster.log.filter((line) => line.startsWith('promote'))).toHaveLength(1);
 });
+
+it.each(['stop', 'standby'])('on-fail %s holds, and expires, on a node where nobody is to look', (policy) => {
+  const operations = `operations: { monitor: { interval: 1s, on-fail: ${policy} } }`;
+  const single = `  single: { agent: "ocf:heartbeat:Dummy", stickiness: 0, failure-timeout: 8s, ${operations} }\n`;
+  const never = 'constraints:\n  - { locate: single, prefer: node-2, score: 100, discovery: never }\n';
+  const cluster = Scene.started({ document: document(single + never) });
+  cluster.crash('single');
+  cluster.runUntil(() => cluster.log.includes('stop single node-2'));
+  cluster.settle();
+  cluster.restartManager('node-2');
+  cluster.settle();
+  expect(cluster.placeOf('single')).toBe(policy === 'stop' ? null : 'node-1');
+  cluster.runUntil(() => cluster.placeOf('single') === 'node-2', 15_000, 'the end of the failure');
+});
+
+it('a failure goes with its resource, also while the node is away on which it was', () => {
+  const { cluster, node } = failed('monitor', 'stop');
+  const other = node === 'node-1' ? 'node-2' : 'node-1';
+  const { document: text } = cluster.core(other).state;
+  for (const { name } of cluster.cluster.hosts) cluster.restartManager(name, name === node ? 3000 : 200);
+  cluster.runFor(1500);
+  cluster.ask(other, { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
+  cluster.runUntil(() => cluster.host(node).manager !== null);
+  cluster.settle();
+  cluster.ask(other, { type: 'configure', document: text, origin: 'nyx.yaml' });
+  cluster.settle();
+  expect(cluster.placeOf('single')).not.toBeNull();
+});

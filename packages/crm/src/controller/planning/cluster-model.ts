@@ -31,7 +31,7 @@ import {
 
 import { nodesNamed } from '../../configuration/text-forms.ts';
 import { accessRecord, definitionOf, unfencingTrouble } from '../fencing/access.ts';
-import { standsByMeanwhile } from '../replica/lasting-failures.ts';
+import { placesAside, standsByMeanwhile } from '../replica/lasting-failures.ts';
 import { type KnownNode, knownNodes, makesRun, mayRunOn, recordsOf } from '../replica/records.ts';
 import { readDigests, startOf } from '../replica/starts.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
@@ -109,7 +109,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     restarting: state.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),
     history: histories(state, configuration),
-    suspected: state.starts
+    suspected: [...state.starts, ...placesAside(state, configuration)]
       .filter(({ resource, node }) => recordsOf(state, resource, node).length === 0)
       .map(({ resource, node }) => ({ resource, node })),
     failCounts: state.failCounts.map((count) => ({ ...count })),

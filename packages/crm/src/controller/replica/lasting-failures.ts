@@ -87,6 +87,14 @@ export const isBlockedAt = (
     (record) => judgeResult(record) === 'failed' && onFailOf(configuration, resource, record) === 'block',
   );
 
+/** Where a failure that lasts is set aside. Only a probe brings it back, so one is made there even if nobody is to look. */
+export const placesAside = (state: ClusterState, configuration: ClusterConfiguration): readonly Place[] =>
+  state.failuresAside.filter(({ resource, operations }) =>
+    operations.some((record) => LASTING.includes(onFailOf(configuration, resource, record))),
+  );
+
+const LASTING: readonly OperationModel['onFail'][] = ['block', 'stop', 'standby'];
+
 /** Whether the node stands by for a failure that is set aside: nothing moves there before the probe has ended. */
 export const standsByMeanwhile = (state: ClusterState, configuration: ClusterConfiguration, name: string): boolean =>
   state.failuresAside.some(

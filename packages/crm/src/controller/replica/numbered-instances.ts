@@ -34,4 +34,5 @@ export function forgetNumbered(state: ClusterState, after: ClusterConfiguration)
   state.history = state.history.filter((entry) => !isLost(entry));
   state.failCounts = state.failCounts.filter((entry) => !isLost(entry));
   state.failures = state.failures.filter((entry) => !isLost(entry));
+  state.failuresAside = state.failuresAside.filter((entry) => !isLost(entry));
 }

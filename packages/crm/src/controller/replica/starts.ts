@@ -92,5 +92,6 @@ export function noteRemovals(state: ClusterState, before: ClusterConfiguration, 
     state.history = state.history.filter((entry) => !isOfIt(entry) || state.starts.some(isAt(entry)));
     state.failCounts = state.failCounts.filter((count) => !isOfIt(count));
     state.failures = state.failures.filter((failure) => !isOfIt(failure));
+    state.failuresAside = state.failuresAside.filter((entry) => !isOfIt(entry));
   }
 }
