@@ -235,6 +235,24 @@ describe('a migration that takes long', () => {
     cluster.runUntil(() => nodeOf(cluster) === 'nowhere', 10_000, 'its stop');
   });
 
+  it.each(['source', 'target'] as const)(
+    'is stopped at its target now and then, not without a pause, while the %s is cut off and nobody is isolated',
+    (end) => {
+      const cluster = withGuest({
+        deviceWorks: () => false,
+        agent: ({ kind }) => (kind === 'migrateTo' ? { durationMs: 4000, effectAt: 0.9 } : null),
+      });
+      const ends = move(cluster);
+      cluster.runUntil(() => cluster.log.includes(`migrate_to guest ${ends.source}`));
+      cluster.cut(ends[end]);
+      cluster.runFor(30_000);
+      expect(cluster.log.filter((line) => line === `stop guest ${ends.target}`).length).toBeLessThan(10);
+      expect(nodeOf(cluster)).toBe('nowhere');
+      // It may arrive yet, for all that the target knows: its watchdog must not spare it.
+      expect(cluster.core(ends.target).mayRunSomething()).toBe(true);
+    },
+  );
+
   it('is named in the status with both its ends', () => {
     const [cluster, { source, target }] = migrating(4000);
     const guest = cluster

@@ -31,9 +31,9 @@ import { clearingModel, clearingNodes } from './clearing.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
 import { dispatchOf } from './dispatch.ts';
 import { HeadStart } from './head-start.ts';
+import { sourcesFirst, TargetStops } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { stepNotices, toldInstances } from './notices.ts';
-import { sourcesFirst } from './onward-migration.ts';
 import { OperationWatch } from './operation-watch.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
 import {
@@ -71,6 +71,7 @@ export class Controller {
   readonly #news = new NewsDuty();
   readonly #lastWord = new LastWord();
   readonly #headStart = new HeadStart();
+  readonly #targetStops = new TargetStops();
   #inTransit = 0;
   #operationCount = 0;
   #shutdownsSent: readonly string[] = [];
@@ -172,7 +173,8 @@ export class Controller {
         maySafelyBegin(state, configuration, standing, action) &&
         (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, unsure)),
     );
-    const ready = sourcesFirst(state, inOrderOfRemoval(state, configuration, allowed));
+    const due = sourcesFirst(state, inOrderOfRemoval(state, configuration, allowed));
+    const ready = this.#targetStops.paced(state, due, effects);
     // What is found may lead to another plan.
     const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
     const told = new Set([...toldInstances(state, configuration).values()].flatMap((names) => [...names]));
@@ -251,7 +253,8 @@ export class Controller {
 
   /** Takes a timer that fired; false where it is none of the controller's. */
   takeTimer(view: ControllerView | null, id: string, effects: Effects): boolean {
-    if (id === RECHECK_TIMER || [this.#unfencing, this.#news, this.#headStart].some((each) => each.takeTimer(id))) {
+    const waiting = [this.#unfencing, this.#news, this.#headStart, this.#targetStops];
+    if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) {
       this.noteChange(view, effects);
       return true;
     }

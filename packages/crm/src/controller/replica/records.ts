@@ -90,7 +90,7 @@ export function mayRunSomething(
   configuration: ClusterConfiguration | null,
   node: string,
 ): boolean {
-  if (state.operations.some((operation) => operation.node === node)) return true;
+  if (state.operations.some((each) => each.node === node || each.migration?.target === node)) return true;
   if (!configuration || mayRunOn(state, node).length > 0) return true;
   const stopped = new Set(state.history.filter((entry) => entry.node === node).map((entry) => entry.resource));
   return placedPrimitives(configuration)
