@@ -42,6 +42,12 @@ const NEEDS: readonly Need[] = [
   { package: 'hostname', programs: ['hostname'] },
 ];
 
+const PACEMAKER: readonly Need[] = [
+  { package: 'corosync', programs: ['corosync'] },
+  { package: 'pacemaker', programs: ['pacemakerd'] },
+  { package: 'pacemaker-cli-utils', programs: ['crm_mon', 'crm_resource', 'crm_standby'] },
+];
+
 /** What the tests run on the nodes beyond the lab's own: see docs/crm/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
@@ -49,6 +55,8 @@ const SOFTWARE: readonly Need[] = [
   { package: 'apache2', programs: ['apache2'] },
   { package: 'pacemaker-resource-agents', programs: ['/usr/lib/ocf/resource.d/pacemaker/ping'] },
   { package: 'bc', programs: ['bc'] },
+  // Whom Nyx takes a running cluster over from.
+  ...PACEMAKER,
   // Hosts of their own, with power control as in the field.
   { package: 'systemd', programs: ['/lib/systemd/systemd'] },
   { package: 'fence-agents', programs: ['fence_ipmilan'] },
@@ -68,12 +76,7 @@ const SOFTWARE: readonly Need[] = [
 ];
 
 /** What Nyx is measured beside. */
-const PEERS: readonly Need[] = [
-  { package: 'keepalived', programs: ['keepalived'] },
-  { package: 'corosync', programs: ['corosync'] },
-  { package: 'pacemaker', programs: ['pacemakerd'] },
-  { package: 'pacemaker-cli-utils', programs: ['crm_mon', 'crm_resource', 'crm_standby'] },
-];
+const PEERS: readonly Need[] = [{ package: 'keepalived', programs: ['keepalived'] }, ...PACEMAKER];
 
 const SEARCH_PATH = [
   ...(process.env.PATH ?? '').split(':'),
@@ -105,7 +108,7 @@ export function findProgram(name: string): string | null {
 
 /** The Debian packages with programs that this machine lacks, in a fixed order; with `software`, of what the tests run too. */
 export function missingPackages(software = false, peers = false): readonly string[] {
-  return [...NEEDS, ...(software ? SOFTWARE : []), ...(peers ? PEERS : [])]
+  return [...new Set([...NEEDS, ...(software ? SOFTWARE : []), ...(peers ? PEERS : [])])]
     .filter(({ programs }) => programs.some((program) => findProgram(program) === null))
     .map((need) => need.package);
 }
