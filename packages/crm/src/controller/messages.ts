@@ -80,6 +80,8 @@ export const Summary = Type.Object({
   estrangement: Type.Optional(Nullable(Type.String())),
   /** It takes commands about users. A member of an earlier version says nothing of them. */
   knowsUsers: Type.Optional(Type.Boolean()),
+  /** The edition of the rules by which it applies messages, 0 where it says none: see `ApplyContext.edition`. */
+  edition: Type.Optional(Count),
 });
 export type Summary = Static<typeof Summary>;
 

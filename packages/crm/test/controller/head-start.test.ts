@@ -4,6 +4,7 @@ import { noEffects } from '../../src/controller/effects.ts';
 import type { MessageBody } from '../../src/controller/messages.ts';
 import { Controller, type ControllerView } from '../../src/controller/planning/controller.ts';
 import { applyMessage } from '../../src/controller/replica/apply.ts';
+import { EDITION } from '../../src/controller/replica/context.ts';
 import type { OperationInFlight } from '../../src/controller/state/cluster-state.ts';
 import { readDocument, rememberingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
@@ -26,7 +27,7 @@ function startingGroup() {
   const context = {
     ...shared,
     ...{ environment: rememberingEnvironment(), ring: 'ring', ringSeq: 1, groupChange: 1, members: ['alpha', 'beta'] },
-    ...{ sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
+    ...{ edition: EDITION, sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
   };
   const controller = new Controller();
   const effects = noEffects();

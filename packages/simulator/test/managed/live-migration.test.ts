@@ -1,6 +1,6 @@
 /** What moves without a stop runs at one end at any time, whatever becomes of either. */
-import type { OperationInFlight } from '@nyx/crm/core';
-import { describe, expect, it } from 'vitest';
+import { ManagerCore, type OperationInFlight } from '@nyx/crm/core';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 
@@ -41,6 +41,28 @@ describe('a resource that can migrate', () => {
       ]);
     },
   );
+
+  it.each([
+    ['all members know the latest rules', undefined, false],
+    ['one member is of an earlier version, which learns of it in no other way', 'node-3', true],
+  ])('is received without or by a plan: %s', (_, older, isByPlan) => {
+    const dispatched: string[] = [];
+    const { step } = ManagerCore.prototype;
+    const spy = vi.spyOn(ManagerCore.prototype, 'step').mockImplementation(function (this: ManagerCore, input) {
+      const effects = step.call(this, input);
+      for (const body of effects.send) {
+        if (body.type === 'summary' && body.name === older) delete body.edition;
+        if (body.type === 'dispatch') dispatched.push(...body.operations.map(({ operation }) => operation));
+      }
+      return effects;
+    });
+    onTestFinished(() => spy.mockRestore());
+    const cluster = withGuest();
+    const { target } = move(cluster);
+    cluster.settle();
+    expect(cluster.log).toContain(`migrate_from guest ${target}`);
+    expect(dispatched.includes('migrate_from')).toBe(isByPlan);
+  });
 
   it('leaves a node that is put into standby in the same manner', () => {
     const cluster = withGuest();

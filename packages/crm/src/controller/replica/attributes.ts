@@ -22,7 +22,7 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
   }
   const { sender: node, consequences } = context;
   // Another site may be given a ticket as soon as booth has its answer: that must be worth as much as the answer to a person.
-  const isOfTicket = writeId !== null && changes.some(({ scope }) => scope === 'ticket');
+  const isOfTicket = context.edition >= 1 && writeId !== null && changes.some(({ scope }) => scope === 'ticket');
   consequences.push({ type: 'attributes-written', writeId: isOfTicket ? null : writeId, node, changes });
   if (!isOfTicket) return;
   // Also what was so already may be on no disk yet.

@@ -204,7 +204,18 @@ export interface ApplyContext {
   readonly groupChange: number;
   /** Names of the group's present members. */
   readonly members: readonly string[];
+  /**
+   * The latest edition of the rules that all of them know. Each member applies each message by itself, so a rule that makes another state of the same
+   * message is followed from its edition on: during an upgrade the copies would else come apart.
+   */
+  readonly edition: number;
   readonly sender: string;
   readonly writer: Writer;
   readonly consequences: Consequence[];
 }
+
+/**
+ * The edition of this version. 1: a migration is received without a plan, and is on record as failed where its source was isolated; failures outlast a
+ * probe; what is found twice is told and restarted; tickets are answered once disks have them.
+ */
+export const EDITION = 1;

@@ -16,7 +16,14 @@ import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
-import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
+import {
+  type ApplyContext,
+  type Consequence,
+  EDITION,
+  type Environment,
+  type Refusal,
+  type Whereabouts,
+} from './context.ts';
 import { enterComponent, promote } from './enter-component.ts';
 import { lookAfterSenders, sendersIn } from './migrations.ts';
 import { nameOfId } from './names.ts';
@@ -151,6 +158,7 @@ export class Replica {
       ringSeq: this.#ringSeq,
       groupChange: this.#groupChange,
       members: this.members.map((member) => this.nameOf(member.node)),
+      edition: Math.min(EDITION, ...[...(this.round?.summaries.values() ?? [])].map(({ edition }) => edition ?? 0)),
       sender: sender.name,
       writer: { by: sender.name, epochMs: sender.epochMs },
       consequences: this.consequences,
@@ -237,6 +245,7 @@ export class Replica {
       rivals: fencing && this.#past === null ? rivalsOf(state, this.#self) : [],
       mayBeCutOff: this.#mayBeCutOff,
       knowsUsers: true,
+      edition: EDITION,
       toldApart: state.troubles
         .filter(({ isTold, isToldApart }) => isToldApart || (isTold && canBeOverruled))
         .map(({ subject }) => subject),
