@@ -1,6 +1,6 @@
 import { type ClusterModel, DEFAULT_OPTIONS, type Schedule, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
-import { rememberingEnvironment } from './environment.ts';
+import { readDocument, rememberingEnvironment } from './environment.ts';
 
 const model = (nowMs: number, quorate = true): ClusterModel => ({
   nowMs,
@@ -28,4 +28,29 @@ test('a plan is made anew where what is planned from has changed, or its own tim
   expect(environment.schedule(model(9))).toBe(first);
   environment.schedule(model(10));
   expect(asked).toEqual([0, 9, 10]);
+});
+
+test('a document keeps its digest from version to version, or each file would differ from what is in force after an upgrade', () => {
+  const text = `cluster: pinned
+nodes:
+  alpha: { id: 1, links: [10.0.0.1] }
+  beta: { id: 2, links: [10.0.0.2] }
+quorum: { two-node: true }
+fencing:
+  power: { agent: fence_dummy, targets: [alpha, beta] }
+resources:
+  service: { group: { web: { agent: ocf:heartbeat:Dummy } } }
+  data: { promotable: {}, primitive: { agent: ocf:heartbeat:Stateful } }
+constraints:
+  - { colocate: service, with: promoted data }
+  - { order: [promote data, service] }
+  - { locate: service, prefer: alpha }
+`;
+  const digest = '796cfd7063ed45badaaf0565d7182a31123d8e463bc27767b1d6f850a65d8569';
+  expect(readDocument(text, 'nyx.yaml')).toMatchObject({ digest });
+  const changed = readDocument(
+    text.replace('Dummy', 'Dummy, operations: { migrate-to: { timeout: 5min } }'),
+    'nyx.yaml',
+  );
+  expect(changed.ok && changed.digest !== digest).toBe(true);
 });

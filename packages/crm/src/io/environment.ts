@@ -8,11 +8,22 @@ import type { DocumentReading, Environment } from '../controller/replica/context
 
 export const sha256 = (text: string): string => createHash('sha256').update(text, 'utf8').digest('hex');
 
+const NO_SETTINGS = JSON.stringify({ timeoutMs: null, onFail: null });
+/** Keys that configurations have not always had, and their JSON where a document says nothing of them. */
+const LATER_KEYS: ReadonlyMap<string, string> = new Map([
+  ['migrateTo', NO_SETTINGS],
+  ['migrateFrom', NO_SETTINGS],
+]);
+
+/** Digests are kept on disk and compared between versions, so a later key counts only where it is used. */
+const unlessUnused = (key: string, value: unknown): unknown =>
+  LATER_KEYS.has(key) && LATER_KEYS.get(key) === JSON.stringify(value) ? undefined : value;
+
 /** Reads a document without looking at this host: every member must come to the same answer. */
 export function readDocument(document: string, origin: string): DocumentReading {
   const result = readConfiguration(document, origin);
   if (result.ok) {
-    const digest = sha256(JSON.stringify(result.configuration));
+    const digest = sha256(JSON.stringify(result.configuration, unlessUnused));
     return { ok: true, configuration: result.configuration, document: result.document, digest };
   }
   const mistakes = result.errors.filter((error) => error.severity === 'error');
