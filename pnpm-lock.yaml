@@ -280,12 +280,6 @@ importers:
 
   test:
     dependencies:
-      '@axe-core/playwright':
-        specifier: 4.14.1
-        version: 4.14.1(playwright-core@1.66.1)
-      '@nyx/api':
-        specifier: workspace:*
-        version: link:../packages/api
       '@nyx/crm':
         specifier: workspace:*
         version: link:../packages/crm
@@ -298,9 +292,6 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../packages/membership
-      picocolors:
-        specifier: 1.1.1
-        version: 1.1.1
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
@@ -314,6 +305,30 @@ importers:
       testcontainers:
         specifier: 12.2.2
         version: 12.2.2(bare-buffer@3.7.4)
+
+  tools:
+    dependencies:
+      '@axe-core/playwright':
+        specifier: 4.14.1
+        version: 4.14.1(playwright-core@1.66.1)
+      '@nyx/api':
+        specifier: workspace:*
+        version: link:../packages/api
+      '@nyx/crm':
+        specifier: workspace:*
+        version: link:../packages/crm
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../packages/foundation
+      '@nyx/membership':
+        specifier: workspace:*
+        version: link:../packages/membership
+      picocolors:
+        specifier: 1.1.1
+        version: 1.1.1
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
 
 packages:
 

@@ -1,4 +1,4 @@
-packages: ["packages/*", "test"]
+packages: ["packages/*", "test", "tools"]
 verifyDepsBeforeRun: install
 disallowWorkspaceCycles: true
 allowBuilds: { cpu-features: false, esbuild: false, koffi: false, protobufjs: false, ssh2: false }

@@ -48,10 +48,10 @@ export default defineConfig({
       { test: { name: 'tidy', isolate, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: 60_000 } },
       {
         test: {
-          name: 'lab',
+          name: 'tools',
           isolate,
-          root: 'test',
-          include: ['lab/**/*.test.ts', 'demo/**/*.test.ts', 'bench/**/*.test.ts'],
+          root: 'tools',
+          include: ['**/*.test.ts'],
           testTimeout: 60_000,
         },
       },

@@ -11,8 +11,8 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { SeededNumbers } from '../../tools/lab/seeded-numbers.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';
-import { SeededNumbers } from '../seeded-numbers.ts';
 import { ContainerCluster } from './container-cluster.ts';
 import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 import { drawFault } from './faults.ts';

@@ -8,8 +8,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import { runCommand } from '../lab/system-command.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { runCommand } from '../../tools/lab/system-command.ts';
 import { failureCount, report } from '../machines/findings.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';
 import { baseImage, DIRECTORY, startEngine } from './engine.ts';

@@ -1,5 +1,5 @@
 /** What happens to nodes in containers: drawn from a seed. Each fault says how it is made good. */
-import type { SeededNumbers } from '../seeded-numbers.ts';
+import type { SeededNumbers } from '../../tools/lab/seeded-numbers.ts';
 import type { ContainerCluster, NetworkName } from './container-cluster.ts';
 
 export interface Fault {

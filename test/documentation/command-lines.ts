@@ -27,6 +27,6 @@ export function commandLinesIn(text: string): readonly string[] {
 
 /** Each command line once, with the first page that shows it. */
 export function documentedLines(): ReadonlyMap<string, string> {
-  const pages = globSync(['*.md', 'docs/**/*.md', 'test/*/README.md'], { cwd: ROOT }).toSorted().toReversed();
+  const pages = globSync(['*.md', 'docs/**/*.md', '{test,tools}/*/README.md'], { cwd: ROOT }).toSorted().toReversed();
   return new Map(pages.flatMap((page) => commandLinesIn(pageAt(page)).map((line) => [line, page] as const)));
 }

@@ -1,7 +1,7 @@
 /** What is asked of two machines with a replicated disk: of their kernels, and of the cluster. */
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import type { RingStatus } from '@nyx/membership/client';
-import { SERVICE_ADDRESS } from '../lab/topology.ts';
+import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import type { Pair } from './two-machines.ts';
 import { until, type VirtualMachine } from './virtual-machine.ts';

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterSession } from '../lab/cluster-session.ts';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { runOn } from '../namespaces/recipes.ts';
 import { DRIVER_SETTINGS } from './libvirt-host.ts';
 

@@ -8,8 +8,8 @@
  */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findProgram } from '../lab/packages.ts';
-import { WEBHOOK_URL } from '../lab/topology.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
+import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { BOARD_USER, HostSite } from '../namespaces/host-site.ts';
 import { reasonAgainstHosts, untilServed, untilStatus, watchAddresses } from '../namespaces/installed-hosts.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';

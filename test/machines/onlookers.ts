@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import { SERVICE_ADDRESS } from '../lab/topology.ts';
+import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import type { Pair } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 

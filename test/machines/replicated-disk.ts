@@ -8,7 +8,7 @@
  */
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { isToldOnce, newsIn } from '../lab/chat-news.ts';
+import { isToldOnce, newsIn } from '../../tools/lab/chat-news.ts';
 import { agrees, BOARD_PASSWORD, BOARD_USER, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
 import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';

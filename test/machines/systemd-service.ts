@@ -53,7 +53,7 @@ resources:
 defaults: { stickiness: 100 }
 `;
 
-const FENCE_AGENT = join(REPOSITORY, 'test/lab/agents/fence_nyx_lab');
+const FENCE_AGENT = join(REPOSITORY, 'tools/lab/agents/fence_nyx_lab');
 
 const NGINX = `worker_processes 1;
 pid /run/nginx.pid;

@@ -2,11 +2,11 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
+import { LabDirectory } from '../../tools/lab/lab-directory.ts';
+import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
-import { ClusterSession } from '../lab/cluster-session.ts';
-import { waitFor } from '../lab/deadline.ts';
-import { LabDirectory } from '../lab/lab-directory.ts';
-import { CLIENT_NAME, SERVICE_ADDRESS } from '../lab/topology.ts';
 import { DEADLINE_MS, outputOf } from './bed.ts';
 import { beginPacemaker, canRunPacemaker, endPacemaker } from './pacemaker-bed.ts';
 

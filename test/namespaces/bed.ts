@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
-import type { BringUpOptions } from '../lab/bring-up.ts';
-import { ClusterSession } from '../lab/cluster-session.ts';
-import { DEADLINE_MS } from '../lab/deadline.ts';
-import { LabDirectory } from '../lab/lab-directory.ts';
+import type { BringUpOptions } from '../../tools/lab/bring-up.ts';
+import { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
+import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { HostSite } from './host-site.ts';
 
 export { DEADLINE_MS };

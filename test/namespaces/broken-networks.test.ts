@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { clusterConfiguration } from '../lab/cluster-files.ts';
-import type { ClusterSession } from '../lab/cluster-session.ts';
-import { waitFor } from '../lab/deadline.ts';
-import { NETWORKS } from '../lab/topology.ts';
-import { AddressWatch } from './address-watch.ts';
+import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
+import { NETWORKS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

@@ -1,9 +1,9 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { describe, expect, it } from 'vitest';
-import { nodesConfiguration } from '../lab/cluster-files.ts';
-import type { ClusterSession } from '../lab/cluster-session.ts';
-import { waitFor } from '../lab/deadline.ts';
-import { CLIENT_NAME, SERVICE_ADDRESS } from '../lab/topology.ts';
+import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
+import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
 import { putInForce, recipe, runOn } from './recipes.ts';

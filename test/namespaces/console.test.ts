@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { buildConsole } from '../../deploy/build/console.ts';
-import { goTo, untilWhole, Visitor } from '../console/visitor.ts';
-import { ClusterSession, isServing } from '../lab/cluster-session.ts';
-import { LabDirectory } from '../lab/lab-directory.ts';
-import { findProgram } from '../lab/packages.ts';
+import { ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
+import { goTo, untilWhole, Visitor } from '../../tools/lab/console-visitor.ts';
+import { LabDirectory } from '../../tools/lab/lab-directory.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
 import { DEADLINE_MS, otherThan, outputOf } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

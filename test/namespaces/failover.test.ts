@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { waitFor } from '../lab/deadline.ts';
-import { SERVICE_ADDRESS } from '../lab/topology.ts';
-import { AddressWatch } from './address-watch.ts';
+import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
+import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

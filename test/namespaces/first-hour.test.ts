@@ -2,9 +2,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import { WEBHOOK_URL } from '../lab/topology.ts';
 import { firstHourLines, typeFirstHour } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
 import { BOARD_USER } from './host-site.ts';

@@ -4,9 +4,9 @@
  */
 import type { JournalEntry } from '@nyx/crm/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isToldOnce, newsIn } from '../lab/chat-news.ts';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import type { AddressWatch } from './address-watch.ts';
+import type { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { isToldOnce, newsIn } from '../../tools/lab/chat-news.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { useHosts } from './bed.ts';
 import {
   bothThere,

@@ -8,12 +8,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { removeControlGroup } from '../lab/control-groups.ts';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import { childrenOf } from '../lab/processes.ts';
-import { requireCommand, runCommand } from '../lab/system-command.ts';
-import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../lab/topology.ts';
-import { WatchSession } from '../lab/watch-session.ts';
+import { removeControlGroup } from '../../tools/lab/control-groups.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { childrenOf } from '../../tools/lab/processes.ts';
+import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
+import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
+import { WatchSession } from '../../tools/lab/watch-session.ts';
 import { ManagementBoard } from '../machines/management-board.ts';
 import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
@@ -133,7 +133,7 @@ export class HostSite {
   }
 
   #listenToChat(): void {
-    const program = join(import.meta.dirname, '..', 'lab', 'webhook-receiver.ts');
+    const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'webhook-receiver.ts');
     const receiver = this.spawnIn(CLIENT_NAME, [process.execPath, program], { stdio: ['ignore', 'pipe', 'inherit'] });
     if (!receiver.stdout) return;
     createInterface({ input: receiver.stdout }).on('line', (line) => {
@@ -183,7 +183,7 @@ export class HostSite {
 
   /** Watches the service as a client does. */
   watch(): WatchSession {
-    const program = join(import.meta.dirname, '..', 'lab', 'client-watch.ts');
+    const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'client-watch.ts');
     const command = [process.execPath, program, SERVICE_ADDRESS];
     return new WatchSession(this.spawnIn(CLIENT_NAME, command, { stdio: ['pipe', 'pipe', 'ignore'] }));
   }

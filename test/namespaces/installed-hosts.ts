@@ -3,10 +3,10 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import { findProgram } from '../lab/packages.ts';
-import { WEBHOOK_URL } from '../lab/topology.ts';
-import { AddressWatch } from './address-watch.ts';
+import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
+import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { BOARD_USER, type HostSite } from './host-site.ts';
 import { reasonAgainstPackage } from './nyx-package.ts';
 import { LOOK_EVERY_MS, reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
@@ -26,7 +26,7 @@ systemctl daemon-reload`;
 const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/nyx/examples/nyx.yaml`;
 
 /** Switches the outlets of the site, at /mnt/shared/power. */
-const OUTLET_AGENT = join(import.meta.dirname, '..', 'lab', 'agents', 'fence_nyx_lab');
+const OUTLET_AGENT = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'agents', 'fence_nyx_lab');
 
 const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
 

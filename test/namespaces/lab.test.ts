@@ -2,11 +2,11 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bringUp } from '../lab/bring-up.ts';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import type { Lab } from '../lab/lab-client.ts';
-import { LabDirectory } from '../lab/lab-directory.ts';
-import { isRunning } from '../lab/processes.ts';
+import { bringUp } from '../../tools/lab/bring-up.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import type { Lab } from '../../tools/lab/lab-client.ts';
+import { LabDirectory } from '../../tools/lab/lab-directory.ts';
+import { isRunning } from '../../tools/lab/processes.ts';
 import { canMakeNodes } from './permission.ts';
 
 /** Stands for nyxd where only the lab itself is tested: it notes each of its starts on the disk, and ends in order. */

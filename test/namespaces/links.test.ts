@@ -1,8 +1,8 @@
 import type { RingStatus } from '@nyx/membership/client';
 import { describe, expect, it } from 'vitest';
-import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
-import { waitFor } from '../lab/deadline.ts';
-import { AddressWatch } from './address-watch.ts';
+import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
 import { cutLinksFor, DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

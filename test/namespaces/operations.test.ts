@@ -2,13 +2,13 @@ import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
-import { waitFor } from '../lab/deadline.ts';
-import type { ClientLine } from '../soak/client.ts';
+import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
+import type { ClientLine } from '../../tools/soak/client.ts';
 import { DEADLINE_MS, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
-const CLIENT = fileURLToPath(new URL('../soak/client.ts', import.meta.url));
+const CLIENT = fileURLToPath(new URL('../../tools/soak/client.ts', import.meta.url));
 
 /** Numbered messages from a client on every node to all, for as long as it lasts. */
 class Traffic {

@@ -1,7 +1,7 @@
 /** A cluster of Pacemaker on the nodes of a lab, beside the service that their init keeps running. */
-import type { Lab } from '../lab/lab-client.ts';
-import { BEGIN_COROSYNC, pacemakerFiles } from '../lab/pacemaker.ts';
-import { findProgram } from '../lab/packages.ts';
+import type { Lab } from '../../tools/lab/lab-client.ts';
+import { BEGIN_COROSYNC, pacemakerFiles } from '../../tools/lab/pacemaker.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
 import { canMakeNodes } from './permission.ts';
 
 const PROGRAMS = ['corosync', 'pacemakerd', 'crm_resource', 'cibadmin'];

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findProgram, isListening } from '../lab/packages.ts';
-import { runCommand } from '../lab/system-command.ts';
+import { findProgram, isListening } from '../../tools/lab/packages.ts';
+import { runCommand } from '../../tools/lab/system-command.ts';
 import { canMakeNodes } from './permission.ts';
 
 const isRootOnDebian = process.getuid?.() === 0 && findProgram('apt-get') !== null;
 
 describe.skipIf(!canMakeNodes || !isRootOnDebian)('installing the system packages', () => {
   it('names them, installs them, and neither starts nor enables a service', async ({ skip }) => {
-    const lab = join(import.meta.dirname, '..', 'lab', 'lab.ts');
+    const lab = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'lab.ts');
     const script = join(import.meta.dirname, 'fresh-root.sh');
     const wasListening = isListening(80);
     const { status, stdout, stderr } = await runCommand('unshare', [

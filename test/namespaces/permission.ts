@@ -1,6 +1,6 @@
 /** Whether real nodes can be made here; where they cannot, the reason is printed once and the tests are skipped. */
 import { spawnSync } from 'node:child_process';
-import { missingPackages } from '../lab/packages.ts';
+import { missingPackages } from '../../tools/lab/packages.ts';
 
 function reasonAgainst(): string | null {
   const missing = missingPackages();

@@ -1,8 +1,8 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { describe, expect, it } from 'vitest';
-import { type ClusterSession, PAGE_RESOURCE } from '../lab/cluster-session.ts';
-import { waitFor } from '../lab/deadline.ts';
-import { AddressWatch } from './address-watch.ts';
+import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { type ClusterSession, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

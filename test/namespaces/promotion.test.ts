@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { clusterConfiguration } from '../lab/cluster-files.ts';
-import type { ClusterSession } from '../lab/cluster-session.ts';
+import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

@@ -1,9 +1,9 @@
 /** The examples of `docs/crm/recipes.md`, read from the page and put to work on the lab's nodes as they stand there. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodesConfiguration } from '../lab/cluster-files.ts';
-import type { ClusterSession } from '../lab/cluster-session.ts';
-import { DEADLINE_MS } from '../lab/deadline.ts';
+import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/crm/recipes.md'), 'utf8');
 

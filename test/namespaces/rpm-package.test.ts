@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findProgram } from '../lab/packages.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
 import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
 
 const reason = reasonAgainstPackage() ?? (findProgram('rpmbuild') === null ? 'rpm is not installed' : null);

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import type { HostSite } from './host-site.ts';
 import type { SystemdHost } from './systemd-host.ts';
 

@@ -2,7 +2,7 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DEFAULT_RING_PORT, formatKeyFile, generateKey } from '@nyx/membership';
 import { describe, expect, it } from 'vitest';
-import { waitFor } from '../lab/deadline.ts';
+import { waitFor } from '../../tools/lab/deadline.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

@@ -3,10 +3,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { writableControlGroups } from '../lab/control-groups.ts';
-import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
-import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../lab/processes.ts';
-import { type CommandResult, runCommand } from '../lab/system-command.ts';
+import { writableControlGroups } from '../../tools/lab/control-groups.ts';
+import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
+import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../../tools/lab/processes.ts';
+import { type CommandResult, runCommand } from '../../tools/lab/system-command.ts';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
 const ENVIRONMENT = ['env', '-i', 'PATH=/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/root', 'LANG=C.UTF-8'];

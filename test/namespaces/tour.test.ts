@@ -5,12 +5,12 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
+import { isServing } from '../../tools/lab/cluster-session.ts';
+import { layOutInstalled } from '../../tools/lab/installed-form.ts';
+import { CLIENT_NAME } from '../../tools/lab/topology.ts';
 import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { Share } from '../documentation/shares.ts';
-import { clusterConfiguration } from '../lab/cluster-files.ts';
-import { isServing } from '../lab/cluster-session.ts';
-import { layOutInstalled } from '../lab/installed-form.ts';
-import { CLIENT_NAME } from '../lab/topology.ts';
 import { DEADLINE_MS, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { clusterConfiguration } from '../lab/cluster-files.ts';
-import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
+import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
+import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 

@@ -106,7 +106,7 @@ const LET_PASS: readonly Case[] = [
   ['tests-without-time', 'virtual time', TEST, 'expect(tookMs).toBeLessThan(100);'],
   ['words', 'a table that translates', SHELL, "const roles = { master: 'Promoted', Slave: 'Unpromoted' };"],
   ['words', 'a term of the operating system', SHELL, 'const isSessionLeader = 1;'],
-  ['tests-without-time', 'a timer outside of tests', 'test/lab/deadline.ts', 'setTimeout(done, 100);'],
+  ['tests-without-time', 'a timer outside of tests', 'tools/lab/deadline.ts', 'setTimeout(done, 100);'],
   ['leftovers', 'a path of the system', SHELL, "const path = '/etc/nyx/nyx.yaml';"],
   ['leftovers', 'a test that says where it runs', TEST, "test.skipIf(!root)('x', () => {});"],
 ];

@@ -33,7 +33,7 @@ const PLACES: readonly RegExp[] = [
   /^packages\/(cli|daemon)\/programs\/[a-z-]+$/,
   // Faults put into the sources on purpose, to see that they are found.
   /^packages\/[^/]+\/mutants\/.+\.patch$/,
-  /^test\/.+$/,
+  /^(test|tools)\/.+$/,
 ];
 
 const LEFT_BEHIND = /(~|\.(orig|rej|bak|swp|tmp|log|pid|tgz|tsbuildinfo))$/;

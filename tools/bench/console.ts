@@ -9,8 +9,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { BrowserContext, Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
+import { untilWhole, Visitor } from '../lab/console-visitor.ts';
 import { withOwnLab } from '../lab/ownership.ts';
-import { untilWhole, Visitor } from './visitor.ts';
 
 const SLOWER = 4;
 const LOADS = 7;

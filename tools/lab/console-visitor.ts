@@ -1,9 +1,9 @@
 /** Somebody who looks at the console with a real browser from where the clients of the lab are. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { type ClusterSession, isServing } from '../lab/cluster-session.ts';
-import { DEADLINE_MS } from '../lab/deadline.ts';
-import { findProgram } from '../lab/packages.ts';
+import { type ClusterSession, isServing } from './cluster-session.ts';
+import { DEADLINE_MS } from './deadline.ts';
+import { findProgram } from './packages.ts';
 
 /** Without them the browser calls home. */
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];

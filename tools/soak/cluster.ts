@@ -15,7 +15,7 @@ import { ClusterSession } from '../lab/cluster-session.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
-import { SeededNumbers } from '../seeded-numbers.ts';
+import { SeededNumbers } from '../lab/seeded-numbers.ts';
 
 const LOSS_PERCENT = 20;
 const STANDSTILL_S = 0.2;

@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { SeededNumbers } from '../seeded-numbers.ts';
+import { SeededNumbers } from '../lab/seeded-numbers.ts';
 import { SoakBed } from './bed.ts';
 import type { ClientLine } from './client.ts';
 import { drawFault, type SoakNode } from './faults.ts';

@@ -4,6 +4,7 @@
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
+import { AddressWatch } from '../lab/address-watch.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { layOutInstalled } from '../lab/installed-form.ts';
@@ -11,7 +12,6 @@ import type { Lab } from '../lab/lab-client.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { NETWORKS, type NetworkName } from '../lab/topology.ts';
-import { AddressWatch } from '../namespaces/address-watch.ts';
 
 const DEVICE_MS = 20;
 const SLOW_DEVICE_MS = 2_000;

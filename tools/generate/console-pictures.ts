@@ -8,10 +8,10 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
+import { goTo, untilWhole, Visitor } from '../lab/console-visitor.ts';
 import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { findProgram } from '../lab/packages.ts';
-import { goTo, untilWhole, Visitor } from './visitor.ts';
 
 const DIRECTORY = fileURLToPath(new URL('../../docs/console/', import.meta.url));
 const HEIGHT = 900;

@@ -1,5 +1,5 @@
 /** The faults of the soak: drawn from a seed, struck one after the other, each made good after a while. */
-import type { SeededNumbers } from '../seeded-numbers.ts';
+import type { SeededNumbers } from '../lab/seeded-numbers.ts';
 import type { SoakBed } from './bed.ts';
 
 /** A process that can be stopped, let go, killed and started anew. */

@@ -143,8 +143,8 @@ function writePrograms(directory: LabDirectory, { mode }: LabSpecification): voi
   }
   const client = directory.programsOf('client');
   executable(join(client, 'nyxctl'), launcher('packages/cli/src/nyxctl.ts'));
-  executable(join(client, 'nyx-webhook-receiver'), launcher('test/lab/webhook-receiver.ts'));
-  executable(join(client, 'nyx-client-watch'), launcher('test/lab/client-watch.ts'));
+  executable(join(client, 'nyx-webhook-receiver'), launcher('tools/lab/webhook-receiver.ts'));
+  executable(join(client, 'nyx-client-watch'), launcher('tools/lab/client-watch.ts'));
 }
 
 async function startKeeper(lab: Lab, specification: LabSpecification, owned: boolean): Promise<void> {
