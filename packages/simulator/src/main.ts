@@ -11,9 +11,8 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Violation } from './checkers/checker.ts';
 import { minimise } from './command-line/minimise.ts';
-import { runMutants } from './command-line/mutants.ts';
+import { runMutants, runWithMutant } from './command-line/mutants.ts';
 import { type CommandOptions, readSimulationOptions, USAGE } from './command-line/options.ts';
-import { runPatched } from './command-line/patched-copy.ts';
 import { addTallies, runMany, type Tally } from './command-line/run-many.ts';
 import { CLUSTERS, type WorldKind, type WorldResult } from './command-line/worlds.ts';
 import { runClusterScript } from './managed/script/run-cluster-script.ts';
@@ -144,9 +143,9 @@ const options = readSimulationOptions(args);
 if (typeof options === 'string') {
   console.error(`${options}\n${USAGE}`);
   process.exitCode = 2;
-} else if (options.patch !== null) {
-  const at = args.indexOf('--patch');
-  process.exitCode = runPatched(fromCaller(options.patch), [...args.slice(0, at), ...args.slice(at + 2)]);
+} else if (options.mutant !== null) {
+  const others = args.filter((arg, at) => !/^--mutant(=|$)/.test(arg) && args[at - 1] !== '--mutant');
+  process.exitCode = runWithMutant(options.mutant, others);
 } else if (options.script !== null) process.exitCode = runScriptFile(options.script) ? 0 : 1;
-else if (options.mutants) process.exitCode = (await runMutants(options.jobs, options.kind === CLUSTERS)) ? 0 : 1;
+else if (options.mutants) process.exitCode = await runMutants(options.mutants, options.jobs, options.kind === CLUSTERS);
 else process.exitCode = await run(options);

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 const MAIN = fileURLToPath(new URL('../src/main.ts', import.meta.url));
-const MUTANT = fileURLToPath(new URL('../mutants/safe-delivered-as-agreed.patch', import.meta.url));
+const MUTANT = 'safe-delivered-as-agreed';
 /** For a machine that has much else to do: nothing here waits for time to pass. */
 const DEADLINE_MS = 600_000;
 
@@ -27,22 +27,31 @@ test.each(['ring', 'cluster'])(
 test(
   'a violation is exit status 1, and what explains it is enough to see it again',
   () => {
-    const { status, stdout, stderr } = simulate('--patch', MUTANT, '--seeds', '60', '--until-violation', '--json');
+    const { status, stdout, stderr } = simulate('--mutant', MUTANT, '--seeds', '60', '--until-violation', '--json');
     expect(status).toBe(1);
     expect(JSON.parse(stdout)).toMatchObject({ violations: 1 });
     const seed = /^seed (\d+): (.*?): /m.exec(stderr);
     expect(seed?.[2]).toMatch(/^[a-z]/);
-    const again = simulate('--patch', MUTANT, '--seeds', '1', '--from', seed?.[1] ?? '');
+    const again = simulate('--mutant', MUTANT, '--seeds', '1', '--from', seed?.[1] ?? '');
     expect(again.status).toBe(1);
     expect(again.stderr).toContain(seed?.[0] ?? 'nothing');
     expect(again.stderr).toMatch(/\d+ of \d+ faults are enough:/);
     expect(again.stderr).toContain(`replay with: pnpm sim --seed ${seed?.[1]}`);
+    const inWorker = simulate('--mutant', MUTANT, '--seeds', '1', '--from', seed?.[1] ?? '', '--jobs', '2');
+    expect(inWorker.stdout).toBe(again.stdout);
   },
   DEADLINE_MS,
 );
 
 test('what is not understood, or does not apply, is exit status 2', () => {
-  for (const args of [['--seeds', 'many'], ['--scenario', 'none'], ['--unknown'], ['--patch', MAIN]]) {
+  for (const args of [
+    ['--seeds', 'many'],
+    ['--scenario', 'none'],
+    ['--unknown'],
+    ['--mutant', 'none'],
+    ['--mutants', 'none'],
+    ['stray'],
+  ]) {
     expect(simulate(...args).status, args.join(' ')).toBe(2);
   }
 });

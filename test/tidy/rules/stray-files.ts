@@ -32,7 +32,7 @@ const PLACES: readonly RegExp[] = [
   // Programs that are run as they are, in a language that every host has.
   /^packages\/(cli|daemon)\/programs\/[a-z-]+$/,
   // Faults put into the sources on purpose, to see that they are found.
-  /^packages\/[^/]+\/mutants\/.+\.patch$/,
+  /^packages\/[^/]+\/mutants\/[^/]+\.yaml$/,
   /^(test|tools)\/.+$/,
 ];
 

@@ -11,20 +11,21 @@ export interface CommandOptions {
   readonly scenario: string | null;
   readonly json: boolean;
   readonly jobs: number;
-  readonly patch: string | null;
+  /** The name of a mutant to apply to the sources. */
+  readonly mutant: string | null;
   /** End with the first violation, without explaining it. */
   readonly untilViolation: boolean;
   /** A script of a whole cluster to run instead, with its trace. */
   readonly script: string | null;
-  /** Run the mutants instead of the sources as they are. */
-  readonly mutants: boolean;
+  /** The names of the mutants to check; empty for all, `null` without `--mutants`. */
+  readonly mutants: readonly string[] | null;
 }
 
-export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scenario NAME] [--json] [--jobs N] [--patch FILE]
+export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scenario NAME] [--json] [--jobs N] [--mutant NAME]
                 [--until-violation]
        pnpm sim [--cluster] --seed S [--scenario NAME]
        pnpm sim --script FILE
-       pnpm sim [--cluster] --mutants [--jobs N]
+       pnpm sim [--cluster] --mutants [NAME...] [--jobs N]
 
   --cluster        whole clusters, with managers, agents, fence devices and operators; else rings alone
   --seeds N        worlds to run, one a seed (100)
@@ -35,9 +36,9 @@ export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scen
   --json           the last line alone
   --jobs N         processes to run in (1)
   --until-violation  end with the first violation, without explaining it
-  --patch FILE     apply a source patch to a copy of the cores and run that
+  --mutant NAME    apply a mutant from packages/simulator/mutants to this run
   --script FILE    what happens to a whole cluster, and what must hold: see packages/simulator/test/clusters
-  --mutants        run every patch in packages/simulator/mutants until it is noticed; with --cluster: those of clusters alone`;
+  --mutants        check that the named mutants, or all, are caught; with --cluster: all that need a whole cluster`;
 
 /** The options, or the sentence that says what is wrong with them. */
 export function readSimulationOptions(args: readonly string[]): CommandOptions | string {
@@ -48,19 +49,25 @@ export function readSimulationOptions(args: readonly string[]): CommandOptions |
     seed: { type: 'string' },
     scenario: { type: 'string' },
     jobs: { type: 'string' },
-    patch: { type: 'string' },
+    mutant: { type: 'string' },
     script: { type: 'string' },
     json: { type: 'boolean' },
     'until-violation': { type: 'boolean' },
     mutants: { type: 'boolean' },
   } as const;
-  let values: ReturnType<typeof parse>;
-  const parse = () => parseArgs({ args: [...args].filter((arg) => arg !== '--'), options: known, strict: true }).values;
+  let parsed: ReturnType<typeof parse>;
+  const parse = () =>
+    parseArgs({
+      args: [...args].filter((arg) => arg !== '--'),
+      options: known,
+      allowPositionals: args.includes('--mutants'),
+    });
   try {
-    values = parse();
+    parsed = parse();
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }
+  const { values, positionals } = parsed;
   const numbers: { seeds?: number; from?: number; seed?: number; jobs?: number } = {};
   for (const name of ['seeds', 'from', 'seed', 'jobs'] as const) {
     const text = values[name];
@@ -82,9 +89,9 @@ export function readSimulationOptions(args: readonly string[]): CommandOptions |
     scenario,
     json: values.json === true,
     jobs: Math.max(1, numbers.jobs ?? 1),
-    patch: values.patch ?? null,
+    mutant: values.mutant ?? null,
     script: values.script ?? null,
     untilViolation: values['until-violation'] === true,
-    mutants: values.mutants === true,
+    mutants: values.mutants === true ? positionals : null,
   };
 }

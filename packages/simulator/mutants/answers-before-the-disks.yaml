@@ -1,0 +1,8 @@
+description: A request is answered before any disk has it.
+caught-by: --cluster --seeds 2 --from 5
+edits:
+  - file: packages/crm/src/controller/submissions.ts
+    find: |
+      if (answer === 'now') effects.replies.push({ commandId, acceptance });
+    replace: |
+      if (answer !== null) effects.replies.push({ commandId, acceptance });

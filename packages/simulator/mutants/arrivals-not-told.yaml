@@ -1,0 +1,8 @@
+description: Members of a group are not told who joins it elsewhere.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/groups/groups.ts
+    find: |
+      this.#announce('regular', group, [{ ...member, reason: 'join' }], [], null)
+    replace: |
+      if (sender === this.#self) this.#announce('regular', group, [{ ...member, reason: 'join' }], [], null)

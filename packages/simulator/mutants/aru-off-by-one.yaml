@@ -1,0 +1,8 @@
+description: A member says that it has received one message more than it has.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/ordering/token-ring.ts
+    find: |
+      lowers ? store.aru : token.aru
+    replace: |
+      lowers ? Math.min(store.aru + 1, seq) : token.aru

@@ -1,0 +1,8 @@
+description: Hosts that get their power back together have six seconds to come, and not a minute.
+caught-by: --script packages/simulator/test/clusters/one-boots-more-slowly.txt
+edits:
+  - file: packages/crm/src/controller/planning/absence-watch.ts
+    find: |
+      awaited: 60_000
+    replace: |
+      awaited: 6_000

@@ -1,0 +1,8 @@
+description: A change does not wait for the disk of a member that is catching up.
+caught-by: --script packages/simulator/test/clusters/joins-while-its-disk-hangs.txt
+edits:
+  - file: packages/crm/src/controller/replica/changes.ts
+    find: |
+      node.condition === 'member'
+    replace: |
+      node.condition === 'member' && node.caughtUp

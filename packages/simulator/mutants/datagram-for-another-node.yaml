@@ -1,0 +1,8 @@
+description: A datagram that was sealed for another node is taken in.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/links/admission.ts
+    find: |
+      header.recipient !== this.#options.self
+    replace: |
+      header.recipient === 0

@@ -1,0 +1,8 @@
+description: A member that dies in recovery is waited for until the token is lost.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/ring/ring-core.ts
+    find: |
+      formation.members.includes
+    replace: |
+      formation.phase === 'commit' && formation.members.includes

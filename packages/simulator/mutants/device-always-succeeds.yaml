@@ -1,0 +1,8 @@
+description: An isolation counts as done although the device has failed.
+caught-by: --script packages/simulator/test/clusters/device-broken-for-minutes.txt
+edits:
+  - file: packages/crm/src/controller/local-duties.ts
+    find: |
+      input.succeeded ? 'succeeded' : 'failed'
+    replace: |
+      'succeeded'

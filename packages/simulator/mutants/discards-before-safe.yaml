@@ -1,0 +1,8 @@
+description: Messages are forgotten as soon as they are delivered.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/ordering/ring-instance.ts
+    find: |
+      Math.min(this.safeUpTo, this.deliveredUpTo)
+    replace: |
+      this.deliveredUpTo

@@ -1,0 +1,12 @@
+description: A node that is alone says of resources what its disk says.
+caught-by: --script packages/simulator/test/clusters/nothing-seen-nothing-said.txt
+edits:
+  - file: packages/crm/src/controller/status/resource-status.ts
+    find: |
+      !isCurrent || node === undefined || !counts(node)
+    replace: |
+      node === undefined
+  - file: packages/crm/src/controller/status/resource-status.ts
+    find: |
+      if (!isCurrent) return 'unknown';
+    replace: ''

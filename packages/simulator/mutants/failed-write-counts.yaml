@@ -1,0 +1,8 @@
+description: A change that a disk could not take counts as written there.
+caught-by: --script packages/simulator/test/clusters/disks-full-for-a-while.txt
+edits:
+  - file: packages/crm/src/controller/disk-duty.ts
+    find: |
+      trouble === null ? { type: 'durable', commandId } : failed
+    replace: |
+      trouble === '' ? failed : { type: 'durable', commandId }

@@ -1,0 +1,8 @@
+description: A lost node counts as reset as soon as one member has waited.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/guard/guard-ledger.ts
+    find: |
+      this.#members.every
+    replace: |
+      this.#members.some

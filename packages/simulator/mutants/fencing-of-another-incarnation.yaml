@@ -1,0 +1,8 @@
+description: A report of fencing counts for whatever incarnation.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/ring/peer-ledger.ts
+    find: |
+      known && known.incarnation !== null && known.incarnation !== incarnation
+    replace: |
+      known && known.node !== node

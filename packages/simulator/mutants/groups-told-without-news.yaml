@@ -1,0 +1,7 @@
+description: Groups are given configurations that change nothing.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/groups/groups.ts
+    find: |
+      this.#unsettled.clear();
+    replace: ''

@@ -1,0 +1,8 @@
+description: Half of the nodes decide for the cluster.
+caught-by: --script packages/simulator/test/clusters/one-of-two-returns.txt
+edits:
+  - file: packages/crm/src/controller/sync/primary-component.ts
+    find: |
+      2 * votesOf(nodes, names) > votesOf(nodes, all)
+    replace: |
+      2 * votesOf(nodes, names) >= votesOf(nodes, all)

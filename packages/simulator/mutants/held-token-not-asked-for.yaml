@@ -1,0 +1,7 @@
+description: A member with something to send does not ask for the token of an idle ring.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/ordering/token-ring.ts
+    find: |
+      this.#outbox.send(holder, encodeFrame({ type: 'release-token', ring: this.instance.id }));
+    replace: ''

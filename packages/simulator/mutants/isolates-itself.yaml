@@ -1,0 +1,8 @@
+description: A node whose own stop has failed runs the agent that isolates it.
+caught-by: --script packages/simulator/test/clusters/own-stop-fails.txt
+edits:
+  - file: packages/crm/src/controller/fencing/fencing-duty.ts
+    find: |
+      [self, ...state.nodes.filter(counts)].map(({ name }) => name).filter((name) => name !== target)
+    replace: |
+      [self, ...state.nodes.filter(counts)].map(({ name }) => name)

@@ -1,0 +1,8 @@
+description: Once the journal is as long as it may be, nothing new is written there.
+caught-by: --script packages/simulator/test/clusters/journal-as-long-as-it-may-be.txt
+edits:
+  - file: packages/crm/src/controller/state/journal.ts
+    find: |
+      state.journal.splice(0, state.journal.length - JOURNAL_MAX)
+    replace: |
+      state.journal.splice(JOURNAL_MAX)

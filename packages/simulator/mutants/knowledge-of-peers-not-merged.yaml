@@ -1,0 +1,8 @@
+description: Partitions that merge do not tell each other of absent peers.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/ring/peer-ledger.ts
+    find: |
+      this.#isMember(id)
+    replace: |
+      !this.#isMember(id)

@@ -1,0 +1,7 @@
+description: An answer proves a link however late it is.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/links/link-detector.ts
+    find: |
+      if (nowMs - this.#answeredSentAtMs > this.#answerWithinMs) return 'nothing';
+    replace: ''

@@ -1,0 +1,8 @@
+description: How long a device needs is known from its first isolations, not from its latest ones.
+caught-by: --script packages/simulator/test/clusters/devices-grow-slower.txt
+edits:
+  - file: packages/crm/src/controller/replica/fencing.ts
+    find: |
+      [...device.offDurationsMs, step.agentMs].slice(-OFF_DURATIONS_MAX)
+    replace: |
+      [...device.offDurationsMs, step.agentMs].slice(0, OFF_DURATIONS_MAX)

@@ -1,0 +1,9 @@
+description: A node takes leave before what it runs has stopped.
+caught-by: --script packages/simulator/test/clusters/leaves-in-order.txt
+edits:
+  - file: packages/crm/src/controller/planning/next-steps.ts
+    find: |
+      !waits.has(action.id)
+    replace: |
+      action.kind === 'shutdown' ||
+        !waits.has(action.id)

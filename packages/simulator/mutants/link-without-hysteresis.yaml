@@ -1,0 +1,7 @@
+description: A link that failed is up again after one answer.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/links/link-detector.ts
+    find: |
+      if (this.#hasRisen && this.#proofsInRow < PROOFS_TO_RISE) return 'proof';
+    replace: ''

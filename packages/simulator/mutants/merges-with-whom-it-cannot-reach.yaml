@@ -1,0 +1,8 @@
+description: Rings merge although not everybody reaches everybody.
+caught-by: --seeds 150 --from 1
+edits:
+  - file: packages/membership/src/core/ring/merge-detector.ts
+    find: |
+      nodes.every((other) => other === node || neighbour.reachable.has(other))
+    replace: |
+      neighbour.reachable.size >= 0

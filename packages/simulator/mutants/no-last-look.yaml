@@ -1,0 +1,8 @@
+description: Nothing is looked at again before a start.
+caught-by: --script packages/simulator/test/clusters/the-last-look.txt
+edits:
+  - file: packages/crm/src/controller/planning/safety.ts
+    find: |
+      elsewhere.length < placesFor(configuration, rise)
+    replace: |
+      rise.kind === 'start' || elsewhere.length < placesFor(configuration, rise)

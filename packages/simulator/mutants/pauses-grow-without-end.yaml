@@ -1,0 +1,8 @@
+description: The pause between attempts to isolate a node doubles without end.
+caught-by: --script packages/simulator/test/clusters/device-broken-for-minutes.txt
+edits:
+  - file: packages/crm/src/controller/fencing/fencing-machine.ts
+    find: |
+      Math.min(BACK_OFF_MAX_MS, BACK_OFF_FIRST_MS * 2 ** Math.max(0, Math.min(attempt, 16) - 1))
+    replace: |
+      BACK_OFF_FIRST_MS * 2 ** Math.max(0, attempt - 1)

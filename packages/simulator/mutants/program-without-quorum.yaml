@@ -1,0 +1,8 @@
+description: A program that depends on the quorum goes on without it.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/supervision/supervision-core.ts
+    find: |
+      !quorate && supervised.phase === 'checked'
+    replace: |
+      !quorate && supervised.phase === 'silent'

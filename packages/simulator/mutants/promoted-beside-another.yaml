@@ -1,0 +1,8 @@
+description: Nothing is looked at again before a promotion.
+caught-by: --script packages/simulator/test/clusters/the-last-look-before-a-promotion.txt
+edits:
+  - file: packages/crm/src/controller/planning/safety.ts
+    find: |
+      elsewhere.length < placesFor(configuration, rise)
+    replace: |
+      rise.kind === 'promote' || elsewhere.length < placesFor(configuration, rise)

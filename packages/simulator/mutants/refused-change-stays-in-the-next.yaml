@@ -1,0 +1,8 @@
+description: A change that a disk refused stays in what was proposed on top of it.
+caught-by: --script packages/simulator/test/clusters/two-changes-and-one-is-refused.txt
+edits:
+  - file: packages/crm/src/controller/replica/changes.ts
+    find: |
+      proposals.indexOf(proposal)
+    replace: |
+      proposals.indexOf(proposal), 1

@@ -1,0 +1,7 @@
+description: Members are not told of the new start of a node that is met beside their ring.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/ring/ring-core.ts
+    find: |
+      if (isBeside && this.#context.isPlausible(ring.seq)) this.#above.onPeerMet(from, incarnation, ring.seq);
+    replace: ''

@@ -1,0 +1,8 @@
+description: Clients' messages are sent before the members of a ring have told each other of their groups.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/ordering/submission-queue.ts
+    find: |
+      this.#open = false
+    replace: |
+      this.#open = true

@@ -1,0 +1,7 @@
+description: A session is believed although it did not answer the challenge.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/protection/handshake.ts
+    find: |
+      if (!this.isFresh(hello.echo, nowMs)) return { type: 'known', wantsAnswer: true };
+    replace: ''

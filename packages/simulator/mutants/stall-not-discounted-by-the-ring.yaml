@@ -1,0 +1,9 @@
+description: After a stall of its own the ring goes on with its old waits.
+caught-by: --seeds 150 --from 1
+edits:
+  - file: packages/membership/src/core/ring/ring-core.ts
+    find: |
+      if (outbox.isArmed('consensus')) outbox.arm('consensus', options.timing.consensusTimeoutMs);
+      if (!outbox.isArmed('token-loss')) return;
+    replace: |
+      if (options !== undefined) return;

@@ -1,0 +1,8 @@
+description: Plans do not know that a ticket is in standby.
+caught-by: --cluster --scenario tickets --seeds 1 --from 2
+edits:
+  - file: packages/crm/src/controller/state/tickets.ts
+    find: |
+      standby: standby === 'true'
+    replace: |
+      standby: standby === 'yes'

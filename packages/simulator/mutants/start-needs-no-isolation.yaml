@@ -1,0 +1,12 @@
+description: A start does not wait for the isolation of a node that may run the same.
+caught-by: --script packages/simulator/test/clusters/the-last-look.txt
+edits:
+  - file: packages/crm/src/controller/planning/controller.ts
+    find: |
+      restartsInPlace(state, configuration, action)
+    replace: |
+      action.kind === 'start'
+  - file: packages/crm/src/controller/planning/controller.ts
+    find: |
+      maySafelyBegin(state, configuration, standing, action) &&
+    replace: ''

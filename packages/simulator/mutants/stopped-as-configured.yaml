@@ -1,0 +1,8 @@
+description: A resource is stopped with what the configuration says now, not with what it was started with.
+caught-by: --script packages/simulator/test/clusters/changed-parameter.txt
+edits:
+  - file: packages/crm/src/controller/planning/dispatch.ts
+    find: |
+      start && (asStarted || KINDS_AS_STARTED.has(action.kind))
+    replace: |
+      asStarted || !configured

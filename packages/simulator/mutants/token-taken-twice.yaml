@@ -1,0 +1,8 @@
+description: A token that was sent again is used again.
+caught-by: --seeds 60 --from 1
+edits:
+  - file: packages/membership/src/core/ordering/token-ring.ts
+    find: |
+      token.tokenSeq <= this.#lastTokenSeq
+    replace: |
+      token.tokenSeq < this.#lastTokenSeq - 1

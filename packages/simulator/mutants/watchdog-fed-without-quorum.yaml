@@ -1,0 +1,9 @@
+description: A node that is not quorate any more feeds its watchdog.
+caught-by: --seeds 100 --from 1
+edits:
+  - file: packages/membership/src/core/guard/watchdog-core.ts
+    find: |
+      if (!facts.quorate)
+    replace: |
+      if (!facts.quorate) return null;
+      if (false)
