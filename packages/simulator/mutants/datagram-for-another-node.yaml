@@ -1,5 +1,5 @@
 description: A datagram that was sealed for another node is taken in.
-caught-by: --seeds 60 --from 1
+caught-by: --seeds 60 --from 8
 edits:
   - file: packages/membership/src/core/links/admission.ts
     find: |

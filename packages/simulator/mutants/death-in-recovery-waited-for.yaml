@@ -1,5 +1,5 @@
 description: A member that dies in recovery is waited for until the token is lost.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 6
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts
     find: |

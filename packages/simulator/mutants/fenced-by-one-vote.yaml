@@ -1,5 +1,5 @@
 description: A lost node counts as reset as soon as one member has waited.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/guard/guard-ledger.ts
     find: |

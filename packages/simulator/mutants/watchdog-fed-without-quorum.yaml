@@ -1,5 +1,5 @@
 description: A node that is not quorate any more feeds its watchdog.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/guard/watchdog-core.ts
     find: |
