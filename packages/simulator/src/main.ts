@@ -51,7 +51,8 @@ function explain(kind: WorldKind, seed: number, scenario: string | null): void {
     `the last ${Math.min(lines.length, TRACE_LINES_MAX)} of ${lines.length} events with the faults below alone:`,
   );
   for (const line of lines.slice(-TRACE_LINES_MAX)) console.error(line);
-  console.error(`${shortest.faults.length} of ${failing.faults.length} faults are enough:`);
+  if (failing.faults.length > 0)
+    console.error(`${shortest.faults.length} of ${failing.faults.length} faults are enough:`);
   for (const fault of shortest.faults) console.error(`${fault.atMs.toFixed(3).padStart(12)} ${fault.words}`);
   const again = scenario === null ? '' : ` --scenario ${scenario}`;
   console.error(`replay with: pnpm sim${kind.option} --seed ${seed}${again}`);

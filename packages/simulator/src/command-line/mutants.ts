@@ -61,7 +61,8 @@ export async function runMutant({ name, caughtBy }: Mutant): Promise<MutantOutco
   return { caught: false, detail: detail.trim() };
 }
 
-const needsCluster = ({ caughtBy }: Mutant): boolean => caughtBy.includes('--cluster') || caughtBy.includes('--script');
+const needsCluster = ({ caughtBy }: Mutant): boolean =>
+  ['--cluster', '--systematic', '--script'].some((option) => caughtBy.includes(option));
 
 /**
  * Runs the named mutants, or all if `names` is empty, `jobs` at a time, and prints each outcome.

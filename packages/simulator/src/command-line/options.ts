@@ -1,6 +1,6 @@
 /** The options of the simulator's command. */
 import { parseArgs } from 'node:util';
-import { CLUSTERS, RINGS, type WorldKind } from './worlds.ts';
+import { CLUSTERS, RINGS, SYSTEMATIC, type WorldKind } from './worlds.ts';
 
 export interface CommandOptions {
   readonly kind: WorldKind;
@@ -24,15 +24,18 @@ export interface CommandOptions {
 export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scenario NAME] [--json] [--jobs N] [--mutant NAME]
                 [--until-violation]
        pnpm sim [--cluster] --seed S [--scenario NAME]
+       pnpm sim --systematic [--scenario NAME] [--seeds N] [--from S] [--seed S] [--jobs N]
        pnpm sim --script FILE
        pnpm sim [--cluster] --mutants [NAME...] [--jobs N]
 
   --cluster        whole clusters, with managers, agents, fence devices and operators; else rings alone
-  --seeds N        worlds to run, one a seed (100)
+  --systematic     interrupt transitions of whole clusters with every fault at every message boundary
+  --seeds N        worlds to run, one a seed (100; with --systematic: all)
   --from S         the first seed (1)
   --seed S         one seed, with its whole trace
   --scenario NAME  ${RINGS.scenarioNames.join(', ')};
-                   with --cluster: ${CLUSTERS.scenarioNames.join(', ')}
+                   with --cluster: ${CLUSTERS.scenarioNames.join(', ')};
+                   with --systematic: ${SYSTEMATIC.scenarioNames.join(', ')}
   --json           the last line alone
   --jobs N         processes to run in (1)
   --until-violation  end with the first violation, without explaining it
@@ -44,6 +47,7 @@ export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scen
 export function readSimulationOptions(args: readonly string[]): CommandOptions | string {
   const known = {
     cluster: { type: 'boolean' },
+    systematic: { type: 'boolean' },
     seeds: { type: 'string' },
     from: { type: 'string' },
     seed: { type: 'string' },
@@ -76,7 +80,8 @@ export function readSimulationOptions(args: readonly string[]): CommandOptions |
     numbers[name] = Number(text);
   }
   const scenario = values.scenario ?? null;
-  const kind = values.cluster === true ? CLUSTERS : RINGS;
+  const random = values.cluster === true ? CLUSTERS : RINGS;
+  const kind = values.systematic === true ? SYSTEMATIC : random;
   if (scenario !== null && !kind.scenarioNames.includes(scenario)) {
     return `there is no scenario ${scenario}; there are ${kind.scenarioNames.join(', ')}`;
   }
@@ -84,7 +89,7 @@ export function readSimulationOptions(args: readonly string[]): CommandOptions |
   return {
     kind,
     from: numbers.seed ?? numbers.from ?? 1,
-    count: single ? 1 : (numbers.seeds ?? 100),
+    count: single ? 1 : (numbers.seeds ?? kind.size?.(scenario) ?? 100),
     single,
     scenario,
     json: values.json === true,

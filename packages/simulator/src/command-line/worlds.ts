@@ -1,7 +1,8 @@
-/** The two kinds of worlds that a seed can give: rings by themselves, and whole clusters with managers, agents and people. */
+/** The kinds of worlds that a seed can give: rings alone, whole clusters with random faults, and the cases of the systematic mode. */
 import { REQUIRED_MANAGED_COVERAGE } from '../managed/scenario/managed-coverage.ts';
 import { MANAGED_SCENARIO_NAMES } from '../managed/scenario/managed-scenario.ts';
 import { runManagedSeed } from '../managed/scenario/run-managed-seed.ts';
+import { caseOfSeed, runCase, SYSTEMATIC_SCENARIO_NAMES, systematicCases } from '../managed/systematic/run-case.ts';
 import { REQUIRED_COVERAGE } from '../scenario/coverage.ts';
 import { runSeed } from '../scenario/run-seed.ts';
 import { SCENARIO_NAMES } from '../scenario/scenario.ts';
@@ -34,6 +35,8 @@ export interface WorldKind {
   readonly option: string;
   readonly scenarioNames: readonly string[];
   readonly requiredCoverage: readonly string[];
+  /** How many seeds cover a scenario completely. Absent for random worlds. */
+  readonly size?: (scenario: string | null) => number;
   readonly run: (options: WorldOptions) => WorldResult;
 }
 
@@ -49,4 +52,19 @@ export const CLUSTERS: WorldKind = {
   scenarioNames: MANAGED_SCENARIO_NAMES,
   requiredCoverage: REQUIRED_MANAGED_COVERAGE,
   run: runManagedSeed,
+};
+
+export const SYSTEMATIC: WorldKind = {
+  option: ' --systematic',
+  scenarioNames: SYSTEMATIC_SCENARIO_NAMES,
+  requiredCoverage: [],
+  size: (scenario) => systematicCases(scenario).length,
+  run({ seed, scenario, onTrace }) {
+    const chosen = caseOfSeed(scenario, seed);
+    const coverage = new Map([
+      [`transition: ${chosen.transition}`, 1],
+      [`fault: ${chosen.fault.type}`, 1],
+    ]);
+    return { seed, ...runCase(chosen, onTrace), faults: [], coverage };
+  },
 };

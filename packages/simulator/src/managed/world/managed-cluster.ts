@@ -57,6 +57,7 @@ export interface ClusterTerms {
   readonly clockSkewMaxMs: number;
   /** Hosts reach each other on the network of the service too, whatever becomes of the ring's. */
   readonly hasOtherNetwork: boolean;
+  readonly environment?: Environment;
 }
 
 const EPOCH_START_MS = Date.UTC(2026, 0, 1);
@@ -91,7 +92,7 @@ export class ManagedCluster implements Checker {
 
   constructor(terms: ClusterTerms, behaviour: Behaviour, random: SeededRandom, say: (words: string) => void) {
     this.terms = terms;
-    const environment = rememberingEnvironment();
+    const { environment = rememberingEnvironment() } = terms;
     this.environment = { ...environment, schedule: (model) => this.#plan(environment.schedule(model)) };
     this.behaviour = behaviour;
     this.#random = random;

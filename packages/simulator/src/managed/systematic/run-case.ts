@@ -1,0 +1,274 @@
+/**
+ * The systematic mode: every transition, interrupted by every fault at every message boundary.
+ *
+ * Random faults almost never hit a window of one frame. Here a transition first runs undisturbed, which lists its boundaries. The
+ * simulator is deterministic, so each case replays that run up to one boundary and injects one fault there. All checkers apply
+ * throughout, and once the fault is repaired the cluster must recover without an operator.
+ */
+import { type Environment, rememberingEnvironment } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
+import { Violation } from '../../checkers/checker.ts';
+import { SeededRandom } from '../../world/seeded-random.ts';
+import { managedCheckers } from '../checkers/all-checkers.ts';
+import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
+import { RECOVERY_MS } from '../scenario/run-managed-seed.ts';
+import { whatIsMissing } from '../scenario/wholeness.ts';
+import { isolationBy, ScriptedBehaviour } from '../script/scripted-behaviour.ts';
+import { DATA, type DocumentTerms, documentOf, nameOfNode } from '../world/documents.ts';
+import { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import { type Boundary, type BoundaryFault, BoundaryInjector, describeBoundary, faultsAt } from './boundaries.ts';
+import { type Stage, TRANSITIONS, transitionNamed } from './transitions.ts';
+
+/** A transition in one cluster. */
+interface Layout {
+  readonly transition: string;
+  readonly nodeCount: number;
+  readonly dc: number;
+}
+
+export interface SystematicCase extends Layout {
+  /** The index of the boundary in the undisturbed run. */
+  readonly boundary: number;
+  readonly fault: BoundaryFault;
+}
+
+export interface CaseResult {
+  readonly steps: number;
+  readonly virtualMs: number;
+  readonly violation: { readonly property: string; readonly message: string } | null;
+}
+
+/** Each transition runs on two and on three nodes, once with every node as the DC. */
+const LAYOUTS: readonly Layout[] = [2, 3].flatMap((nodeCount) =>
+  Object.keys(TRANSITIONS).flatMap((transition) =>
+    Array.from({ length: nodeCount }, (_, index) => ({ transition, nodeCount, dc: index + 1 })),
+  ),
+);
+
+/** The scenarios that a layout belongs to: `2-nodes` and `promotion-2`, for example. */
+const scenariosOf = ({ transition, nodeCount }: Layout): readonly string[] => [
+  `${nodeCount}-nodes`,
+  `${transition}-${nodeCount}`,
+];
+
+export const SYSTEMATIC_SCENARIO_NAMES: readonly string[] = [...new Set(LAYOUTS.flatMap(scenariosOf))];
+
+const LOOK_MS = 50;
+/** Fencing is slow enough that both sides of a partition have time to start a resource first. */
+const FENCING = isolationBy(['1s']);
+/** A fault lasts until the cluster has settled without the node, or for this long. */
+const FAULT_MS = 10_000;
+
+const listed = new Map<string | null, readonly SystematicCase[]>();
+
+/** The cases of one scenario, or of all with `null`, always in the same order. Throws a {@link Violation} if an undisturbed run fails. */
+export function systematicCases(scenario: string | null): readonly SystematicCase[] {
+  const casesOf = (layout: Layout): readonly SystematicCase[] =>
+    new Run(layout, () => {})
+      .listBoundaries()
+      .flatMap((at, boundary) => faultsAt(at, layout.nodeCount).map((fault) => ({ ...layout, boundary, fault })));
+  const cases =
+    listed.get(scenario) ??
+    LAYOUTS.filter((layout) => scenario === null || scenariosOf(layout).includes(scenario)).flatMap(casesOf);
+  listed.set(scenario, cases);
+  return cases;
+}
+
+/**
+ * The case that a seed stands for. Any run of as many consecutive seeds as there are cases covers each case once. The stride is a prime,
+ * so that a shorter run is a sample across all transitions.
+ */
+export function caseOfSeed(scenario: string | null, seed: number): SystematicCase {
+  const cases = systematicCases(scenario);
+  const stride = [53, 59, 61].find((prime) => cases.length % prime !== 0) ?? 1;
+  const chosen = cases[(seed * stride) % cases.length];
+  assert(chosen, 'a scenario has cases');
+  return chosen;
+}
+
+/** Runs one case. `onTrace` gets a line for each event. */
+export function runCase(which: SystematicCase, onTrace: (line: string) => void = () => {}): CaseResult {
+  const run = new Run(which, onTrace);
+  let violation: CaseResult['violation'] = null;
+  try {
+    run.interrupt(which.boundary, which.fault);
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    const isViolation = error instanceof Violation;
+    const property = isViolation ? error.property : 'the production code does not throw';
+    violation = { property, message: `${run.description}: ${isViolation ? error.message : error.stack}` };
+    onTrace(`VIOLATION ${violation.message}`);
+  }
+  return { steps: run.cluster.ring.pace.stepCount, virtualMs: run.cluster.queue.nowMs, violation };
+}
+
+const PLANS_MAX = 2000;
+
+/** The cases of a scenario replay the same beginning, so they share parsed documents and plans. The scheduler is a pure function. */
+function sharedEnvironment(): Environment {
+  const environment = rememberingEnvironment();
+  const plans = new Map<string, ReturnType<Environment['schedule']>>();
+  return {
+    ...environment,
+    schedule(model) {
+      const key = JSON.stringify(model);
+      const plan = plans.get(key) ?? environment.schedule(model);
+      plans.delete(key);
+      plans.set(key, plan);
+      if (plans.size > PLANS_MAX) plans.delete(plans.keys().next().value ?? key);
+      return plan;
+    },
+  };
+}
+
+const environment = sharedEnvironment();
+
+class Run {
+  readonly cluster: ManagedCluster;
+  description: string;
+  readonly #layout: Layout;
+  readonly #behaviour = new ScriptedBehaviour();
+  readonly #terms: DocumentTerms;
+  readonly #documents = new Map<string, DocumentTerms>();
+
+  constructor(layout: Layout, onTrace: (line: string) => void) {
+    const { transition, nodeCount, dc } = layout;
+    this.#layout = layout;
+    this.description = `${transition} on ${nodeCount} nodes with ${nameOfNode(dc)} as the DC`;
+    this.#terms = {
+      nodes: Array.from({ length: nodeCount }, (_, index) => index + 1),
+      resources: transitionNamed(transition).resources,
+      stickiness: 100,
+      variants: {},
+      unmanaged: [],
+      failureTimeout: '30s',
+      fencing: 'devices',
+      fenceAction: 'off',
+    };
+    this.cluster = new ManagedCluster(
+      {
+        ring: ringScenario(nodeCount),
+        document: this.#write(this.#terms),
+        noticesDeaths: true,
+        clockSkewMaxMs: 0,
+        hasOtherNetwork: false,
+        detectionSkewMs: DETECTION_SKEW_MS,
+        environment,
+      },
+      this.#behaviour,
+      new SeededRandom('systematic'),
+      (words) => onTrace(`${(this.cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
+    );
+    for (const checker of managedCheckers(this.cluster)) this.cluster.addChecker(checker);
+  }
+
+  listBoundaries(): readonly Boundary[] {
+    const stage = this.#prepare();
+    const boundaries: Boundary[] = [];
+    new BoundaryInjector(this.cluster, (boundary) => boundaries.push(boundary));
+    transitionNamed(this.#layout.transition).begin(stage);
+    this.#settle();
+    return boundaries;
+  }
+
+  interrupt(index: number, fault: BoundaryFault): void {
+    const { cluster } = this;
+    const stage = this.#prepare();
+    let count = 0;
+    const injector = new BoundaryInjector(cluster, (boundary) => {
+      if (count++ < index) return;
+      const words = `${fault.type} of ${nameOfNode(fault.node)} ${describeBoundary(boundary)}`;
+      this.description += `, ${words}`;
+      cluster.say(`FAULT: ${words}`);
+      injector.inject(fault);
+    });
+    transitionNamed(this.#layout.transition).begin(stage);
+    assert(
+      this.#runUntil(() => count > index, RECOVERY_MS),
+      'the replay reaches its boundary',
+    );
+    this.#runUntil(this.#hasSettledAnew(), FAULT_MS);
+    cluster.say('the fault is repaired');
+    injector.heal();
+    this.#behaviour.agents.clear();
+    this.#recover();
+  }
+
+  #write(terms: DocumentTerms): string {
+    const document = documentOf(terms);
+    this.#documents.set(document, terms);
+    return document;
+  }
+
+  #prepare(): Stage {
+    const { cluster } = this;
+    const { hosts } = cluster;
+    const dc = cluster.host(nameOfNode(this.#layout.dc));
+    for (const host of hosts) {
+      this.#behaviour.devices.set(host.name, FENCING);
+      // The first member to write its state becomes the DC.
+      host.disk.flushMs = host === dc ? [1, 1] : [8, 8];
+      cluster.boot(host, host === dc ? 0 : 500);
+    }
+    this.#settle();
+    assert(dc.manager?.core.state.dc === dc.name, `${dc.name} is the DC`);
+    const [resource = ''] = this.#terms.resources;
+    const active = hosts.find(({ agents }) => (resource === DATA ? agents?.promoted : agents?.active)?.has(resource));
+    const standby = hosts.find((host) => host !== active);
+    assert(active && standby, `${resource} runs on one host`);
+    const configure = (change: Partial<DocumentTerms>): void => {
+      const document = this.#write({ ...this.#terms, ...change });
+      cluster.ask(active, { type: 'configure', document, origin: 'changed.yaml' });
+    };
+    const stage = { cluster, behaviour: this.#behaviour, terms: this.#terms, active, standby, configure };
+    const { prepare } = transitionNamed(this.#layout.transition);
+    prepare?.(stage);
+    if (prepare) this.#settle();
+    return stage;
+  }
+
+  /** Returns a condition: every powered host is a member of one cluster, which has changed since this call and has settled again. */
+  #hasSettledAnew(): () => boolean {
+    const { hosts } = this.cluster;
+    const lastSeq = Math.max(...hosts.map(({ manager }) => manager?.core.state.lastSeq ?? 0));
+    const hasSettled = ({ manager }: ManagedHost): boolean => {
+      const state = manager?.core.state;
+      if (!state?.settled || state.lastSeq <= lastSeq) return false;
+      return hosts.every(({ name, isPowered }) => {
+        const node = state.nodes.find((each) => each.name === name);
+        return isPowered ? node?.caughtUp : node?.condition === 'fenced';
+      });
+    };
+    return () => hosts.some(({ isPowered }) => isPowered) && hosts.every((host) => !host.isPowered || hasSettled(host));
+  }
+
+  #settle(): void {
+    if (!this.#runUntil(this.#hasSettledAnew(), RECOVERY_MS))
+      throw new Violation('an undisturbed transition ends', `${this.description} does not settle`);
+  }
+
+  #recover(): void {
+    const { cluster } = this;
+    const missing = (): string | null => whatIsMissing(cluster, (document) => this.#documents.get(document) ?? null);
+    const isWhole = (): boolean => {
+      // A fence agent that was still running may power a host off after the repair.
+      for (const host of cluster.hosts) cluster.boot(host);
+      return missing() === null;
+    };
+    if (!this.#runUntil(isWhole, RECOVERY_MS))
+      throw new Violation('the cluster recovers once the fault is repaired', missing() ?? '');
+  }
+
+  /** Lets time pass until the condition holds. Returns false if it does not within `timeoutMs`. */
+  #runUntil(condition: () => boolean, timeoutMs: number): boolean {
+    const { queue } = this.cluster;
+    const endMs = queue.nowMs + timeoutMs;
+    while (!condition()) {
+      if (queue.nowMs >= endMs) return false;
+      const untilMs = queue.nowMs + LOOK_MS;
+      while (queue.runNext(untilMs));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,100 @@
+/** The transitions that the systematic mode interrupts: each takes a settled cluster through one ordinary change. */
+import type { ClusterCommand } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
+import type { ScriptedBehaviour } from '../script/scripted-behaviour.ts';
+import { DATA, type DocumentTerms, SERVICE } from '../world/documents.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+
+/** A settled cluster, and the means to start a transition in it. */
+export interface Stage {
+  readonly cluster: ManagedCluster;
+  readonly behaviour: ScriptedBehaviour;
+  readonly terms: DocumentTerms;
+  /** The host that runs the first resource, or has it promoted. */
+  readonly active: ManagedHost;
+  /** The first of the other hosts. */
+  readonly standby: ManagedHost;
+  /** Applies a changed configuration. */
+  readonly configure: (change: Partial<DocumentTerms>) => void;
+}
+
+export interface Transition {
+  readonly resources: readonly string[];
+  /** Brings the cluster into its starting position. No fault is injected until it has settled again. */
+  readonly prepare?: (stage: Stage) => void;
+  readonly begin: (stage: Stage) => void;
+}
+
+const GROUP = ['disk', 'address'];
+const SINGLE = 'backup';
+
+const move = (resource: string, { name }: ManagedHost): ClusterCommand => ({ type: 'move', resource, node: name });
+
+/**
+ * Sends a request while the active host stops a resource. The request voids the follow-ups of the current plan, so the next
+ * start needs a dispatch of its own, which can be lost.
+ */
+function askDuringStop({ cluster, active, standby }: Stage, command: ClusterCommand): void {
+  let isAsked = false;
+  cluster.addChecker({
+    property: 'a second request arrives during the stop',
+    evaluations: 0,
+    onOperation(host, { operation }) {
+      if (isAsked || host !== active || operation !== 'stop') return;
+      isAsked = true;
+      cluster.queue.after(5, () => cluster.ask(standby, command));
+    },
+  });
+}
+
+export const TRANSITIONS: Readonly<Record<string, Transition>> = {
+  switchover: {
+    resources: GROUP,
+    begin: ({ cluster, active, standby }) => cluster.ask(active, move(SERVICE, standby)),
+  },
+  'replanned-switchover': {
+    resources: [SINGLE],
+    begin(stage) {
+      askDuringStop(stage, { type: 'cleanup', resource: SINGLE, node: stage.standby.name });
+      stage.cluster.ask(stage.active, move(SINGLE, stage.standby));
+    },
+  },
+  'replanned-restart': {
+    resources: [SINGLE],
+    begin(stage) {
+      askDuringStop(stage, move(SINGLE, stage.standby));
+      stage.active.agents?.crashResource(SINGLE);
+    },
+  },
+  'resource-failover': {
+    resources: [SINGLE],
+    begin({ behaviour, active }) {
+      behaviour.agents.set(`${SINGLE} start ${active.name}`, 'fails');
+      active.agents?.crashResource(SINGLE);
+    },
+  },
+  'host-failover': {
+    resources: [SINGLE],
+    begin: ({ cluster, active }) => cluster.cutPower(active, 'the transition is a failover'),
+  },
+  promotion: {
+    resources: [DATA],
+    begin: ({ cluster, active, standby }) => cluster.ask(active, move(DATA, standby)),
+  },
+  'configuration-change': {
+    resources: [SINGLE],
+    begin: ({ configure }) => configure({ variants: { [SINGLE]: 1 }, resources: [SINGLE, 'queue'] }),
+  },
+  join: {
+    resources: [SINGLE],
+    prepare: ({ cluster, standby }) => cluster.cutPower(standby, 'it is to join later'),
+    begin: ({ cluster, standby }) => cluster.boot(standby),
+  },
+};
+
+export function transitionNamed(name: string): Transition {
+  const transition = TRANSITIONS[name];
+  assert(transition, `the transition ${name} exists`);
+  return transition;
+}
