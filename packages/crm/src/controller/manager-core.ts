@@ -185,7 +185,7 @@ export class ManagerCore {
 
   #takeGroup({ configuration, silentMs }: Extract<InputBody, { type: 'group' }>): void {
     this.#ring.noteSilence(silentMs, this.#nowMs);
-    this.#replica.noteDepartures(configuration);
+    this.#replica.noteConfiguration(configuration);
     this.#effects.statusChanged = true;
     // A transitional configuration says who moves on together; what the members are is said by the regular one that follows.
     if (configuration.kind === 'transitional') return;

@@ -12,6 +12,7 @@ import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { applyArrival, beginFromDisk, forgetResources } from './manager-restart.ts';
 import { noteToldByAll, recallTold } from './news.ts';
+import { expireOwnership } from './ownership.ts';
 import {
   announceConditions,
   applyAbsence,
@@ -66,6 +67,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
       namesOf(state).filter((name) => !names.includes(name)),
     );
   dropOvertakenRecords(state, entry);
+  expireOwnership(state);
   announceConditions(state, writer, source.silentMs);
   recallTold(context, summaries, agreement.live);
   if (agreement.standing === 'primary') promote(context, names, recoveries);

@@ -91,6 +91,8 @@ export class Replica {
    * from the disk.
    */
   #past: string | null = null;
+  /** A transitional configuration was delivered. Until the next regular one, the order may have gaps: messages of departed members. */
+  #isTransitional = false;
   #goingOn: GoingOn | null = null;
   #restraint: Restraint = {};
   /** What this member has told in the present epoch. */
@@ -142,6 +144,8 @@ export class Replica {
 
   context(sender: { readonly name: string; readonly epochMs: number }): ApplyContext {
     const replica = this;
+    const edition = Math.min(EDITION, ...[...(this.round?.summaries.values() ?? [])].map((each) => each.edition ?? 0));
+    const hasGaps = this.#isTransitional && edition >= 2;
     return {
       state: this.state,
       environment: this.#environment,
@@ -152,13 +156,13 @@ export class Replica {
         replica.configuration = configuration;
       },
       standing: this.inStep ? this.standing : 'apart',
-      // Decisions of an epoch hold only where its members have agreed.
-      epoch: this.inStep ? this.epoch : '',
+      // The decisions of an epoch take effect only after its members have agreed, and only while each sees the same messages.
+      epoch: this.inStep && !hasGaps ? this.epoch : '',
       ring: this.#ring,
       ringSeq: this.#ringSeq,
       groupChange: this.#groupChange,
       members: this.members.map((member) => this.nameOf(member.node)),
-      edition: Math.min(EDITION, ...[...(this.round?.summaries.values() ?? [])].map(({ edition }) => edition ?? 0)),
+      edition,
       sender: sender.name,
       writer: { by: sender.name, epochMs: sender.epochMs },
       consequences: this.consequences,
@@ -170,7 +174,9 @@ export class Replica {
     return this.#departures;
   }
 
-  noteDepartures(configuration: GroupConfiguration): void {
+  /** Takes every configuration of the group, transitional or regular. */
+  noteConfiguration(configuration: GroupConfiguration): void {
+    this.#isTransitional = configuration.kind === 'transitional';
     for (const departed of configuration.left) this.#departures.set(this.nameOf(departed.node), departed.reason);
     for (const member of configuration.members) this.#departures.delete(this.nameOf(member.node));
   }

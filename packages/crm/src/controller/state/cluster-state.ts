@@ -178,6 +178,15 @@ export type StartRecord = Pick<
   readonly stopsAfter?: readonly string[];
 };
 
+/** A node's right to start or promote a resource again while a peer is unreachable. See `replica/ownership.ts`. */
+export interface Ownership {
+  readonly kind: 'start' | 'promote';
+  readonly resource: string;
+  readonly node: string;
+  /** The current members have seen the resource stop (or be demoted) there. */
+  isReleased: boolean;
+}
+
 export type FencingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
 
 /** A node that is to be isolated, as far as it has come. */
@@ -328,6 +337,7 @@ export interface ClusterState {
   /** Rises with each recorded operation. */
   callId: number;
   starts: readonly StartRecord[];
+  ownership: Ownership[];
   failCounts: readonly FailCount[];
   /** Records of failures where the resource is being probed anew: see `replica/lasting-failures.ts`. */
   failuresAside: readonly ResourceHistory[];
@@ -421,6 +431,7 @@ export function emptyState(): ClusterState {
     history: [],
     callId: 0,
     starts: [],
+    ownership: [],
     failCounts: [],
     failuresAside: [],
     failures: [],

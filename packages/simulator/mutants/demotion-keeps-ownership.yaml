@@ -1,0 +1,8 @@
+description: A node promotes a resource in place although its lost peer saw the demotion.
+caught-by: --systematic --scenario promotion-2
+edits:
+  - file: packages/crm/src/controller/replica/ownership.ts
+    find: |
+      isSurelyUnpromoted(records)
+    replace: |
+      hasSurelyStopped(records)

@@ -1,0 +1,8 @@
+description: A follow-up begins in a transitional configuration, after the node has missed the message that voided it.
+caught-by: --systematic --scenario replanned-restart-2
+edits:
+  - file: packages/crm/src/controller/replica/replica.ts
+    find: |
+      this.inStep && !hasGaps
+    replace: |
+      this.inStep

@@ -1,0 +1,8 @@
+description: A node restarts a resource in place although its lost peer saw it stop.
+caught-by: --systematic --scenario replanned-switchover-2
+edits:
+  - file: packages/crm/src/controller/replica/ownership.ts
+    find: |
+      !isReleased && online.has(node)
+    replace: |
+      online.has(node)
