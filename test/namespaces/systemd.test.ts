@@ -12,6 +12,7 @@ nodes:
 fencing: unfenced
 resources:
   web: { agent: systemd:web }
+  worker: { agent: service:worker, operations: { monitor: { interval: 1s } } }
 `;
 
 /** Restarts itself, as many units do, and notes on its stop what nyxd was doing then. */
@@ -19,6 +20,37 @@ const UNIT = `[Service]
 ExecStart=/bin/sleep infinity
 ExecStop=/bin/sh -c 'systemctl show --value --property=ActiveState nyxd.service >>/mnt/shared/stops'
 Restart=always
+`;
+
+/** Counts its starts, and holds its start and its stop for as long as the test asks. */
+const WORKER_UNIT = `[Unit]
+After=gate.service
+[Service]
+ExecStartPre=/bin/sh -c 'echo start >>/run/starts; while test -e /run/hold-job; do sleep 0.05; done'
+ExecStart=/bin/sleep infinity
+ExecStop=/bin/sh -c 'while test -e /run/hold-job; do sleep 0.05; done'
+`;
+
+/** systemd runs its generators when it executes itself again, and accepts no connection until they have ended. */
+const GENERATOR = `#!/bin/sh
+while test -e /run/hold-systemd; do touch /run/systemd-held; sleep 0.05; done
+`;
+
+/**
+ * Comes before the real `systemctl` in the path. When the test has asked for it, systemd executes itself again just before the next request
+ * with that verb, and is back after the request has failed. The system bus is hidden because it would hold the request until systemd is back.
+ */
+const SYSTEMCTL = `#!/bin/sh
+mv "/run/interrupt-$1" /run/hold-systemd 2>/dev/null || exec /usr/bin/systemctl "$@"
+/usr/bin/systemctl daemon-reexec >/dev/null 2>&1 &
+until test -e /run/systemd-held; do sleep 0.05; done
+DBUS_SYSTEM_BUS_ADDRESS=unix:path=/run/no-bus /usr/bin/systemctl "$@"
+status=$?
+rm /run/hold-systemd
+wait
+rm /run/systemd-held
+echo $status >"/run/interrupted-$1"
+exit $status
 `;
 
 const reason = reasonAgainstSystemd();
@@ -30,7 +62,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
   const property = (name: string, unit = 'web.service'): Promise<string> =>
     host.must(`systemctl show --value --property=${name} ${unit}`);
   const untilRuns = (): Promise<string> => host.until('systemctl is-active web.service');
-  const untilStarted = (): Promise<string> => host.until(`nyxctl status --json | grep -q '"state": "started"'`);
+  const untilStarted = (): Promise<string> =>
+    host.until(`test "$(nyxctl status --json | grep -c '"state": "started"')" = 2`);
+  const failures = async (): Promise<string> => (await host.run('nyxctl events | grep worker | grep -i fail')).stdout;
+  /** Runs `commands` while the next `systemctl VERB` gets no answer. */
+  const withoutAnswer = async (verb: string, commands: string): Promise<void> => {
+    await host.must(`rm -f /run/interrupted-${verb}; touch /run/interrupt-${verb}; ${commands}`);
+    expect(await host.until(`cat /run/interrupted-${verb}`)).toBe('1');
+  };
   const lastStop = (): string | undefined =>
     readFileSync(join(site().shared, 'stops'), 'utf8').trim().split('\n').at(-1);
 
@@ -40,11 +79,16 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
     host.powerOn();
     writeFileSync(join(shared, 'nyx.yaml'), CONFIGURATION);
     writeFileSync(join(shared, 'web.service'), UNIT);
+    writeFileSync(join(shared, 'worker.service'), WORKER_UNIT);
+    writeFileSync(join(shared, 'hold'), GENERATOR);
+    writeFileSync(join(shared, 'systemctl'), SYSTEMCTL);
     await host.until('systemctl is-system-running');
     await host.must(`${join(import.meta.dirname, '..', '..', 'deploy', 'install')}
       mkdir -p /etc/nyx
       cp /mnt/shared/nyx.yaml /etc/nyx/
-      cp /mnt/shared/web.service /etc/systemd/system/
+      cp /mnt/shared/*.service /etc/systemd/system/
+      install -D /mnt/shared/hold /etc/systemd/system-generators/hold
+      install -D /mnt/shared/systemctl /usr/local/sbin/systemctl
       nyxctl keygen
       systemctl daemon-reload
       systemctl start nyxd.service`);
@@ -58,7 +102,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
 
   it('is started again when its process dies, which its control group tells', async () => {
     // The first monitor says whether the kernel tells of a death; one before that it notices by itself.
-    await host.until("nyxctl status | grep -q 'kernel event'");
+    await host.until("nyxctl status | grep web | grep -q 'kernel event'");
     const before = await property('MainPID');
     await host.must(`kill -KILL ${before}`);
     await host.until(`test "$(systemctl show --value --property=MainPID web.service)" -gt ${before}`);
@@ -72,6 +116,44 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
     await host.must('systemctl restart nyxd.service');
     await untilStarted();
     expect(await property('MainPID')).toBe(before);
+  });
+
+  it('keeps its process when a monitor gets no answer from systemd', async () => {
+    const before = await property('MainPID', 'worker.service');
+    await withoutAnswer('show', 'true');
+    // The second interruption shows that the first monitor has ended.
+    await withoutAnswer('show', 'true');
+    expect([await failures(), await property('MainPID', 'worker.service')]).toEqual(['', before]);
+  });
+
+  it.each([
+    ['stop', 'inactive'],
+    ['start', 'active'],
+  ])('is asked again to %s when systemd did not get the request', async (verb, state) => {
+    await withoutAnswer(verb, `nyxctl ${verb} worker`);
+    expect([await failures(), await property('ActiveState', 'worker.service')]).toEqual(['', state]);
+  });
+
+  it.each([
+    ['stop', 'deactivating', ''],
+    ['start', 'activating', 'start'],
+  ])('completes a %s once when the connection is lost during the job', async (verb, state, starts) => {
+    await host.must(': >/run/starts; touch /run/hold-job');
+    const command = host.must(`nyxctl ${verb} worker`);
+    await host.until(`systemctl is-active worker.service | grep -qx ${state}`);
+    await host.must('systemctl daemon-reexec; rm /run/hold-job');
+    await command;
+    expect([await failures(), await host.must('cat /run/starts')]).toEqual(['', starts]);
+  });
+
+  it('has its queued start cancelled by a stop', async () => {
+    await host.must(`nyxctl stop worker
+      touch /run/hold-gate
+      systemd-run --no-block --unit=gate --service-type=oneshot sh -c 'while test -e /run/hold-gate; do sleep 0.05; done'
+      nyxctl resource set worker operations.start.timeout=1s --yes
+      nyxctl start worker || true`);
+    await host.until('nyxctl events | grep worker | grep -i fail');
+    await host.until('test -z "$(systemctl show --value --property=Job worker.service)"');
   });
 
   it("is stopped by nyxd when that is stopped, and is the host's again", async () => {

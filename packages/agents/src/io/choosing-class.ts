@@ -1,6 +1,6 @@
 /**
- * An agent that this host can run in more than one way: which one it is, is found out anew for each operation. That is so of `service:NAME`, which is a
- * unit of systemd or an init script, and of agents that are built in and have a script as well.
+ * An agent that this host can run in more than one way: which one it is, is found out anew for each operation. That is so of agents that
+ * are built in and have a script as well.
  */
 import type { OperationRequest } from '../contract.ts';
 import type { OperationRun, ResourceAgentClass } from './agent-class.ts';

@@ -3,6 +3,7 @@
  * hierarchy, as cgroups(7) describes it. That is the part of the hierarchy which systemd delegates to a service.
  */
 import { mkdirSync, readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** The directory, or a sentence that says why there is none. */
@@ -27,9 +28,9 @@ export function ownControlGroup(groups: string): string | null {
 }
 
 /** Where the cgroup2 hierarchy is mounted, in which systemd has a group for each unit; `null` where it is not. */
-export function controlGroupHierarchy(): string | null {
+export async function controlGroupHierarchy(): Promise<string | null> {
   try {
-    return controlGroupMount(readFileSync('/proc/self/mounts', 'utf8'));
+    return controlGroupMount(await readFile('/proc/self/mounts', 'utf8'));
   } catch {
     return null;
   }

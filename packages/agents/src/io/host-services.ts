@@ -30,22 +30,18 @@ export class HostServices {
     return [...(await this.#units()), ...scripts];
   }
 
-  /** Which of the two classes has what `service:NAME` names. Never rejects. */
-  async classOf(agent: string): Promise<'systemd' | 'lsb'> {
-    const name = parseAgentName(agent);
-    const unit = 'type' in name ? await this.#unit(systemdUnit(name.type)) : null;
-    return unit === null || unit.loadState === 'not-found' ? 'lsb' : 'systemd';
-  }
-
   /** What is known of the agent, which is of the class `systemd`, `lsb` or `service`. */
   async metadata(agent: string): Promise<AgentMetadata | NyxError> {
     const name = parseAgentName(agent);
     if (name instanceof NyxError) return name;
     const { type } = name;
-    const agentClass = name.class === 'service' ? await this.classOf(agent) : name.class;
-    if (agentClass === 'lsb') return this.#scriptMetadata(agent, type);
+    if (name.class === 'lsb') return this.#scriptMetadata(agent, type);
     const unit = systemdUnit(type);
-    const state = await this.#unit(unit);
+    const states = await this.#states([unit]).catch((cause: Error) => unreadable(agent, cause));
+    if (states instanceof NyxError) return states;
+    const state = states?.[0] ?? null;
+    const isScript = name.class === 'service' && (state === null || state.loadState === 'not-found');
+    if (isScript) return this.#scriptMetadata(agent, type);
     const missing = state === null ? NO_SYSTEMD : unusable(unit, state);
     if (state === null || missing !== null) return notInstalled(agent, missing);
     const isGenerated = state.fileState === 'generated';
@@ -56,7 +52,7 @@ export class HostServices {
   async #scriptMetadata(agent: string, script: string): Promise<AgentMetadata | NyxError> {
     const file = await findInitScript(this.#initScripts, script);
     if ('missing' in file) return notInstalled(agent, file.missing);
-    const command = isSystemdHost() ? `systemctl disable ${script}` : `update-rc.d ${script} disable`;
+    const command = (await isSystemdHost()) ? `systemctl disable ${script}` : `update-rc.d ${script} disable`;
     return scriptMetadata(script, (await this.#isEnabled(script)) ? command : null);
   }
 
@@ -66,7 +62,7 @@ export class HostServices {
 
   /** Those of `names` that this host has; `null` where systemd does not run or does not answer. */
   async units(names: readonly string[]): Promise<readonly HostUnit[] | null> {
-    const states = await this.#states(names);
+    const states = await this.#states(names).catch(() => null);
     return (
       states?.flatMap((state, index) => {
         const unit = names[index];
@@ -76,21 +72,17 @@ export class HostServices {
     );
   }
 
-  /** What systemd knows of the unit; `null` where it does not run or does not answer. */
-  async #unit(unit: string): Promise<UnitState | null> {
-    return (await this.#states([unit]))?.[0] ?? null;
-  }
-
+  /** `null` if systemd does not run on this host. Rejects if it refuses the request or does not answer in time. */
   async #states(units: readonly string[]): Promise<readonly UnitState[] | null> {
-    if (!isSystemdHost() || units.length === 0) return null;
-    return new SystemdUnits(this.#commands()).show(...units).catch(() => null);
+    if (units.length === 0 || !(await isSystemdHost())) return null;
+    return this.#systemd().show(...units);
   }
 
   async #units(): Promise<readonly string[]> {
-    if (!isSystemdHost()) return [];
+    if (!(await isSystemdHost())) return [];
     const list = ['list-unit-files', '--no-legend', '--no-pager', '--full', UNIT_TYPES] as const;
-    const printed = await this.#commands()
-      .call('systemctl', ...list)
+    const printed = await this.#systemd()
+      .systemctl(...list)
       .then(
         ({ stdout }) => stdout,
         () => '',
@@ -99,10 +91,16 @@ export class HostServices {
     return units.map((unit) => `systemd:${unit.replace(/\.service$/, '')}`);
   }
 
-  #commands(): HostCommands {
-    return new HostCommands({ timeoutMs: TIMEOUT_MS }, this.#surroundings);
+  #systemd(): SystemdUnits {
+    return new SystemdUnits(new HostCommands({ timeoutMs: TIMEOUT_MS }, this.#surroundings));
   }
 }
+
+const unreadable = (agent: string, cause: Error): NyxError =>
+  new NyxError('NYX_AGENT_METADATA_UNREADABLE', `The unit of ${agent} cannot be read: ${cause.message}`, {
+    cause,
+    data: { agent },
+  });
 
 const notInstalled = (agent: string, message: string | null): NyxError =>
   new NyxError('NYX_AGENT_NOT_INSTALLED', message ?? `this host does not have ${agent}`, { data: { agent } });

@@ -47,7 +47,8 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     }
     if (name.class !== 'ocf' && name.class !== 'fence') {
       const metadata = await this.#services.metadata(agent);
-      return metadata instanceof NyxError ? this.#withNearest(agent, metadata) : metadata;
+      const isMissing = metadata instanceof NyxError && metadata.code === 'NYX_AGENT_NOT_INSTALLED';
+      return isMissing ? this.#withNearest(agent, metadata) : metadata;
     }
     const file = await (name.class === 'ocf'
       ? findOcfAgent(this.#ocfRoots, name.provider, name.type)

@@ -31,7 +31,7 @@ import { type GroupProcesses, verdictOf } from './group-verdict.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 import { describeEnd } from './program-class.ts';
-import { isSystemdHost, NO_SYSTEMD, SystemdUnits, said } from './systemd-units.ts';
+import { isSystemdHost, NO_SYSTEMD, SystemdTimeout, SystemdUnits } from './systemd-units.ts';
 
 /** A unit is given back to the host while nobody waits for it. */
 const RELEASE_TIMEOUT_MS = 60_000;
@@ -75,7 +75,8 @@ export class SystemdClass implements ResourceAgentClass {
     let commands: HostCommands | null = null;
     let isCancelled = false;
     const execute = async (): Promise<RunOutcome> => {
-      if (!isSystemdHost()) return withoutRun('not-installed', NO_SYSTEMD, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
+      if (!(await isSystemdHost()))
+        return withoutRun('not-installed', NO_SYSTEMD, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
       const record = this.#records.begin(request);
       try {
         const environment = { [OPERATION_MARKER]: record.marker };
@@ -90,7 +91,7 @@ export class SystemdClass implements ResourceAgentClass {
       }
     };
     const outcome = execute().catch((error: unknown) => ({
-      ...failed(request, error, startedAtMs),
+      ...failedOutcome(request, error, startedAtMs),
       durationMs: clock.nowMs() - startedMs,
     }));
     return {
@@ -132,13 +133,12 @@ export class SystemdClass implements ResourceAgentClass {
     await units.take(unit, before);
     // A unit that has failed too often is not started again before its failures are forgotten, which are the cluster's to count.
     if (before.activeState === 'failed') await units.systemctl('reset-failed', '--', unit);
-    const { exitCode, stderr } = await units.systemctl('start', '--', unit);
-    const state = await units.settled(unit);
-    this.#adopt(request, state);
+    const { state, error } = await units.change('start', unit);
+    await this.#adopt(request, state);
     if (runs(state)) return SUCCESS;
     const reasonOf = async (): Promise<string> => {
       if (state.activeState === 'failed') return unitFailure(state, await units.lastWords(state));
-      return exitCode === 0 ? startWithoutEffect(await units.told(unit)) : said(stderr);
+      return error ?? startWithoutEffect(await units.told(unit));
     };
     return { exitCode: OCF_EXIT.genericError, exitReason: await reasonOf() };
   }
@@ -146,13 +146,14 @@ export class SystemdClass implements ResourceAgentClass {
   async #stop(request: OperationRequest, units: SystemdUnits): Promise<Answer> {
     const unit = unitOf(request.agent);
     const [before, cluster] = await units.show(unit, CLUSTER_UNIT);
-    if (before) this.#adopt(request, before);
-    if (before && runs(before) !== false) {
+    if (before) await this.#adopt(request, before);
+    // A start that timed out while it waited for another unit has left its job in the queue. The stop replaces that job.
+    if (before && (runs(before) !== false || before.hasJob)) {
       // What starts before nyxd stops after it: while nyxd is being stopped, an orderly stop of the unit would wait for
       // nyxd, which waits for the unit.
       const mode = cluster?.hasJob ? ['--job-mode=ignore-dependencies'] : [];
-      const { stderr } = await units.systemctl('stop', ...mode, '--', unit);
-      if (runs(await units.settled(unit))) return { exitCode: OCF_EXIT.genericError, exitReason: said(stderr) };
+      const { state, error } = await units.change('stop', unit, ...mode);
+      if (runs(state)) return { exitCode: OCF_EXIT.genericError, exitReason: error ?? '' };
     }
     this.#release(unit);
     return SUCCESS;
@@ -162,7 +163,7 @@ export class SystemdClass implements ResourceAgentClass {
     const unit = unitOf(request.agent);
     const isProbe = request.intervalMs === 0;
     const state = await units.settled(unit);
-    this.#adopt(request, state);
+    await this.#adopt(request, state);
     const exitCode = monitorExitCode(state);
     if (exitCode === OCF_EXIT.success) {
       // It may have run before the cluster took it over.
@@ -178,10 +179,9 @@ export class SystemdClass implements ResourceAgentClass {
     return { exitCode, exitReason: unitFailure(state, await units.lastWords(state)) };
   }
 
-  #adopt({ resource }: OperationRequest, { controlGroup }: UnitState): void {
-    if (controlGroup !== '' && this.#hierarchy !== null) {
-      this.#groups.adopt(resource, join(this.#hierarchy, controlGroup));
-    }
+  async #adopt({ resource }: OperationRequest, { controlGroup }: UnitState): Promise<void> {
+    const hierarchy = await this.#hierarchy;
+    if (controlGroup !== '' && hierarchy !== null) this.#groups.adopt(resource, join(hierarchy, controlGroup));
   }
 
   #release(unit: string): void {
@@ -197,8 +197,10 @@ const notInstalled = (missing: string | null): Answer => ({
   missing: missing ?? 'systemd does not know the unit',
 });
 
-function failed(request: OperationRequest, error: unknown, startedAtMs: number): RunOutcome {
+/** The outcome of an operation that `SystemdUnits` has ended with `error`. */
+export function failedOutcome(request: OperationRequest, error: unknown, startedAtMs: number): RunOutcome {
   const reason = error instanceof Error ? error.message : String(error);
   if (!(error instanceof Interrupted)) return withoutRun('error', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');
-  return { ...withoutRun('error', '', startedAtMs), ...describeEnd(error.end, request) };
+  const outcome = { ...withoutRun('error', '', startedAtMs), ...describeEnd(error.end, request) };
+  return error instanceof SystemdTimeout ? { ...outcome, exitReason: reason } : outcome;
 }

@@ -1,40 +1,98 @@
 /**
  * Asks and tells the host's systemd about units, through `systemctl`.
+ *
+ * systemd drops its connections and accepts no new ones while it executes itself again, which every upgrade of systemd or libc causes. Units
+ * keep running meanwhile, so silence says nothing about them: every request is repeated until systemd answers or the time is up.
  */
-import { existsSync } from 'node:fs';
-import { mkdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { access, mkdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { printableTail } from '../core/printable-text.ts';
+import { isSystemdAnswer } from '../core/systemctl-answer.ts';
 import { tellingLine } from '../core/telling-line.ts';
 import { dropInPath, dropInText } from '../core/unit-drop-in.ts';
 import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
-import type { CommandOutput, HostCommands } from './host-commands.ts';
+import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';
+
+const exists = (path: string): Promise<boolean> =>
+  access(path).then(
+    () => true,
+    () => false,
+  );
 
 /** As sd_booted(3) tells whether systemd is in charge of the host. */
-export const isSystemdHost = (): boolean => existsSync('/run/systemd/system');
+export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system');
 
 export const NO_SYSTEMD = 'systemd does not run on this host';
 
-const SETTLE_POLL_MS = 100;
+const POLL_MS = 100;
 const SAID_LINES = 50;
 const SAID_CHARACTERS_MAX = 4096;
 
+/** The time ran out while systemd did not answer. */
+export class SystemdTimeout extends Interrupted {
+  constructor({ end }: Interrupted, lastError: string) {
+    super(end);
+    this.message = `systemd did not answer before the timeout (${lastError}). Check it with: systemctl is-system-running`;
+  }
+}
+
+/** Every method throws {@link Interrupted} when the time of `commands` is up or they are cancelled. */
 export class SystemdUnits {
   readonly #commands: HostCommands;
+  /** The error of the last `systemctl`, if it got no answer. */
+  #silence: string | null = null;
 
   constructor(commands: HostCommands) {
     this.#commands = commands;
   }
 
-  systemctl(...args: readonly string[]): Promise<CommandOutput> {
-    return this.#commands.call('systemctl', ...args);
+  /** Runs `systemctl` until systemd answers, with success or with an error. The request must be safe to repeat. */
+  async systemctl(...args: readonly string[]): Promise<CommandOutput> {
+    for (;;) {
+      const answer = await this.#attempt(args);
+      if (answer !== null) return answer;
+    }
   }
 
-  /** What systemd knows of each of `units`, in their order. Throws where it does not answer. */
+  /** Runs `systemctl` once. Returns `null`, after a pause, if systemd did not answer; it may have received the request all the same. */
+  async #attempt(args: readonly string[]): Promise<CommandOutput | null> {
+    const output = await this.#commands.call('systemctl', ...args).catch((error: unknown) => {
+      const isTimeout = error instanceof Interrupted && error.end.kind === 'timed-out';
+      throw isTimeout && this.#silence !== null ? new SystemdTimeout(error, this.#silence) : error;
+    });
+    const isAnswer = output.exitCode === 0 || isSystemdAnswer(new TextDecoder().decode(output.stderr));
+    this.#silence = isAnswer ? null : said(output.stderr);
+    if (isAnswer) return output;
+    await delay(POLL_MS);
+    return null;
+  }
+
+  /** The state of each of `units`, in their order. Throws if systemd refuses the request, as it does for an invalid name. */
   async show(...units: readonly string[]): Promise<readonly UnitState[]> {
     const answer = await this.systemctl('show', `--property=${UNIT_PROPERTIES}`, '--', ...units);
     if (answer.exitCode === 0) return readUnitStates(answer.stdout);
-    throw new Error(`systemd does not answer: ${said(answer.stderr)}`);
+    throw new Error(`systemd cannot show ${units.join(', ')}: ${said(answer.stderr)}`);
+  }
+
+  /**
+   * Starts or stops `unit`, and returns its state afterwards with the error that systemd reported, or `null`.
+   *
+   * A job outlives the connection that asked for it. After a lost connection the request is therefore repeated only if the unit does not show
+   * the job's result yet; otherwise a start that failed meanwhile would run twice. A repeated request joins a job that is still queued.
+   */
+  async change(
+    verb: 'start' | 'stop',
+    unit: string,
+    ...options: readonly string[]
+  ): Promise<{ readonly state: UnitState; readonly error: string | null }> {
+    for (;;) {
+      const answer = await this.#attempt([verb, ...options, '--', unit]);
+      const state = await this.settled(unit);
+      if (answer !== null) return { state, error: answer.exitCode === 0 ? null : said(answer.stderr) };
+      const hasResult = verb === 'start' ? runs(state) || state.activeState === 'failed' : !runs(state);
+      if (hasResult && !state.hasJob) return { state, error: null };
+    }
   }
 
   /** The unit's state once it neither starts nor stops. */
@@ -42,7 +100,7 @@ export class SystemdUnits {
     for (;;) {
       const [state] = await this.show(unit);
       if (state !== undefined && runs(state) !== null) return state;
-      await new Promise((resolve) => setTimeout(resolve, SETTLE_POLL_MS));
+      await delay(POLL_MS);
     }
   }
 
@@ -65,7 +123,7 @@ export class SystemdUnits {
   /** From the return on, `unit` follows the cluster. `state` is what is known of it. */
   async take(unit: string, state: UnitState): Promise<void> {
     const path = dropInPath(unit);
-    if (state.dropIns.includes(path) && existsSync(path)) return;
+    if (state.dropIns.includes(path) && (await exists(path))) return;
     await mkdir(dirname(path), { recursive: true });
     await writeFile(path, dropInText(unit));
     await this.#reread(unit, (dropIns) => dropIns.includes(path));
@@ -74,7 +132,7 @@ export class SystemdUnits {
   /** `unit` is the host's again. */
   async release(unit: string): Promise<void> {
     const path = dropInPath(unit);
-    if (!existsSync(path)) return;
+    if (!(await exists(path))) return;
     await rm(path, { force: true });
     // Others may have files there too.
     await rmdir(dirname(path)).catch(() => {});
@@ -88,4 +146,4 @@ export class SystemdUnits {
   }
 }
 
-export const said = (output: Uint8Array): string => tellingLine(printableTail(output, SAID_CHARACTERS_MAX));
+const said = (output: Uint8Array): string => tellingLine(printableTail(output, SAID_CHARACTERS_MAX));

@@ -1,0 +1,50 @@
+/**
+ * Resource agents of the class `service`: the systemd unit of that name if the host has one, or else the init script.
+ *
+ * The question to systemd is part of the operation: it counts toward the timeout and can be cancelled. Without an answer the operation fails,
+ * because the init script knows nothing about a unit that may be running.
+ */
+import type { OperationRequest } from '../contract.ts';
+import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
+import type { AgentProcessSurroundings } from './agent-process.ts';
+import { HostCommands } from './host-commands.ts';
+import { failedOutcome, unitOf } from './systemd-class.ts';
+import { isSystemdHost, SystemdUnits } from './systemd-units.ts';
+
+type Classes = Readonly<Record<'systemd' | 'lsb', ResourceAgentClass>>;
+
+export class ServiceClass implements ResourceAgentClass {
+  readonly #classes: Classes;
+  readonly #surroundings: AgentProcessSurroundings;
+
+  constructor(classes: Classes, surroundings: AgentProcessSurroundings) {
+    this.#classes = classes;
+    this.#surroundings = surroundings;
+  }
+
+  run(request: OperationRequest): OperationRun {
+    const { clock, wallClock } = this.#surroundings;
+    const [startedAtMs, startedMs] = [wallClock.epochMs(), clock.nowMs()];
+    const commands = new HostCommands({ timeoutMs: request.timeoutMs }, this.#surroundings);
+    let running: Pick<OperationRun, 'cancel'> = commands;
+    let isCancelled = false;
+    const execute = async (): Promise<RunOutcome> => {
+      const [state] = (await isSystemdHost()) ? await new SystemdUnits(commands).show(unitOf(request.agent)) : [];
+      const agentClass = this.#classes[state === undefined || state.loadState === 'not-found' ? 'lsb' : 'systemd'];
+      const timeoutMs = Math.max(1, Math.round(request.timeoutMs - (clock.nowMs() - startedMs)));
+      const run = agentClass.run({ ...request, timeoutMs });
+      running = run;
+      if (isCancelled) run.cancel();
+      return run.outcome;
+    };
+    return {
+      outcome: execute()
+        .catch((error: unknown) => failedOutcome(request, error, startedAtMs))
+        .then((outcome) => ({ ...outcome, startedAtMs, durationMs: clock.nowMs() - startedMs })),
+      cancel() {
+        isCancelled = true;
+        running.cancel();
+      },
+    };
+  }
+}
