@@ -66,9 +66,9 @@ export interface QuorumView {
 
 /** What an armed watchdog promises of the node that it guards. */
 export interface GuardTerms {
-  /** Not fed for so long, the watchdog resets the node. */
+  /** The timeout that the driver reports. The device resets the node between one and two timeouts after the last feed. */
   readonly watchdogTimeoutMs: number;
-  /** The node stops feeding so long after the last answer of a quorum, at the latest, unless it runs nothing. */
+  /** The node decides on no feed later than this after it sent a heartbeat that a quorum answered, unless it runs nothing. */
   readonly detectionMs: number;
 }
 

@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import type { WatchdogDevice } from '../src/index.ts';
 
-export const WATCHDOG_MS = 1200;
+const WATCHDOG_MS = 1200;
 
 /** A device that does what a real one does to a host: it ends everything when it was not fed. */
 export class EndingWatchdog implements WatchdogDevice {

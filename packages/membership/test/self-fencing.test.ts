@@ -1,7 +1,8 @@
 /** Self-fencing with real rings: a watchdog that ends its ring when it is not fed, and what the others conclude. */
 import { performance } from 'node:perf_hooks';
 import { afterEach, describe, expect, it } from 'vitest';
-import { EndingWatchdog, WATCHDOG_MS } from './ending-watchdog.ts';
+import { resetWithinMs } from '../src/core/guard/guard-terms.ts';
+import { EndingWatchdog } from './ending-watchdog.ts';
 import { PATIENT, RingBed, type RingUnderTest, reached } from './real-rings.ts';
 
 const QUICK = { ...PATIENT, suspicionTimeoutMs: 600, tokenTimeoutMs: 1500, consensusTimeoutMs: 1800 };
@@ -103,12 +104,13 @@ describe('a node with an armed watchdog', () => {
     const bed = newBed(3);
     const [one, , three] = await bed.startGuarded(3, false);
     if (!one || !three) throw new Error('three were started');
+    const waitMs = Math.max(...one.ring.status().membership.guards.map(resetWithinMs));
+    const dueMs = performance.now() + waitMs + QUICK.suspicionTimeoutMs;
     bed.cut.add(2);
     await reached(
       () => three.watchdog.firedAtMs !== null,
       () => three.ring.status(),
     );
-    const dueMs = performance.now() + 3 * QUICK.suspicionTimeoutMs + WATCHDOG_MS;
     await reached(
       () => performance.now() > dueMs,
       () => one.ring.status(),

@@ -11,8 +11,8 @@ import { SeededRandom } from '../src/world/seeded-random.ts';
 
 const WATCHDOG_MS = 400;
 const CAP_MS = 200;
-/** The cap, the timeout of the watchdog, and the least margin. */
-const WAIT_MS = CAP_MS + WATCHDOG_MS + 1000;
+/** The cap, six timeouts of the watchdog, and the least margin. */
+const WAIT_MS = CAP_MS + 6 * WATCHDOG_MS + 1000;
 const MEMBER = { node: nodeId(1), incarnation: incarnation(11), name: '1/11' };
 const LOST = { node: nodeId(2), incarnation: incarnation(22) };
 
@@ -31,12 +31,14 @@ function packetOf(message: LinkMessage, sentMs: number): Packet {
 let nowMs = 0;
 let turnedAway = 0;
 let isStalled = false;
+let isRunning = false;
 let checker = new SelfFencingIsWaitedFor({} as WorldTruth);
 
 beforeEach(() => {
   nowMs = 0;
   turnedAway = 0;
   isStalled = false;
+  isRunning = false;
   const drawn = makeScenario(new SeededRandom('self-fencing'), null);
   const truth: Partial<WorldTruth> = {
     scenario: { ...drawn, watchdogTimeoutMs: WATCHDOG_MS },
@@ -44,6 +46,7 @@ beforeEach(() => {
     nowMs: () => nowMs,
     lifeOf: () => null,
     isStalled: () => isStalled,
+    mayRunResources: () => isRunning,
     turnedAway: () => ({ all: turnedAway, replayed: 0 }),
   };
   checker = new SelfFencingIsWaitedFor(truth as WorldTruth);
@@ -83,6 +86,11 @@ test('a heartbeat that was turned away asks for no waiting, nor does what is no 
   arrives(HEARTBEAT, 500, true);
   arrives(FRAGMENT, 600);
   fences(100 + WAIT_MS);
+});
+
+test('no waiting time is enough while the host still runs its resources', () => {
+  isRunning = true;
+  expect(() => fences(10 * WAIT_MS)).toThrow('may still run');
 });
 
 test('a member that has not waited itself counts nobody as reset', () => {

@@ -35,7 +35,7 @@ function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string 
 function watchdogText({ watchdog }: RingStatus): string {
   if (watchdog.state === 'unusable') return `no: ${watchdog.reason}`;
   const timeout = spokenDuration(watchdog.timeoutMs ?? 0);
-  return watchdog.state === 'fed' ? `fed, resets after ${timeout}` : `not fed, resets this host: ${watchdog.reason}`;
+  return watchdog.state === 'fed' ? `fed, timeout ${timeout}` : `not fed, resets this host: ${watchdog.reason}`;
 }
 
 function trafficText({ statistics }: RingStatus): string {
@@ -60,7 +60,7 @@ function clientsText({ statistics }: RingStatus): string {
 
 function guardText({ membership }: RingStatus, node: number): string {
   const guard = membership.guards.find((each) => each.node === node);
-  return guard ? `resets after ${spokenDuration(guard.watchdogTimeoutMs)}` : '-';
+  return guard ? `timeout ${spokenDuration(guard.watchdogTimeoutMs)}` : '-';
 }
 
 function supervisedLines(context: CommandContext, { supervised }: RingStatus): string[] {

@@ -3,6 +3,8 @@
  *
  * Any byte feeds it, and a `V` before it is closed disarms it (magic close). Its timeout is set and read by ioctl;
  * where the C library cannot be called it is read from sysfs and stays as the driver has it.
+ *
+ * Linux also feeds the device when its timeout is set and when it is closed without the `V`, and some drivers do when it is opened.
  */
 import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs';
 import type { WatchdogDevice } from '@nyx/membership';
@@ -24,12 +26,12 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
   };
   return {
     path,
-    async open() {
+    async open(mayFeed) {
       // What only looks like a device (a file left by a mistaken redirection) resets nothing.
       if (!statSync(path).isCharacterDevice()) throw new Error(`${path} is no device`);
       fd = openSync(path, 'w');
       try {
-        return { timeoutMs: await settleTimeout(path, fd, timeoutMs) };
+        return { timeoutMs: await settleTimeout(path, fd, timeoutMs, mayFeed) };
       } catch (error) {
         write('V');
         closeSync(fd);
@@ -46,8 +48,8 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
   };
 }
 
-/** Sets the timeout and reads what is in force, in milliseconds. Throws where nobody tells it. */
-async function settleTimeout(path: string, fd: number, wantedMs: number): Promise<number> {
+/** Sets the timeout if `mayFeed` permits it, and returns the driver's timeout in milliseconds. Throws if the driver does not report it. */
+async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed: () => boolean): Promise<number> {
   const library = await cLibrary().catch(() => null);
   if (library === null) return timeoutFromSysfs(path, 'the C library cannot be called');
   const seconds = new Uint8Array(4);
@@ -61,7 +63,7 @@ async function settleTimeout(path: string, fd: number, wantedMs: number): Promis
   }
   view.setUint32(0, Math.ceil(wantedMs / SECOND_MS), true);
   // A driver that has one fixed timeout refuses to set it, which is no obstacle to reading it.
-  library.ioctl(fd, WDIOC_SETTIMEOUT, seconds);
+  if (mayFeed()) library.ioctl(fd, WDIOC_SETTIMEOUT, seconds);
   if (library.ioctl(fd, WDIOC_GETTIMEOUT, seconds) === 0) return view.getUint32(0, true) * SECOND_MS;
   return timeoutFromSysfs(path, library.lastError());
 }

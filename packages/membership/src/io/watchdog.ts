@@ -1,6 +1,9 @@
 /**
  * The watchdog in real time: opens the device, gives the core what this node knows of itself, and feeds the
  * device or leaves it.
+ *
+ * The peers' waiting time (`resetWithinMs`) depends on one rule here: every feed has a permission of its own, from facts that were read after
+ * the previous feed returned. A stall can then delay one feed, and never a queue of them.
  */
 import type { Log, MonotonicClock } from '@nyx/foundation';
 import type { GuardTerms, WatchdogView } from '../contract.ts';
@@ -10,9 +13,12 @@ import { WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/
 export interface WatchdogDevice {
   /** Its name, for people. */
   readonly path: string;
-  /** Arms it and settles with its timeout. Rejects with the reason where it is missing, busy or does not tell its timeout. */
-  open(): Promise<{ readonly timeoutMs: number }>;
-  /** Throws where the device does not take it. */
+  /**
+   * Arms the device and resolves with its timeout. That may feed it once; any further step that feeds it is taken only if `mayFeed` returns
+   * true just before. Rejects with the reason if the device is missing, busy or does not report its timeout.
+   */
+  open(mayFeed: () => boolean): Promise<{ readonly timeoutMs: number }>;
+  /** Feeds the device once, before it returns. Throws if the write fails. */
   feed(): void;
   /** Disarms and closes it. */
   disarm(): void;
@@ -41,6 +47,9 @@ export class Watchdog {
   readonly #owner: WatchdogOwner;
   readonly #core: WatchdogCore;
   #timer: NodeJS.Timeout | null = null;
+  /** Resolves when the device is open or has turned out to be unusable; `null` before the first attempt. */
+  #opening: Promise<void> | null = null;
+  #isOpen = false;
   #isEnded = false;
 
   constructor(owner: WatchdogOwner) {
@@ -48,17 +57,13 @@ export class Watchdog {
     this.#core = new WatchdogCore(owner.detectionMs, owner.hasBeenQuorate);
   }
 
-  /** Opens the device, if there is one. A device that cannot be used keeps nothing from running, and is not published. */
+  /**
+   * Opens the device, if there is one. If feeding is not permitted yet, this resolves at once and the device is opened as soon as it is.
+   * A device that cannot be used keeps nothing from running, and is not published.
+   */
   async start(): Promise<void> {
-    const { device, clock, log } = this.#owner;
-    if (!device) return;
-    try {
-      const { timeoutMs } = await device.open();
-      log.log('info', 'the watchdog is armed', { device: device.path, timeoutMs });
-      this.#perform(this.#core.step({ type: 'opened', timeoutMs, nowMs: clock.nowMs() }));
-    } catch (error) {
-      this.#giveUp(error);
-    }
+    this.#look();
+    await this.#opening;
   }
 
   view(): WatchdogView {
@@ -84,13 +89,32 @@ export class Watchdog {
     this.#perform(this.#core.step({ type: 'look', facts: this.#owner.facts(), nowMs: clock.nowMs() }));
   }
 
+  async #open(device: WatchdogDevice): Promise<void> {
+    const { clock, log } = this.#owner;
+    try {
+      const { timeoutMs } = await device.open(() => this.#core.mayFeed(this.#owner.facts(), clock.nowMs()));
+      this.#isOpen = true;
+      log.log('info', 'the watchdog is armed', { device: device.path, timeoutMs });
+      this.#perform(this.#core.step({ type: 'opened', timeoutMs, nowMs: clock.nowMs() }));
+    } catch (error) {
+      this.#giveUp(error);
+    }
+  }
+
+  /** A countdown that the previous process left running can be stopped only through an open device. */
+  #disarm(device: WatchdogDevice): void {
+    if (this.#isOpen) device.disarm();
+    else void (this.#opening ?? this.#open(device)).then(() => device.disarm()).catch((error) => this.#giveUp(error));
+  }
+
   #perform(effects: WatchdogEffects): void {
     const { device, publish, log } = this.#owner;
     if (this.#isEnded || !device) return;
     if (effects.rememberQuorate) this.#owner.rememberQuorate();
     try {
-      if (effects.device === 'feed') device.feed();
-      else if (effects.device === 'disarm') device.disarm();
+      if (effects.device === 'open') this.#opening = this.#open(device);
+      else if (effects.device === 'feed') device.feed();
+      else if (effects.device === 'disarm') this.#disarm(device);
     } catch (error) {
       this.#giveUp(error);
       return;
@@ -114,7 +138,7 @@ export class Watchdog {
       reason,
     });
     const { guard } = this.#core.step({ type: 'unusable', reason, nowMs: clock.nowMs() });
-    if (guard !== undefined) publish(guard);
+    if (guard !== undefined && !this.#isEnded) publish(guard);
   }
 
   #arm(againMs: number | null): void {

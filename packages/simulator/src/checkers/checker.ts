@@ -81,6 +81,8 @@ export interface WorldTruth {
   /** Since when no round trip between the two can succeed, or `null` where one can. */
   isRoundTripClosedSinceMs(process: SimulatedProcess, peer: SimulatedProcess): number | null;
   readonly clients: ClientsTruth;
+  /** Whether resources that this incarnation started may still run on a host with a watchdog. */
+  mayRunResources(node: NodeId, incarnation: Incarnation): boolean;
   /** Whether the node's loop stands still now. */
   isStalled(node: NodeId): boolean;
   /** Datagrams that the node has turned away, and those of them that it took for repeated; `null` where its links are modelled. */
@@ -134,7 +136,7 @@ export interface Checker {
   onRelinked?(process: SimulatedProcess): void;
   /** The process has sealed a datagram under the key of that name. */
   onSealed?(process: SimulatedProcess, key: string, nonce: Uint8Array): void;
-  /** The watchdog of the process's host was fed, and something may run there that must run once in the cluster. */
+  /** The process has decided to feed its host's watchdog, and something may run there that must run once in the cluster. */
   onFed?(process: SimulatedProcess): void;
   onEnded?(process: SimulatedProcess, how: 'crashed' | 'left'): void;
   /** False while these processes still owe something that time alone brings. */

@@ -9,10 +9,12 @@ import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTrut
 const SHARE_OF_TIME = 0.99;
 /** The margin beyond what the guarded node promises, as `docs/membership/watchdog.md` has it: a tenth of the timeout, and at least this. */
 const MARGIN_MS_MIN = 1000;
+/** Three countdowns of two timeouts each: before a stalled write, before the close at a crash, and before the reset. */
+const TIMEOUTS = 6;
 
 /**
  * A lost node counts as reset by its watchdog only once each member has said that its own waiting is over, and each says so only after the whole time that this takes
- * at most since a heartbeat of the node was heard.
+ * at most since a heartbeat of the node was heard. Independently of that formula, the host must really have been reset by then.
  *
  * Only heartbeats are answered, and only answers let a guarded node feed its watchdog. So a member that turns one away,
  * recorded under a key that it holds no more, need not wait for its sake.
@@ -48,7 +50,12 @@ export class SelfFencingIsWaitedFor implements Checker {
 
   onTrace(process: SimulatedProcess, trace: BodyEffects['trace'][number]): void {
     if (trace.type === 'reset-awaited') this.#check(process, trace.node, trace.incarnation);
-    if (trace.type !== 'self-fenced' || this.#said.get(process)?.has(trace.incarnation)) return;
+    if (trace.type !== 'self-fenced') return;
+    if (this.#truth.mayRunResources(trace.node, trace.incarnation)) {
+      const words = `${process.name} counts ${trace.node}/${trace.incarnation} as reset while its resources may still run`;
+      throw new Violation(this.property, words);
+    }
+    if (this.#said.get(process)?.has(trace.incarnation)) return;
     throw new Violation(
       this.property,
       `${process.name} counts ${trace.node}/${trace.incarnation} as reset and has not waited for that`,
@@ -66,7 +73,8 @@ export class SelfFencingIsWaitedFor implements Checker {
       throw new Violation(this.property, `${process.name} relies on a watchdog, and there is none`);
     const heardMs = this.#heardMs.get(process)?.get(incarnation) ?? this.#truth.lifeOf(process)?.startedMs ?? 0;
     const sinceMs = this.#truth.nowMs() - heardMs;
-    const neededMs = this.#truth.suspicionCapMs + watchdogTimeoutMs + Math.max(MARGIN_MS_MIN, watchdogTimeoutMs / 10);
+    const neededMs =
+      this.#truth.suspicionCapMs + TIMEOUTS * watchdogTimeoutMs + Math.max(MARGIN_MS_MIN, watchdogTimeoutMs / 10);
     this.evaluations++;
     entryOf(this.#said, process, () => new Set()).add(incarnation);
     if (sinceMs >= neededMs * SHARE_OF_TIME) return;

@@ -198,6 +198,10 @@ export class Nemesis {
 
   #stall(node: SimulatedNode, random: SeededRandom): string {
     const durationMs = random.pick([10, 40, 120, 500]) * (0.5 + random.unit());
+    // Up to a little longer than the running countdown, so that some late feeds take effect and others come too late.
+    const share = random.stream('late feed').unit() * 2;
+    if (share < 1.2 && this.#world.watchdogs.stallNextFeed(node, (leftMs) => (this.#over ? 0 : share * leftMs)))
+      return `node ${node.id} stalls before its next feed, for ${share.toFixed(2)} of its watchdog's countdown`;
     node.stall(durationMs);
     return `node ${node.id} stands still for ${durationMs.toFixed(0)} ms`;
   }

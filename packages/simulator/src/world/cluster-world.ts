@@ -88,6 +88,7 @@ export class ClusterWorld implements WorldTruth {
     this.watchdogs = new Watchdogs(
       scenario,
       this.queue,
+      random.stream('watchdogs'),
       (node) => this.#onWatchdog(node),
       (node) => this.#onFed(node),
     );
@@ -148,6 +149,10 @@ export class ClusterWorld implements WorldTruth {
 
   lastClockStepMs(node: NodeId): number {
     return this.node(node).lastClockStepMs;
+  }
+
+  mayRunResources(node: NodeId, incarnation: Incarnation): boolean {
+    return this.watchdogs.mayRunResources(node, incarnation);
   }
 
   isStalled(node: NodeId): boolean {

@@ -1,8 +1,11 @@
 /**
  * The watchdog devices of a simulated world, and what feeds them: the production core that decides it, in the loop of
  * each node. A device that is not fed in time resets its host.
+ *
+ * The devices behave like the worst real ones: they reset between one and two timeouts after the last feed, and opening or closing them
+ * feeds them too. A process can stall between its decision to feed and the write.
  */
-import type { NodeId } from '@nyx/foundation';
+import type { Incarnation, NodeId } from '@nyx/foundation';
 import {
   quorumAnsweredMs,
   WatchdogCore,
@@ -14,6 +17,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { BodyEffects } from './body.ts';
 import type { EventQueue } from './event-queue.ts';
 import { NodeBody } from './node-body.ts';
+import type { SeededRandom } from './seeded-random.ts';
 import type { SimulatedNode } from './simulated-node.ts';
 import { suspicionCapMs } from './suspicion-bounds.ts';
 
@@ -21,33 +25,51 @@ const NO_EFFECTS: BodyEffects = { persist: [], send: [], timers: [], deliver: []
 
 /** The device of one host. */
 interface Device {
+  /** The time from a feed to the reset, in timeouts. */
+  readonly slowness: number;
   /** When it resets the host, or `null` while it is not armed. */
   firesAtMs: number | null;
   /** What feeds it, in the start of the node that opened it last. */
   core: WatchdogCore | null;
+  /** Whether that process has it open. */
+  isOpen: boolean;
+  /** How long the process will stall before its next feed, given the time until the reset. */
+  stallMs: ((leftMs: number) => number) | null;
   /** Remembered until the next boot or orderly leave. */
   hasBeenQuorate: boolean;
-  /** Whether the present start has been quorate, so that something may run there. */
-  runsResources: boolean;
+  /** The incarnation that was quorate last. Its resources may run until the host is reset or leaves: they outlive a crash of the process. */
+  runsFor: Incarnation | null;
 }
+
+const DISARMED: Omit<Device, 'slowness'> = {
+  firesAtMs: null,
+  core: null,
+  isOpen: false,
+  stallMs: null,
+  hasBeenQuorate: false,
+  runsFor: null,
+};
 
 export class Watchdogs {
   readonly #scenario: Scenario;
   readonly #queue: EventQueue;
+  readonly #random: SeededRandom;
   readonly #reset: (node: SimulatedNode) => void;
   readonly #onFed: (node: SimulatedNode) => void;
   readonly #devices = new Map<NodeId, Device>();
   #areInUse = false;
 
-  /** `reset` takes the power from a host for a moment; `onFed` is told of each feeding of one that runs what must run once. */
+  /** `reset` takes the power from a host for a moment; `onFed` is told of each decision to feed one that runs what must run once. */
   constructor(
     scenario: Scenario,
     queue: EventQueue,
+    random: SeededRandom,
     reset: (node: SimulatedNode) => void,
     onFed: (node: SimulatedNode) => void,
   ) {
     this.#scenario = scenario;
     this.#queue = queue;
+    this.#random = random;
     this.#reset = reset;
     this.#onFed = onFed;
   }
@@ -66,70 +88,86 @@ export class Watchdogs {
     if (!this.#areInUse) return;
     this.#areInUse = false;
     for (const node of hosts) {
-      this.#disarm(node);
+      this.#disarm(this.#deviceOf(node));
       node.local({ type: 'guard-changed', guard: null });
     }
   }
 
   onStart(node: SimulatedNode): void {
-    const timeoutMs = this.#scenario.watchdogTimeoutMs;
-    if (!this.#areInUse || timeoutMs === null) return;
+    if (!this.#areInUse) return;
     const device = this.#deviceOf(node);
     const core = new WatchdogCore(suspicionCapMs(this.#scenario), device.hasBeenQuorate);
     device.core = core;
-    device.runsResources = false;
-    this.#feed(node, device, timeoutMs);
-    this.#perform(node, core, core.step({ type: 'opened', timeoutMs, nowMs: node.clockMs }));
+    node.act((body, nowMs) => this.#look(node, core, body, nowMs));
   }
 
   /** The node was told that it is quorate: from now on something may run there that must run once. */
   onQuorate(node: SimulatedNode): void {
     const device = this.#deviceOf(node);
     if (device.core === null) return;
-    device.runsResources = true;
+    device.runsFor = node.incarnation;
     if (device.core.step({ type: 'quorate' }).rememberQuorate) device.hasBeenQuorate = true;
   }
 
-  /** The process has ended. The device goes on counting, unless the host lost its power or the process had disarmed it. */
+  /** The process has ended. A crash closes the device, which feeds it once more. */
   onEnd(node: SimulatedNode, how: 'crash' | 'power-loss' | 'leave'): void {
     const device = this.#deviceOf(node);
+    if (how !== 'crash') this.#disarm(device);
+    else if (device.isOpen) this.#feed(node, device);
     device.core = null;
-    if (how !== 'crash') device.firesAtMs = null;
-    if (how !== 'crash') device.hasBeenQuorate = false;
+    device.isOpen = false;
+    device.stallMs = null;
+  }
+
+  /**
+   * Makes the process stall between its next decision to feed and the write. `stallMs` is called at that decision with the time until the
+   * reset, and returns the length of the stall. Returns false, and does nothing, if the process does not have the device open.
+   */
+  stallNextFeed(node: SimulatedNode, stallMs: (leftMs: number) => number): boolean {
+    const device = this.#deviceOf(node);
+    if (device.isOpen) device.stallMs = stallMs;
+    return device.isOpen;
+  }
+
+  /** Milliseconds until the device resets the host unless it is fed; infinite while it is not armed. */
+  leftMs(node: SimulatedNode): number {
+    return (this.#deviceOf(node).firesAtMs ?? Number.POSITIVE_INFINITY) - this.#queue.nowMs;
+  }
+
+  /** Whether resources that this incarnation started may still run on its host. */
+  mayRunResources(node: NodeId, incarnation: Incarnation): boolean {
+    return this.#devices.get(node)?.runsFor === incarnation;
   }
 
   #deviceOf(node: SimulatedNode): Device {
     const known = this.#devices.get(node.id);
     if (known) return known;
-    const device = { firesAtMs: null, core: null, hasBeenQuorate: false, runsResources: false };
+    const device = { ...DISARMED, slowness: this.#random.pick([1, 1 + this.#random.unit(), 2]) };
     this.#devices.set(node.id, device);
     return device;
   }
 
-  #disarm(node: SimulatedNode): void {
-    const device = this.#deviceOf(node);
-    device.core = null;
-    device.firesAtMs = null;
+  #disarm(device: Device): void {
+    Object.assign(device, DISARMED);
   }
 
-  #feed(node: SimulatedNode, device: Device, timeoutMs: number): void {
-    const atMs = this.#queue.nowMs + timeoutMs;
+  #feed(node: SimulatedNode, device: Device): void {
+    const atMs = this.#queue.nowMs + device.slowness * (this.#scenario.watchdogTimeoutMs ?? 0);
     device.firesAtMs = atMs;
     this.#queue.at(atMs, () => {
-      if (device.firesAtMs !== atMs) return;
-      device.firesAtMs = null;
-      this.#reset(node);
+      if (device.firesAtMs === atMs) this.#reset(node);
     });
   }
 
   #perform(node: SimulatedNode, core: WatchdogCore, effects: WatchdogEffects): void {
     const device = this.#deviceOf(node);
-    const { watchdogTimeoutMs } = this.#scenario;
-    if (watchdogTimeoutMs === null) return;
+    const { watchdogTimeoutMs: timeoutMs } = this.#scenario;
+    if (timeoutMs === null) return;
     if (effects.rememberQuorate) device.hasBeenQuorate = true;
-    if (effects.device === 'feed') {
-      this.#feed(node, device, watchdogTimeoutMs);
-      if (device.runsResources) this.#onFed(node);
+    if (effects.device !== 'nothing') this.#feed(node, device);
+    if (effects.device === 'open') {
+      device.isOpen = true;
+      this.#perform(node, core, core.step({ type: 'opened', timeoutMs, nowMs: node.clockMs }));
     }
     if (effects.guard !== undefined) node.local({ type: 'guard-changed', guard: effects.guard });
     if (effects.againMs === null) return;
@@ -143,7 +181,17 @@ export class Watchdogs {
     const device = this.#deviceOf(node);
     if (device.core !== core || !(body instanceof NodeBody)) return NO_EFFECTS;
     const facts = this.#factsOf(node, device, body, nowMs);
-    this.#perform(node, core, core.step({ type: 'look', facts, nowMs }));
+    const effects = core.step({ type: 'look', facts, nowMs });
+    const isFeed = effects.device !== 'nothing';
+    if (isFeed && facts.runsResources) this.#onFed(node);
+    if (isFeed && device.stallMs !== null) {
+      const stallMs = device.stallMs(this.leftMs(node));
+      device.stallMs = null;
+      this.#queue.after(stallMs, () => {
+        if (device.core === core) this.#perform(node, core, effects);
+      });
+      node.stall(stallMs);
+    } else this.#perform(node, core, effects);
     return NO_EFFECTS;
   }
 
@@ -160,7 +208,7 @@ export class Watchdogs {
       quorate,
       twoNode,
       answeredMs: quorumAnsweredMs(members, quorumVotes(expectedVotes, twoNode)),
-      runsResources: device.runsResources,
+      runsResources: device.runsFor !== null,
     };
   }
 }

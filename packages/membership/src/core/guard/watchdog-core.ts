@@ -5,12 +5,17 @@
  * while it stays quorate or runs nothing. *Stays quorate* is not taken from the membership alone, which a
  * stall of this process would leave standing: a quorum of the members must have answered what this node sent
  * within the detection time that it publishes. The device itself is the shell's.
+ *
+ * Opening the device and setting its timeout feed it too, so each needs the same permission as a write. Otherwise a ring process that is
+ * restarted again and again would keep a partitioned host alive while its peers count it as fenced (`guard-terms.ts`).
  */
 import type { GuardTerms, WatchdogView } from '../../contract.ts';
 
 /** The device is fed, and the question asked, so many times in its timeout. */
 const FEEDS_PER_TIMEOUT = 5;
 const FEED_MS_MAX = 1000;
+/** After a restart the device is still counting down, so the permission to open it is checked often. */
+const OPEN_RETRY_MS = 50;
 /** A ring that has not formed for so many detection times is not healthy. */
 const FORMING_DETECTIONS = 20;
 const FORMING_MS_MIN = 30_000;
@@ -38,7 +43,8 @@ export type WatchdogInput =
   | { readonly type: 'end'; readonly inOrder: boolean; readonly nowMs: number };
 
 export interface WatchdogEffects {
-  readonly device: 'feed' | 'disarm' | 'nothing';
+  /** `open` is answered with `opened` or `unusable`. `disarm` also applies to a device that only the previous process had opened. */
+  readonly device: 'open' | 'feed' | 'disarm' | 'nothing';
   /** To be published, where it has changed. */
   readonly guard?: GuardTerms | null;
   /** To be remembered until the next boot. */
@@ -53,12 +59,13 @@ const NOTHING: WatchdogEffects = { device: 'nothing', rememberQuorate: false, ag
 
 export class WatchdogCore {
   readonly #detectionMs: number;
+  /** `null` while the device is not open. */
   #timeoutMs: number | null = null;
   #hasBeenQuorate: boolean;
-  #operationalAtMs = 0;
+  #operationalAtMs: number | null = null;
   #fedAtMs = 0;
   #starvedFor: string | null = null;
-  #trouble = 'it was not opened yet';
+  #unusableFor: string | null = null;
 
   /** `detectionMs`: the published time within which feeding stops. `hasBeenQuorate`: since this host's boot. */
   constructor(detectionMs: number, hasBeenQuorate: boolean) {
@@ -76,7 +83,7 @@ export class WatchdogCore {
       case 'unusable': {
         const wasArmed = this.#timeoutMs !== null;
         this.#timeoutMs = null;
-        this.#trouble = input.reason;
+        this.#unusableFor = input.reason;
         return wasArmed ? { ...NOTHING, guard: null } : NOTHING;
       }
       case 'quorate': {
@@ -87,12 +94,16 @@ export class WatchdogCore {
       case 'look':
         return this.#look(input.facts, input.nowMs);
       case 'end':
-        return this.#timeoutMs !== null && input.inOrder ? { ...NOTHING, device: 'disarm' } : NOTHING;
+        return this.#unusableFor === null && input.inOrder ? { ...NOTHING, device: 'disarm' } : NOTHING;
     }
   }
 
   view(nowMs: number): WatchdogView {
-    if (this.#timeoutMs === null) return { state: 'unusable', timeoutMs: null, reason: this.#trouble, fedMsAgo: null };
+    if (this.#timeoutMs === null) {
+      const isWaiting = this.#unusableFor === null && this.#starvedFor !== null;
+      const reason = this.#unusableFor ?? this.#starvedFor ?? 'it was not opened yet';
+      return { state: isWaiting ? 'starved' : 'unusable', timeoutMs: null, reason, fedMsAgo: null };
+    }
     const state = this.#starvedFor === null ? 'fed' : 'starved';
     return {
       state,
@@ -102,18 +113,27 @@ export class WatchdogCore {
     };
   }
 
+  /** Whether one feed is permitted. `facts` must have been read after the previous feed returned. */
+  mayFeed(facts: WatchdogFacts, nowMs: number): boolean {
+    return this.#reasonToStarve(facts, nowMs) === null;
+  }
+
   #terms(watchdogTimeoutMs: number): GuardTerms {
     return { watchdogTimeoutMs, detectionMs: this.#detectionMs };
   }
 
   #look(facts: WatchdogFacts, nowMs: number): WatchdogEffects {
-    if (this.#timeoutMs === null) return NOTHING;
-    if (facts.isOperational) this.#operationalAtMs = nowMs;
+    if (this.#unusableFor !== null) return NOTHING;
+    if (facts.isOperational || this.#operationalAtMs === null) this.#operationalAtMs = nowMs;
     const rememberQuorate = facts.quorate && facts.isOperational && !this.#hasBeenQuorate;
     this.#hasBeenQuorate ||= rememberQuorate;
     const reason = this.#reasonToStarve(facts, nowMs);
     const told = (reason === null) === (this.#starvedFor === null) ? {} : { told: reason };
     this.#starvedFor = reason;
+    if (this.#timeoutMs === null) {
+      const next = reason === null ? { device: 'open' as const } : { againMs: OPEN_RETRY_MS };
+      return { ...NOTHING, ...next, rememberQuorate, ...told };
+    }
     if (reason === null) this.#fedAtMs = nowMs;
     return {
       device: reason === null ? 'feed' : 'nothing',
@@ -127,7 +147,7 @@ export class WatchdogCore {
     const [trouble] = facts.troubles;
     if (trouble) return `${trouble.name} is not well: ${trouble.reason}`;
     if (!this.#hasBeenQuorate || !facts.runsResources) return null;
-    const formingMs = nowMs - this.#operationalAtMs;
+    const formingMs = nowMs - (this.#operationalAtMs ?? nowMs);
     if (formingMs > Math.max(FORMING_MS_MIN, FORMING_DETECTIONS * this.#detectionMs)) {
       return `the ring has not formed for ${Math.round(formingMs)} ms`;
     }
