@@ -42,6 +42,8 @@ const PATIENCE = {
 
 /** Of HTTP/2: so many requests may be under way on one connection. A browser shares one among its tabs, and each has a stream open. */
 const STREAMS_MAX = 100;
+/** An HTTP/2 connection that holds more than this in queued frames and headers gets no new streams. Node's default of 10 is too much for 256 connections. */
+const SESSION_MEGABYTES_MAX = 2;
 /** A connection of HTTP/2 on which nothing has passed for so long is closed. */
 const SESSION_TIMEOUT_MS = 30_000;
 
@@ -156,11 +158,15 @@ export async function listenWithTls(
     ...secureContext(certificate),
     handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
     allowHTTP1: true,
+    maxSessionMemory: SESSION_MEGABYTES_MAX,
     settings: { maxConcurrentStreams: STREAMS_MAX },
   });
   Object.assign(server, PATIENCE);
   // Requests and answers of HTTP/2 are used as those of HTTP/1.1 are, which is what they are made for.
   server.on('request', (request, response) => handle(request as never, response as never));
+  // Node would answer these two by itself, and leave their bodies unread and their streams uncounted.
+  server.on('checkExpectation', (request, response) => handle(request as never, response as never));
+  server.on('connect', (_request, carrier: { destroy(): void }) => carrier.destroy());
   const connections = new Set<Socket>();
   const sessions = new Set<ServerHttp2Session>();
   server.on('connection', (connection: Socket) => {

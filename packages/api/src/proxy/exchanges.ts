@@ -7,18 +7,23 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
 import type { Socket } from 'node:net';
-import { type Duplex, pipeline } from 'node:stream';
+import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { REQUEST_TIMEOUT_MS } from '../io/listener.ts';
 import { request as sendRequest } from '../node-http.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
-import { CALLER_HEADER, CONFIGURATION_BYTES_MAX, SCOPE_HEADER, SESSION_HEADER } from './messages.ts';
+import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
+import { CALLER_HEADER, SCOPE_HEADER, SESSION_HEADER } from './messages.ts';
 import type { Pages } from './pages.ts';
 import { Seats } from './seats.ts';
 import type { AdmittedCaller, TokenGuard } from './token-guard.ts';
 
 /** So many requests are under way in all, streams included. */
 const REQUESTS = 256;
+/** Node's limit for HTTP/1.1. The setting for HTTP/2 cannot replace this check: it holds only after the client has acknowledged it. */
+const HEADER_BYTES_MAX = 16 * 1024;
+/** How long the body of a request without a valid token may take to arrive. */
+const ANONYMOUS_TIMEOUT_MS = 5000;
 
 /** What the API reads of a client's headers, besides the token. */
 const HEADERS_READ = ['accept', 'content-type', 'last-event-id'] as const;
@@ -36,20 +41,12 @@ interface Exchange {
   readonly token: AdmittedCaller | null;
 }
 
-async function bodyOf(request: IncomingMessage): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  let size = 0;
-  const impatience = setTimeout(() => carrierOf(request).destroy(), REQUEST_TIMEOUT_MS);
-  try {
-    for await (const part of request as AsyncIterable<Buffer>) {
-      size += part.length;
-      if (size > CONFIGURATION_BYTES_MAX) throw new NyxError('NYX_API_BODY_TOO_LARGE', 'The body has more than 1 MiB.');
-      parts.push(part);
-    }
-  } finally {
-    clearTimeout(impatience);
-  }
-  return Buffer.concat(parts);
+/** Ends a request whose body has not arrived in time, whether the body is used or discarded. */
+function limitArrival(request: IncomingMessage, timeoutMs: number): NodeJS.Timeout {
+  const timer = setTimeout(() => carrierOf(request).destroy(), timeoutMs);
+  const cancel = (): void => clearTimeout(timer);
+  request.once('end', cancel).once('close', cancel);
+  return timer;
 }
 
 function answerProblem({ request, response }: Pick<Exchange, 'request' | 'response'>, error: NyxError): void {
@@ -71,6 +68,8 @@ export class Exchanges {
   readonly #connections: Pick<Seats<Socket>, 'identify'>;
   /** One connection of HTTP/2 carries many requests, so that seats for connections do not bound what the manager is asked at once. */
   readonly #seats = new Seats<Carrier>(REQUESTS, (carrier) => carrier);
+  readonly #bodies = new RequestBodies();
+  readonly #anonymousQueues = new WeakMap<object, WriteQueue>();
   readonly #underWay = new Set<Exchange>();
   /** What carries a request that has no whole answer yet. */
   readonly #busy = new WeakSet<Carrier>();
@@ -86,8 +85,9 @@ export class Exchanges {
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const carrier = carrierOf(request);
     if (carrier.destroyed) return;
+    const headerBytes = request.rawHeaders.reduce((sum, text) => sum + text.length, 0);
     // Whoever asks on without awaiting the answer could ask without bound.
-    if (this.#busy.has(carrier)) {
+    if (this.#busy.has(carrier) || headerBytes > HEADER_BYTES_MAX) {
       carrier.destroy();
       return;
     }
@@ -97,10 +97,17 @@ export class Exchanges {
       this.#busy.delete(carrier);
       this.#seats.leave(carrier);
     });
-    if (this.#pages.answer(request, response)) return;
+    // A body that is not read would stay queued for as long as the client leaves the response unread.
+    request.resume();
+    const arrival = limitArrival(request, ANONYMOUS_TIMEOUT_MS);
+    if (this.#pages.answer(request, response, this.#anonymousQueue(request))) return;
     try {
       const exchange = this.#begin(request, response);
-      const body = await bodyOf(request);
+      if (exchange.token !== null) {
+        clearTimeout(arrival);
+        limitArrival(request, REQUEST_TIMEOUT_MS);
+      }
+      const body = await this.#bodies.read(request, response, exchange.token?.name ?? null);
       if (carrier.destroyed) return;
       // A body may take its time, and its token may be revoked meanwhile.
       this.#guard.admit(request);
@@ -117,6 +124,17 @@ export class Exchanges {
     for (const { request } of this.#underWay) {
       if (request.method === 'GET' && !this.#guard.isStillAdmitted(request)) carrierOf(request).destroy();
     }
+  }
+
+  /**
+   * The queue for responses without a token on this request's connection. A reset stream frees its slot but not its encrypted bytes, so they
+   * are bounded for each connection. Responses with a token have their own queues: an unread event stream must not hold up other tabs.
+   */
+  #anonymousQueue(request: IncomingMessage | Http2ServerRequest): WriteQueue {
+    const connection = ('stream' in request ? request.stream.session : null) ?? request.socket;
+    const queue = this.#anonymousQueues.get(connection) ?? new WriteQueue();
+    this.#anonymousQueues.set(connection, queue);
+    return queue;
   }
 
   #begin(request: IncomingMessage, response: ServerResponse): Exchange {
@@ -143,6 +161,7 @@ export class Exchanges {
       const value = request.headers[name];
       return value === undefined ? [] : [[name, value] as const];
     });
+    const queue = token === null ? this.#anonymousQueue(request) : new WriteQueue();
     const noteStatus = this.#guard.awaitVerdict(request, body);
     return new Promise((resolve, reject) => {
       const onward = sendRequest({
@@ -166,7 +185,7 @@ export class Exchanges {
         noteStatus(answer.statusCode ?? 500);
         const { connection: _, 'keep-alive': __, 'transfer-encoding': ___, ...headers } = answer.headers;
         response.writeHead(answer.statusCode ?? 500, headers);
-        pipeline(answer, response, () => {});
+        void sendBody(response, answer, queue);
         resolve();
       });
       onward.end(body);

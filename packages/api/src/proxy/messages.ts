@@ -46,3 +46,5 @@ export const SESSION_HEADER = 'nyx-session-expires';
 
 /** No body is larger than a configuration, and a cluster of hundreds of resources has one of some hundred KiB. */
 export const CONFIGURATION_BYTES_MAX = 1024 * 1024;
+/** The limit of a body unless its route has another one. It holds for every request without a token, and fits the longest password. */
+export const BODY_BYTES_MAX = 16 * 1024;

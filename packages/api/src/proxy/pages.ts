@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, relative } from 'node:path';
 import { pathOf } from '../server/problem.ts';
+import { sendBody, type WriteQueue } from './bodies.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -85,7 +86,7 @@ export class Pages {
   }
 
   /** Answers a request for one of the files; false where it is for something else. */
-  answer({ method, url = '', headers }: IncomingMessage, response: ServerResponse): boolean {
+  answer({ method, url = '', headers }: IncomingMessage, response: ServerResponse, queue: WriteQueue): boolean {
     const page = this.#pages.get(pathOf(url));
     if (page === undefined || (method !== 'GET' && method !== 'HEAD')) return false;
     const isCompressed = page.compressed !== null && /\bbr\b/.test(String(headers['accept-encoding'] ?? ''));
@@ -95,7 +96,7 @@ export class Pages {
       'content-length': String(body.length),
       ...(isCompressed ? { 'content-encoding': 'br' } : {}),
     });
-    response.end(method === 'HEAD' ? undefined : body);
+    void sendBody(response, method === 'HEAD' ? [] : [body], queue);
     return true;
   }
 }

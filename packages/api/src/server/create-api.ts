@@ -2,11 +2,13 @@
  * Builds the API: routes, access, problems, the OpenAPI document. It listens nowhere by itself; see
  * `start-api.ts`. Tests use it through `inject()`.
  */
+
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import * as contract from '@nyx/crm/contract';
 import { type Log, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
+import { BODY_BYTES_MAX } from '../proxy/messages.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
 import { doctorRoutes } from '../routes/doctor-routes.ts';
 import { agentRoutes, testRoutes } from '../routes/equipment-routes.ts';
@@ -41,8 +43,6 @@ export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;
 }
 
-/** The largest body of a request that carries no configuration. */
-const BODY_BYTES_MAX = 16 * 1024;
 /** No route takes nearly as many. */
 const BODY_KEYS_MAX = 32;
 

@@ -87,6 +87,10 @@ export const API_ERRORS = {
     meaning: 'The body of the request is larger than the API takes.',
     remedy: 'A configuration may have at most 1 MiB, any other body 16 KiB.',
   },
+  NYX_API_BODIES_PENDING: {
+    meaning: 'The open requests of one token or user have more than 16 MiB of bodies together.',
+    remedy: 'Send the request again after the earlier ones have been answered.',
+  },
   NYX_API_UNSUPPORTED_MEDIA_TYPE: {
     meaning: 'The body of the request is of a kind that the API does not read.',
     remedy: 'Send application/json, or application/yaml where the body is a configuration.',

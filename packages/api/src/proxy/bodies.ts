@@ -1,0 +1,114 @@
+/**
+ * Reads request bodies and writes response bodies so that the memory a client can make the proxy retain has a fixed bound.
+ *
+ * The proxy shares its process with the manager, and its heap limit does not count buffers. The number of requests is bounded in `seats.ts`.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Writable } from 'node:stream';
+import { NyxError } from '@nyx/foundation';
+import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from './messages.ts';
+
+/** All request bodies of one token or user together. Without it, a token that may only read could hold 1 MiB in each of 256 requests. */
+const CALLER_BYTES_MAX = 16 * CONFIGURATION_BYTES_MAX;
+/** TLS encrypts and queues everything that is written, even if the client reads nothing, so responses are written in pieces. */
+const PIECE_BYTES = 8 * 1024;
+
+export class RequestBodies {
+  /** The bytes allocated for the open requests of each caller. */
+  readonly #heldBytes = new Map<string, number>();
+
+  /**
+   * Resolves with the whole body, which counts toward the limit of `caller` (`null`: no token) until `response` is closed.
+   *
+   * Rejects with `NYX_API_BODY_TOO_LARGE` or `NYX_API_BODIES_PENDING` as soon as a limit is exceeded, and with a plain error if the request is
+   * aborted. The rest of the body is discarded then.
+   */
+  read(request: IncomingMessage, response: ServerResponse, caller: string | null): Promise<Buffer> {
+    const { promise, resolve, reject } = Promise.withResolvers<Buffer>();
+    let body = Buffer.alloc(0);
+    let size = 0;
+    const giveUp = (error: Error): void => {
+      request.off('data', append);
+      this.#count(caller, -body.length);
+      body = Buffer.alloc(0);
+      reject(error);
+    };
+    // An HTTP/2 chunk is a view of the whole buffer it arrived in: one byte that is kept instead of copied retains up to 64 KiB.
+    const append = (chunk: Buffer): void => {
+      const needed = size + chunk.length;
+      if (needed > body.length) {
+        const capacity = 2 ** Math.ceil(Math.log2(needed));
+        const refusal = this.#refusal(caller, needed, capacity - body.length);
+        if (refusal !== null) {
+          giveUp(refusal);
+          return;
+        }
+        this.#count(caller, capacity - body.length);
+        body = Buffer.concat([body], capacity);
+      }
+      size += chunk.copy(body, size);
+    };
+    request.on('data', append).once('end', () => resolve(body.subarray(0, size)));
+    response.once('close', () => giveUp(new Error('The request was aborted.')));
+    return promise;
+  }
+
+  #refusal(caller: string | null, bodyBytes: number, moreBytes: number): NyxError | null {
+    if (caller === null) {
+      const detail = 'The body of a request without a token has more than 16 KiB.';
+      return bodyBytes > BODY_BYTES_MAX ? new NyxError('NYX_API_BODY_TOO_LARGE', detail) : null;
+    }
+    if (bodyBytes > CONFIGURATION_BYTES_MAX)
+      return new NyxError('NYX_API_BODY_TOO_LARGE', 'The body has more than 1 MiB.');
+    if ((this.#heldBytes.get(caller) ?? 0) + moreBytes <= CALLER_BYTES_MAX) return null;
+    const detail = `The open requests of ${caller} have more than 16 MiB of bodies together.`;
+    return new NyxError('NYX_API_BODIES_PENDING', detail, { data: { retryAfterS: 1 } });
+  }
+
+  #count(caller: string | null, bytes: number): void {
+    if (caller === null) return;
+    const held = (this.#heldBytes.get(caller) ?? 0) + bytes;
+    if (held === 0) this.#heldBytes.delete(caller);
+    else this.#heldBytes.set(caller, held);
+  }
+}
+
+/** Runs writes one after the other, so that all responses that share the queue have only one piece on its way. */
+export class WriteQueue {
+  /** The first write is under way. A closed response leaves at once: a client could reset any number of streams behind one that it stalls. */
+  readonly #writes = new Set<() => void>();
+
+  /** Resolves when `piece` is written. Rejects if `response` fails or is closed first. */
+  async write(response: Writable, piece: Buffer): Promise<void> {
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const begin = (): void => void response.write(piece, (error) => (error ? reject(error) : resolve()));
+    const onClose = (): void => reject(new Error('The response was closed.'));
+    response.once('close', onClose);
+    if (this.#writes.add(begin).size === 1) begin();
+    try {
+      await promise;
+    } finally {
+      response.off('close', onClose);
+      const [first, next] = this.#writes;
+      this.#writes.delete(begin);
+      if (first === begin) next?.();
+    }
+  }
+}
+
+/** Writes `chunks` no faster than the client reads them, and ends the response. Never rejects: a failure on either side destroys the response. */
+export async function sendBody(
+  response: Writable,
+  chunks: Iterable<Buffer> | AsyncIterable<Buffer>,
+  queue: WriteQueue,
+): Promise<void> {
+  try {
+    for await (const chunk of chunks) {
+      for (let start = 0; start < chunk.length; start += PIECE_BYTES)
+        await queue.write(response, chunk.subarray(start, start + PIECE_BYTES));
+    }
+    response.end();
+  } catch {
+    response.destroy();
+  }
+}

@@ -1,0 +1,17 @@
+/** A proxy that reports on request how many bytes its thread retains, buffers included. */
+import { Session } from 'node:inspector/promises';
+import { BroadcastChannel } from 'node:worker_threads';
+import './proxy-program.ts';
+
+const channel = new BroadcastChannel('memory of the proxy');
+channel.onmessage = async () => {
+  const inspector = new Session();
+  inspector.connect();
+  // The second collection waits until the buffers that the first one found are freed.
+  await inspector.post('HeapProfiler.collectGarbage');
+  await inspector.post('HeapProfiler.collectGarbage');
+  inspector.disconnect();
+  const { heapUsed, external } = process.memoryUsage();
+  channel.postMessage(heapUsed + external);
+};
+channel.unref();
