@@ -1,0 +1,8 @@
+description: A restarted ring process opens its watchdog without permission to feed it.
+caught-by: --seeds 100 --from 2
+edits:
+  - file: packages/membership/src/core/guard/watchdog-core.ts
+    find: |
+      const next = reason === null
+    replace: |
+      const next = true
