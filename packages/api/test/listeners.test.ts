@@ -228,7 +228,7 @@ describe('seats', () => {
 
   it.each([
     ['streams of one token', 'GET', '/api/v1/live?after=0'],
-    ['halves of sign-ins', 'POST', '/api/v1/session'],
+    ['unfinished bodies', 'POST', '/api/v1/configuration/check'],
   ])('are taken by each request, were there a hundred on a connection: %s', async (_, method, path) => {
     const { admin, read, address, remote } = await remoteBed();
     const stop = new AbortController();
