@@ -1,8 +1,6 @@
 /**
  * Delivers alerts from this host: by HTTP, by its mail program, by an alert agent.
  */
-import { constants } from 'node:fs';
-import { access } from 'node:fs/promises';
 import type { Log } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { postJson } from '../builtin/post-json.ts';
@@ -72,7 +70,7 @@ export class HostAlertSender implements AlertSender {
     news: AlertNews,
     timeoutMs: number,
   ): Promise<Delivery> {
-    if (user !== null && !(await this.#hasUser(user, timeoutMs))) {
+    if (user !== null && !(await this.#succeeds('id', ['-u', '--', user], timeoutMs))) {
       return { delivered: false, reason: `this host has no user ${user}` };
     }
     const home = user === null ? {} : { HOME: '/' };
@@ -97,18 +95,17 @@ export class HostAlertSender implements AlertSender {
     return { delivered: true };
   }
 
-  async #hasUser(user: string, timeoutMs: number): Promise<boolean> {
-    const request = { file: 'id', args: ['-u', '--', user], environment: agentBaseEnvironment({}), timeoutMs };
+  async #succeeds(file: string, args: readonly string[], timeoutMs: number): Promise<boolean> {
+    const request = { file, args, environment: agentBaseEnvironment({}), timeoutMs };
     const { end } = await (await startAgentProcess(request, this.#surroundings)).outcome;
     return end.kind === 'exited' && end.exitCode === 0;
   }
 
   /** How the program ended, or why it cannot run. */
   async #run(request: AgentProcessRequest, user: string | null = null): Promise<AgentProcessOutcome | string> {
-    const { file, args } = request;
-    try {
-      await access(file, constants.X_OK);
-    } catch {
+    const { file, args, timeoutMs } = request;
+    // A process does the check because it can be killed: each retry on a hung file system would otherwise block another thread.
+    if (!(await this.#succeeds('test', ['-x', file], timeoutMs))) {
       return `this host has no program ${file} that can be run`;
     }
     const asUser = user === null ? {} : { file: 'runuser', args: ['-u', user, '--', 'env', file, ...args] };

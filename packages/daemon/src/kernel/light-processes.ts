@@ -5,7 +5,8 @@
  * `posix_spawn` lends its memory out until the new program runs. Node knows nothing of these processes, so their ends are looked for here, when the
  * kernel tells of an ended child.
  */
-import { accessSync, constants } from 'node:fs';
+import { constants } from 'node:fs';
+import { access } from 'node:fs/promises';
 import { constants as osConstants } from 'node:os';
 import { delimiter, join } from 'node:path';
 import type { HostProcesses, Pipe, ProcessCommand, ProcessEnd, StartProcess } from '@nyx/agents';
@@ -35,18 +36,11 @@ const failure = (code: string, file: string): Error =>
   Object.assign(new Error(`${file} cannot be started: ${code}`), { code });
 
 /** The file that a name without a slash stands for; the name itself where there is none. */
-function resolveFile({ file, environment }: ProcessCommand): string {
+async function resolveFile({ file, environment }: ProcessCommand): Promise<string> {
   if (file.includes('/')) return file;
-  const isProgram = (path: string): boolean => {
-    try {
-      accessSync(path, constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  const directories = (environment.PATH ?? '').split(delimiter);
-  return directories.map((directory) => join(directory, file)).find(isProgram) ?? file;
+  const paths = (environment.PATH ?? '').split(delimiter).map((directory) => join(directory, file));
+  const checks = await Promise.allSettled(paths.map((path) => access(path, constants.X_OK)));
+  return paths.find((_, index) => checks[index]?.status === 'fulfilled') ?? file;
 }
 
 class LightProcesses implements HostProcesses {
@@ -94,7 +88,7 @@ class LightProcesses implements HostProcesses {
       this.#withStreams(command, (actions) =>
         this.#library.posix_spawn(pid, path, actions, this.#attributes, [...args, null], [...environment, null]),
       );
-    const file = resolveFile(command);
+    const file = await resolveFile(command);
     let trouble = await call(file, given);
     // A script that does not name its interpreter is one of the shell's, as everywhere.
     if (this.#library.errorName(trouble) === 'ENOEXEC') trouble = await call('/bin/sh', ['sh', file, ...command.args]);
