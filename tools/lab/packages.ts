@@ -59,6 +59,7 @@ const SOFTWARE: readonly Need[] = [
   ...PACEMAKER,
   // Hosts of their own, with power control as in the field.
   { package: 'systemd', programs: ['/lib/systemd/systemd'] },
+  { package: 'kmod', programs: ['modprobe'] },
   { package: 'fence-agents', programs: ['fence_ipmilan'] },
   { package: 'ipmitool', programs: ['ipmitool'] },
   { package: 'openipmi', programs: ['ipmi_sim'] },
