@@ -129,6 +129,8 @@ export interface OperationResult {
   readonly errorCode?: NyxErrorCode;
   /** Of an agent that Nyx has built in and that has a script too, which of them runs the resource: `built-in`, or `script (REASON)`. */
   readonly implementation?: string;
+  /** Set if the built-in agent handed this one operation over to the script: what was unusual about the host. */
+  readonly handedOver?: string;
 }
 
 /** The most characters of output that a result carries of each stream. */
@@ -183,6 +185,8 @@ export interface AgentExecutor {
    * An action that changes the resource (start, stop, promote, demote, migrate_to, migrate_from) first ends the
    * resource's recurring operations: the caller schedules anew what must be watched in the new state. A monitor
    * under way is given a second to end and is then killed, so that a hanging monitor cannot hold up a stop.
+   *
+   * While a process of an interrupted action survives SIGKILL, a stop does not succeed and a monitor does not report "not running".
    */
   execute(request: OperationRequest): Promise<OperationResult>;
   /** Ends a waiting or running operation, which then settles as `cancelled`. False where there is none of that id. */

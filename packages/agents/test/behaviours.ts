@@ -3,8 +3,20 @@
  * exit codes that both must give. `twins-session.ts` runs it in namespaces of its own.
  */
 
-/** An action, or a command for the shell that changes the situation. */
-export type Step = 'start' | 'stop' | 'monitor' | { readonly shell: string };
+type Action = 'start' | 'stop' | 'monitor';
+
+export type Step =
+  | Action
+  /** An action with a short timeout, one that is cancelled once the shell command `cancelIf` succeeds, or one of a second resource. */
+  | {
+      readonly action: Action;
+      readonly timeoutMs?: number;
+      readonly cancelIf?: string;
+      readonly otherResource?: Readonly<Record<string, string>>;
+    }
+  /** A command for the shell that changes the situation. */
+  | { readonly shell: string }
+  | 'restart the manager';
 
 export interface Behaviour {
   readonly title: string;
@@ -17,7 +29,13 @@ export interface Behaviour {
   readonly look?: string;
   /** Each action can be the other one's: what one has started, the other sees and stops. */
   readonly isShared?: boolean;
+  /** The built-in agent hands an action over to the script. In the other rows it must not: they are the fast path. */
+  readonly handsOver?: boolean;
+  /** The script alone does worse in this state, so it is not compared. */
+  readonly isBuiltInOnly?: boolean;
 }
+
+export const LOOP_CONTROL = '/dev/loop-control';
 
 const WHOLE_LIFE = {
   steps: ['monitor', 'start', 'start', 'monitor', 'stop', 'stop', 'monitor'],
@@ -49,17 +67,20 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     parameters: { ...ON, nic: 'nowhere0' },
     steps: NEVER_THERE,
     exitCodes: [6, 7, 0],
+    handsOver: true,
   }),
   address('an address of no network of this host', {
     parameters: { ip: '198.51.100.1' },
     steps: NEVER_THERE,
     exitCodes: [1, 7, 0],
+    handsOver: true,
   }),
   address('no address', { parameters: {}, steps: NEVER_THERE, exitCodes: [6, 6, 0] }),
   address('an address that is on another interface is not this one', {
     parameters: ON,
     steps: [sh('ip address add 192.0.2.10/24 dev other0'), 'monitor', 'stop', 'start', 'monitor', 'stop'],
     exitCodes: [7, 0, 0, 0, 0],
+    handsOver: true,
   }),
   address('an address with another prefix is not this one', {
     parameters: ON,
@@ -75,7 +96,37 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     parameters: ON,
     steps: [sh('ip link set service0 down'), 'monitor', 'start', 'monitor', 'stop'],
     exitCodes: [7, 0, 0, 0],
+    handsOver: true,
   }),
+  address('an interface that goes down while it has the address', {
+    parameters: ON,
+    steps: ['start', sh('ip link set service0 down'), 'monitor', 'stop', 'monitor'],
+    exitCodes: [0, 0, 0, 7],
+  }),
+  address('an interface that is removed while it has the address', {
+    parameters: ON,
+    steps: ['start', sh('ip link delete service0'), 'monitor', 'stop'],
+    exitCodes: [0, 7, 0],
+  }),
+  address('an address with the label of no interface', {
+    parameters: ON,
+    steps: [sh('ip address add 192.0.2.10/24 dev service0 label service0web'), 'monitor', 'stop', 'monitor'],
+    exitCodes: [0, 0, 7],
+    handsOver: true,
+  }),
+  ...['0', '1'].map((promote) =>
+    address(`a primary address with a secondary one, and promote_secondaries=${promote}`, {
+      parameters: { ...ON, ip: '203.0.113.10' },
+      steps: [
+        'start',
+        sh(`echo ${promote} | tee /proc/sys/net/ipv4/conf/all/promote_secondaries /proc/sys/net/ipv4/conf/service0/promote_secondaries
+          ip address add 203.0.113.11/24 dev service0`),
+        'stop',
+        'monitor',
+      ],
+      exitCodes: [0, 0, 7],
+    }),
+  ),
   address('an interface that loses its carrier', {
     parameters: ON,
     steps: ['start', sh('nsenter --net=$PEER ip link set peer0 down'), 'monitor', 'stop', 'monitor'],
@@ -118,7 +169,7 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
   }),
 ];
 
-const MOUNTS = "grep -o ' $BED/[^ ]* [^ ]*' /proc/self/mountinfo || true";
+const MOUNTS = 'cut -d" " -f5 /proc/self/mountinfo | grep "^$BED/" || true';
 const mount = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>): Behaviour => ({
   title,
   agent: 'Filesystem',
@@ -126,13 +177,16 @@ const mount = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>)
   ...rest,
 });
 const BIND = { device: '$BED/source', directory: '$BED/target', fstype: 'none', options: 'bind' };
+const MEMORY = { device: 'tmpfs', directory: '$BED/target', fstype: 'tmpfs', options: 'size=1m' };
+const SLEEPER = 'sleep 600 >/dev/null 2>&1 &';
+/** Starts a process with a copy of the mount table, in which it runs `command` first. */
+const inOtherNamespace = (propagation: 'private' | 'slave', command = 'true'): Step =>
+  sh(`unshare --mount --propagation ${propagation} sh -ec '${command}; touch $BED/ready; exec sleep 600' >/dev/null 2>&1 &
+    until rm $BED/ready; do sleep 0.02; done`);
 
 const MOUNT_ROWS: readonly Behaviour[] = [
   mount('a directory mounted elsewhere', { parameters: BIND, ...WHOLE_LIFE, isShared: true }),
-  mount('a file system in memory', {
-    parameters: { device: 'tmpfs', directory: '$BED/target', fstype: 'tmpfs', options: 'size=1m' },
-    ...LIFE,
-  }),
+  mount('a file system in memory', { parameters: MEMORY, ...LIFE }),
   mount('a mount point that has yet to be made', {
     parameters: { ...BIND, directory: '$BED/made/anew' },
     ...LIFE,
@@ -148,11 +202,13 @@ const MOUNT_ROWS: readonly Behaviour[] = [
     parameters: { device: '/dev/nothing', directory: '$BED/target', fstype: 'ext4' },
     steps: NEVER_THERE,
     exitCodes: [5, 7, 0],
+    handsOver: true,
   }),
   mount('a mount point that is a file', {
     parameters: { ...BIND, directory: '$BED/file' },
     steps: NEVER_THERE,
     exitCodes: [5, 7, 0],
+    handsOver: true,
   }),
   mount('whatever is mounted there is taken for it', {
     parameters: BIND,
@@ -168,12 +224,198 @@ const MOUNT_ROWS: readonly Behaviour[] = [
     parameters: BIND,
     steps: ['start', sh('mkdir -p $BED/target/below; mount -t tmpfs below $BED/target/below'), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
+    handsOver: true,
+  }),
+  mount('a start would hide a mount below the mount point', {
+    parameters: BIND,
+    steps: [sh('mkdir -p $BED/target/below; mount -t tmpfs below $BED/target/below'), ...NEVER_THERE],
+    exitCodes: [6, 7, 0],
+    handsOver: true,
+  }),
+  mount('another file system is mounted over it', {
+    parameters: BIND,
+    steps: ['start', sh('mount -t tmpfs over $BED/target'), 'stop', 'monitor'],
+    exitCodes: [0, 0, 7],
+    handsOver: true,
   }),
   mount('a process uses it, and is ended', {
+    parameters: MEMORY,
+    steps: ['start', sh(`cd $BED/target; ${SLEEPER}`), 'stop', 'monitor'],
+    exitCodes: [0, 0, 7],
+    handsOver: true,
+  }),
+  mount('a bind mount is in use, and other users of its file system survive', {
     parameters: BIND,
-    steps: ['start', sh('cd $BED/target; sleep 600 >/dev/null 2>&1 &'), 'stop', 'monitor'],
+    steps: [
+      sh(`mount -t tmpfs var $BED/source; cd $BED/source; ${SLEEPER}`),
+      'start',
+      sh('cd $BED/target; sleep 601 >/dev/null 2>&1 &'),
+      'stop',
+      sh('pgrep -f "^sleep 600"'),
+    ],
+    exitCodes: [0, 0],
+    handsOver: true,
+    isBuiltInOnly: true,
+  }),
+  mount('a copy of a bind mount in another namespace does not fail the stop', {
+    parameters: BIND,
+    steps: ['start', inOtherNamespace('private'), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
   }),
+];
+
+/** `$DISK` is a block device with an ext4 that has the label `$LABEL`. Its image is on the file system `$STORE`. */
+const DISK = { device: '$DISK', directory: '$BED/target', fstype: 'ext4' };
+const BIND_ELSEWHERE = sh('mkdir -p $BED/target/export; mount --bind $BED/target/export $BED/source');
+const UNMOUNT_LAZILY = sh(`cd $BED/target; ${SLEEPER} umount --lazy $BED/target`);
+const FAILING_STOP: Step = { action: 'stop', timeoutMs: 2000 };
+const END_SLEEPERS = sh('pkill -f "^sleep 600"');
+const SECOND = { ...DISK, directory: '$BED/source' };
+
+const DISK_ROWS: readonly Behaviour[] = [
+  mount('a disk', { parameters: DISK, ...WHOLE_LIFE, isShared: true }),
+  mount('a directory of the disk is bind-mounted elsewhere', {
+    parameters: DISK,
+    steps: ['start', BIND_ELSEWHERE, 'stop', sh('! grep $DISK /proc/self/mountinfo')],
+    exitCodes: [0, 0],
+    handsOver: true,
+  }),
+  mount('only a bind mount is left, also for the next manager', {
+    parameters: DISK,
+    steps: ['start', BIND_ELSEWHERE, sh('umount $BED/target'), 'restart the manager', 'monitor', 'stop', 'monitor'],
+    exitCodes: [0, 1, 0, 7],
+  }),
+  mount('a process only listens on a socket on the disk', {
+    parameters: DISK,
+    steps: [
+      'start',
+      sh(`rm -f $BED/target/socket; "$NODE" -e "net.createServer().listen('$BED/target/socket')" >/dev/null 2>&1 &
+        until [ -S $BED/target/socket ]; do sleep 0.02; done`),
+      'stop',
+    ],
+    exitCodes: [0, 0],
+    handsOver: true,
+  }),
+  mount('a process of another namespace has its own directory of the same name, and survives', {
+    parameters: DISK,
+    steps: [
+      'start',
+      inOtherNamespace('private', 'umount $BED/target; mount -t tmpfs own $BED/target; cd $BED/target'),
+      sh('cd $BED/target; sleep 601 >/dev/null 2>&1 &'),
+      'stop',
+      sh('pgrep -f "^sleep 600"'),
+    ],
+    exitCodes: [0, 0],
+    handsOver: true,
+  }),
+  mount('a service with PrivateTmp has a propagated copy', {
+    parameters: { ...DISK, directory: '$BED/source/data' },
+    steps: [sh('mount -t tmpfs --make-shared root $BED/source'), 'start', inOtherNamespace('slave'), 'stop'],
+    exitCodes: [0, 0],
+  }),
+  mount('the host has mounted the disk elsewhere, and the resource never ran', {
+    parameters: DISK,
+    steps: [sh('mount $DISK $BED/source'), 'monitor', 'stop', sh('mountpoint $BED/source')],
+    exitCodes: [7, 0],
+  }),
+  mount('a program has opened the disk exclusively, and the resource cannot start', {
+    parameters: DISK,
+    steps: [
+      sh(`"$NODE" -e "fs.openSync('$DISK', fs.constants.O_EXCL); fs.writeFileSync('$BED/ready', ''); setInterval(Date, 1e6)" >/dev/null 2>&1 &
+        until rm $BED/ready; do sleep 0.02; done`),
+      ...NEVER_THERE,
+    ],
+    exitCodes: [1, 7, 0],
+  }),
+  mount('the device node disappears', {
+    parameters: DISK,
+    steps: ['start', sh('mv $DISK $DISK.gone'), 'stop', 'monitor', sh('mv $DISK.gone $DISK')],
+    exitCodes: [0, 0, 7],
+  }),
+  mount('two resources share the disk, and one of them stops', {
+    parameters: DISK,
+    steps: [
+      'start',
+      { action: 'start', otherResource: SECOND },
+      'stop',
+      'monitor',
+      { action: 'monitor', otherResource: SECOND },
+      { action: 'stop', otherResource: SECOND },
+    ],
+    exitCodes: [0, 0, 0, 7, 0, 0],
+    isBuiltInOnly: true,
+  }),
+];
+
+const LAZY_ROWS: readonly Behaviour[] = ['$DISK.link', '-L $LABEL'].map((device) =>
+  mount(`the disk ${device} is unmounted lazily`, {
+    parameters: { ...DISK, device },
+    steps: ['start', UNMOUNT_LAZILY, 'monitor', FAILING_STOP, END_SLEEPERS, 'stop', 'monitor'],
+    exitCodes: [0, 1, 1, 0, 7],
+  }),
+);
+
+const HIDDEN_DISK_ROWS: readonly Behaviour[] = [
+  {
+    // On a busy machine the script may time out before it unmounts, so the mount tables are not compared.
+    title: 'another namespace has a copy of the mount',
+    agent: 'Filesystem',
+    parameters: DISK,
+    steps: ['start', inOtherNamespace('private'), FAILING_STOP, END_SLEEPERS, 'stop'],
+    exitCodes: [0, 1, 0],
+  },
+  mount('only another namespace has the disk mounted, and the resource never ran', {
+    parameters: DISK,
+    steps: [inOtherNamespace('private', 'mount $DISK $BED/source'), FAILING_STOP, END_SLEEPERS, 'stop'],
+    exitCodes: [1, 0],
+  }),
+];
+
+const STALLED_DISK_ROWS: readonly Behaviour[] = [
+  mount('a killed mount waits for a stalled disk and completes later', {
+    parameters: DISK,
+    steps: [
+      sh('fsfreeze --freeze $STORE'),
+      // The kernel lists the journal just before the mount writes the superblock.
+      { action: 'start', cancelIf: 'ls /proc/fs/jbd2 | grep "^$(basename $LOOP)-"' },
+      'monitor',
+      { action: 'stop', timeoutMs: 300 },
+      'restart the manager',
+      'monitor',
+      sh('(sleep 1; fsfreeze --unfreeze $STORE) >/dev/null 2>&1 &'),
+      'stop',
+      sh('! pgrep -x mount && ! grep $DISK /proc/self/mountinfo'),
+    ],
+    exitCodes: [1, 1, 1, 1, 0],
+  }),
+];
+
+/** Mounts a FUSE file system whose server never answers. */
+const hang = (directory: string): Step =>
+  sh(`exec 3<>/dev/fuse; mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hung ${directory}; ${SLEEPER}`);
+/** Long enough for the built-in agent to give up waiting and hand over. */
+const HUNG_MONITOR: Step = { action: 'monitor', timeoutMs: 2500 };
+
+const HUNG_ROWS: readonly Behaviour[] = [
+  mount('the mount hangs', {
+    parameters: BIND,
+    steps: [hang('$BED/target'), HUNG_MONITOR, END_SLEEPERS, 'stop'],
+    exitCodes: [1, 0],
+    handsOver: true,
+  }),
+  {
+    title: 'the configuration is on a hung file system for more operations than libuv has threads',
+    agent: 'nginx',
+    parameters: { configfile: '$BED/target/nginx.conf' },
+    steps: [
+      hang('$BED/target'),
+      HUNG_MONITOR,
+      ...Array.from({ length: 4 }, (): Step => ({ action: 'monitor', timeoutMs: 200 })),
+      { action: 'monitor', otherResource: { configfile: '$BED/nginx.conf' } },
+    ],
+    exitCodes: [1, 1, 1, 1, 1, 7],
+    handsOver: true,
+  },
 ];
 
 const server = (title: string, rest: Omit<Behaviour, 'title' | 'agent'>): Behaviour => ({
@@ -204,6 +446,30 @@ const SERVER_ROWS: readonly Behaviour[] = [
     parameters: { configfile: '$BED/none.conf' },
     steps: NEVER_THERE,
     exitCodes: [6, 7, 0],
+    handsOver: true,
+  }),
+  server('a FIFO as the configuration', {
+    parameters: { configfile: '$BED/fifo' },
+    steps: [sh('mkfifo $BED/fifo'), ...NEVER_THERE, sh('rm $BED/fifo')],
+    exitCodes: [6, 7, 0],
+    handsOver: true,
+  }),
+  ...['mkfifo', 'ln -s /dev/zero'].map((make) =>
+    server(`a pid file made by ${make}`, {
+      parameters: SITE,
+      steps: [sh(`rm -f $BED/nginx.pid; ${make} $BED/nginx.pid`), 'monitor', 'stop', sh('rm $BED/nginx.pid')],
+      exitCodes: [7, 0],
+    }),
+  ),
+  server('a server from before the cluster that is in the middle of a binary upgrade', {
+    parameters: SITE,
+    steps: [
+      sh(`/usr/sbin/nginx -c $BED/nginx.conf; until pgrep -P "$(cat $BED/nginx.pid)"; do sleep 0.02; done
+        kill -USR2 $(cat $BED/nginx.pid); until [ -s $BED/nginx.pid.oldbin -a -s $BED/nginx.pid ]; do sleep 0.02; done`),
+      'stop',
+    ],
+    exitCodes: [0],
+    look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
   }),
   server('a port that is taken', {
     parameters: SITE,
@@ -225,4 +491,14 @@ const SERVER_ROWS: readonly Behaviour[] = [
   }),
 ];
 
-export const BEHAVIOURS: readonly Behaviour[] = [...ADDRESS_ROWS, ...MOUNT_ROWS, ...SERVER_ROWS];
+/** Each group runs in namespaces of its own, beside the others. `needs` is a device that only root on the host can use. */
+export const BEHAVIOURS: Readonly<Record<string, { readonly rows: readonly Behaviour[]; readonly needs?: string }>> = {
+  addresses: { rows: ADDRESS_ROWS },
+  mounts: { rows: MOUNT_ROWS },
+  'web servers': { rows: SERVER_ROWS },
+  disks: { rows: DISK_ROWS, needs: LOOP_CONTROL },
+  'lazily unmounted disks': { rows: LAZY_ROWS, needs: LOOP_CONTROL },
+  'disks in other namespaces': { rows: HIDDEN_DISK_ROWS, needs: LOOP_CONTROL },
+  'stalled disks': { rows: STALLED_DISK_ROWS, needs: LOOP_CONTROL },
+  'hung file systems': { rows: HUNG_ROWS, needs: '/dev/fuse' },
+};

@@ -1,8 +1,10 @@
 /** Namespaces in which the agents of Debian's packages can be tried without a trace on this host. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { makeControlGroupRoot } from '../src/io/control-group-root.ts';
 
 const NEEDED = [
@@ -40,15 +42,24 @@ export interface Session {
 }
 
 /** Runs the program in namespaces of its own, with a directory and the name of a control group, both of which are gone afterwards. */
-export function runSession(namespaces: readonly string[], program: string, timeoutMs: number): Session {
+export async function runSession(
+  namespaces: readonly string[],
+  program: string,
+  timeoutMs: number,
+  ...args: readonly string[]
+): Promise<Session> {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-real-agents-'));
-  const controlGroup = `nyx-test-real-${process.pid}`;
-  const argv = [...namespaces, process.execPath, program, directory, controlGroup];
-  const { stdout, stderr, status } = spawnSync('unshare', argv, {
-    encoding: 'utf8',
+  const controlGroup = `nyx-test-${basename(directory)}`;
+  // The scripts kill processes by name and by file system, so they must not see those of this host. The shell reaps orphans.
+  const init = ['--pid', '--kill-child', '--mount-proc', 'sh', '-c', '"$@"; exit $?', 'init'];
+  const argv = [...namespaces, ...init, process.execPath, program, directory, controlGroup, ...args];
+  const child = spawn('unshare', argv, {
+    stdio: ['ignore', 'pipe', 'pipe'],
     timeout: timeoutMs,
     killSignal: 'SIGKILL',
   });
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+  const status = child.exitCode;
   const groups = makeControlGroupRoot(controlGroup);
   if ('directory' in groups) {
     for (const entry of readdirSync(groups.directory, { withFileTypes: true })) {

@@ -10,8 +10,12 @@ if (typeof namespaces === 'string') console.log(`the agents of Debian are not tr
 test.skipIf(typeof namespaces === 'string')(
   'address, mount and web server live as the contract says, and the kernel tells of their deaths',
   { timeout: DEADLINE_MS },
-  () => {
-    const { lines, stderr, status, hasGroups } = runSession(namespaces as readonly string[], SESSION, DEADLINE_MS);
+  async () => {
+    const { lines, stderr, status, hasGroups } = await runSession(
+      namespaces as readonly string[],
+      SESSION,
+      DEADLINE_MS,
+    );
     const life = (type: string, whileStarted: [string, unknown][]): [string, unknown][] => [
       [`${type} problems`, []],
       [`${type} monitor`, 7],

@@ -6,19 +6,31 @@ import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
-import { createAgents } from '../src/index.ts';
+import { type Agents, createAgents, type OperationResult } from '../src/index.ts';
 import { clocks, until } from './agent-bed.ts';
-import { BEHAVIOURS, type Behaviour } from './behaviours.ts';
+import { BEHAVIOURS, type Behaviour, LOOP_CONTROL, type Step } from './behaviours.ts';
 import { showOwnInterfaces } from './own-namespaces.ts';
 
-const [directory = '', controlGroup = '', only = ''] = process.argv.slice(2);
+const [directory = '', controlGroup = '', group = '', only = ''] = process.argv.slice(2);
 const TIMEOUT_MS = 120_000;
 
 const neighbour = spawn('unshare', ['--net', 'sleep', 'infinity'], { stdio: 'ignore' });
-const variables = { BED: directory, PEER: `/proc/${neighbour.pid}/ns/net` };
-const environment = { ...process.env, ...variables };
+const variables = {
+  BED: directory,
+  PEER: `/proc/${neighbour.pid}/ns/net`,
+  NODE: process.execPath,
+  DISK: '/run/disk',
+  STORE: '/run/store',
+  LABEL: directory.slice(-12),
+  LOOP: '',
+};
 const shell = (script: string): string =>
-  execFileSync('sh', ['-c', script], { encoding: 'utf8', env: environment, stdio: ['ignore', 'pipe', 'ignore'] });
+  execFileSync('sh', ['-c', script], {
+    encoding: 'utf8',
+    env: { ...process.env, ...variables },
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+const succeeds = (script: string): boolean => shell(`if (${script}) >/dev/null; then echo yes; fi`) !== '';
 
 // Filesystem looks for modprobe even where it needs no module, and not every host has it.
 mkdirSync(join(directory, 'programs'));
@@ -44,70 +56,97 @@ symlinkSync(join(directory, 'target'), join(directory, 'link'));
 shell('mount -t tmpfs tmpfs /run; ip link set lo up');
 showOwnInterfaces();
 
+if (BEHAVIOURS[group]?.needs === LOOP_CONTROL) {
+  variables.LOOP =
+    shell(`set -e; mkdir $STORE; mkfs.ext4 -q /run/store.image 32M >&2; mount -o loop /run/store.image $STORE
+    mkfs.ext4 -q -L $LABEL $STORE/image 8M >&2; losetup --find --show $STORE/image`).trim();
+  process.on('exit', () => shell('fsfreeze --unfreeze $STORE; losetup --detach $LOOP'));
+  // Under a name of its own: the script takes mounts of /dev/loop10 for mounts of /dev/loop1.
+  shell('cp -a $LOOP $DISK; ln -s $DISK $DISK.link');
+}
+
 /** A network with two interfaces of this host, and another host on the first. */
 async function connect(): Promise<void> {
   shell(`ip link add service0 type veth peer name peer0; ip link add other0 type veth peer name other1`);
-  await until('the other host is there', () => {
-    try {
-      shell('ip link set peer0 netns $PEER');
-      return true;
-    } catch {
-      return false;
-    }
-  });
+  await until('the other host is there', () => succeeds('ip link set peer0 netns $PEER'));
   shell(`for each in service0 other0 other1; do ip link set $each up; done
     ip address add 192.0.2.1/24 dev service0; ip address add 2001:db8::1/64 dev service0 nodad
     nsenter --net=$PEER sh -c 'ip link set peer0 up
       ip address add 192.0.2.77/24 dev peer0; ip address add 2001:db8::77/64 dev peer0 nodad'`);
 }
 
-const { executor, close } = createAgents({
-  runDirectory: join(directory, 'run'),
-  controlGroup,
-  log: silentLog,
-  ...clocks,
-});
+const newManager = (): Agents =>
+  createAgents({ runDirectory: join(directory, 'run'), controlGroup, log: silentLog, ...clocks });
+let agents = newManager();
 let serial = 0;
 
 const filledIn = (parameters: Behaviour['parameters']): Record<string, string> =>
-  Object.fromEntries(Object.entries(parameters).map(([name, value]) => [name, value.replace('$BED', directory)]));
+  Object.fromEntries(
+    Object.entries(parameters).map(([name, value]) => [
+      name,
+      value.replace(/\$(BED|DISK|LABEL)/, (_, variable: keyof typeof variables) => variables[variable]),
+    ]),
+  );
 
-/** Runs a row; `isBuiltIn` says who does the next action. */
-async function run(
-  { agent, parameters, steps, look }: Behaviour,
-  isBuiltIn: (index: number) => boolean,
-): Promise<object> {
-  await connect();
-  const [exitCodes, seen, reasons]: [number[], string[], string[]] = [[], [], []];
-  let durationMs = 0;
-  for (const step of steps) {
-    if (typeof step === 'object') {
-      shell(step.shell);
-      continue;
-    }
-    const result = await executor.execute({
-      operationId: `operation-${serial++}`,
-      resource: `res_${agent}`,
-      agent: `ocf:heartbeat:${agent}`,
-      action: step,
-      intervalMs: 0,
-      timeoutMs: TIMEOUT_MS,
-      parameters: filledIn(parameters),
-      meta: { 'built-in': String(isBuiltIn(exitCodes.length)) },
-      node: { name: 'alpha', id: 1 },
-    });
-    exitCodes.push(result.exitCode);
-    reasons.push(`${result.implementation}: ${result.status} ${result.exitReason}`);
-    durationMs += result.durationMs;
-    if (look !== undefined) seen.push(shell(look));
+async function execute(
+  { agent, parameters }: Behaviour,
+  { action, timeoutMs = TIMEOUT_MS, cancelIf, otherResource }: Extract<Step, { action: string }>,
+  isBuiltIn: boolean,
+): Promise<OperationResult> {
+  const operationId = `operation-${serial++}`;
+  const result = agents.executor.execute({
+    operationId,
+    resource: otherResource ? 'other' : `res_${agent}`,
+    agent: `ocf:heartbeat:${agent}`,
+    action,
+    intervalMs: 0,
+    timeoutMs,
+    parameters: filledIn(otherResource ?? parameters),
+    meta: { 'built-in': String(isBuiltIn) },
+    node: { name: 'alpha', id: 1 },
+  });
+  if (cancelIf !== undefined) {
+    await until(cancelIf, () => succeeds(cancelIf));
+    agents.executor.cancel(operationId);
   }
-  shell('for each in service0 other0; do ip link delete $each; done; umount $BED/target $BED/target || true');
-  return { exitCodes, seen, reasons, durationMs };
+  return result;
 }
 
-for (const behaviour of BEHAVIOURS.filter(({ title }) => title.includes(only))) {
+/** Removes the processes, interfaces and mounts of a row. */
+const CLEAN_UP = `while pkill -f "^(sleep 60|$NODE -e)"; do sleep 0.02; done
+  for each in service0 other0; do ip link delete $each; done
+  for each in $(cut -d' ' -f5 /proc/self/mountinfo | grep "^$BED/" | tac); do umount --lazy --no-canonicalize $each; done; true`;
+
+/** Runs a row; `isBuiltIn` says who does the next action. */
+async function run(behaviour: Behaviour, isBuiltIn: (index: number) => boolean): Promise<object> {
+  if (behaviour.agent === 'IPaddr2') await connect();
+  const [exitCodes, seen, reasons]: [number[], string[], string[]] = [[], [], []];
+  let handsOver = false;
+  for (const step of behaviour.steps) {
+    if (step === 'restart the manager') {
+      await agents.close();
+      agents = newManager();
+      await agents.executor.sweepLeftovers(0);
+    } else if (typeof step === 'object' && 'shell' in step) shell(step.shell);
+    else {
+      const result = await execute(
+        behaviour,
+        typeof step === 'string' ? { action: step } : step,
+        isBuiltIn(exitCodes.length),
+      );
+      exitCodes.push(result.exitCode);
+      reasons.push(`${result.handedOver ?? result.implementation}: ${result.status} ${result.exitReason}`);
+      handsOver ||= result.handedOver !== undefined;
+      if (behaviour.look !== undefined) seen.push(shell(behaviour.look));
+    }
+  }
+  shell(CLEAN_UP);
+  return { exitCodes, seen, reasons, handsOver };
+}
+
+for (const behaviour of BEHAVIOURS[group]?.rows.filter(({ title }) => title.includes(only)) ?? []) {
   const runs = {
-    script: await run(behaviour, () => false),
+    ...(behaviour.isBuiltInOnly ? {} : { script: await run(behaviour, () => false) }),
     builtIn: await run(behaviour, () => true),
     ...(behaviour.isShared
       ? {
@@ -118,5 +157,5 @@ for (const behaviour of BEHAVIOURS.filter(({ title }) => title.includes(only))) 
   };
   process.stdout.write(`${JSON.stringify({ title: behaviour.title, runs })}\n`);
 }
-await close();
+await agents.close();
 neighbour.kill('SIGKILL');

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { existsSync } from 'node:fs';
+import { test } from 'vitest';
 import { BEHAVIOURS } from './behaviours.ts';
 import { ownNamespaces, runSession } from './own-namespaces.ts';
 
@@ -7,7 +8,7 @@ interface Run {
   readonly exitCodes: readonly number[];
   readonly seen: readonly string[];
   readonly reasons: readonly string[];
-  readonly durationMs: number;
+  readonly handsOver: boolean;
 }
 
 const SESSION = new URL('./twins-session.ts', import.meta.url).pathname;
@@ -20,26 +21,27 @@ if (typeof namespaces === 'string') console.log(`built-in agents are not compare
 const withoutNumbers = (seen: readonly string[]): readonly string[] =>
   seen.map((text) => text.replaceAll(/^\d+: /gm, ''));
 
-test.skipIf(typeof namespaces === 'string')(
-  'what is built in judges as the script does, leaves the same behind, and each goes on with what the other has begun',
+test.concurrent.for(Object.entries(BEHAVIOURS))(
+  '%s: the built-in agent and the script give the same results, and each continues what the other has begun',
   { timeout: DEADLINE_MS },
-  () => {
-    const { lines, stderr, status } = runSession(namespaces as readonly string[], SESSION, DEADLINE_MS);
+  async ([group, { rows: expected, needs }], { expect, skip }) => {
+    if (typeof namespaces === 'string') return skip(namespaces);
+    if (needs !== undefined && (namespaces.includes('-U') || !existsSync(needs)))
+      return skip(`needs root and ${needs}`);
+    const { lines, stderr, status } = await runSession(namespaces, SESSION, DEADLINE_MS, group);
     const rows = lines as readonly { readonly title: string; readonly runs: Readonly<Record<string, Run>> }[];
-    expect({ stderr, status, titles: rows.map(({ title }) => title) }).toEqual({
+    expect.soft({ stderr, status, titles: rows.map(({ title }) => title) }).toEqual({
       stderr: '',
       status: 0,
-      titles: BEHAVIOURS.map(({ title }) => title),
+      titles: expected.map(({ title }) => title),
     });
     for (const [index, { title, runs }] of rows.entries()) {
-      for (const [by, { exitCodes, seen, reasons }] of Object.entries(runs)) {
+      for (const [by, { exitCodes, seen, reasons, handsOver }] of Object.entries(runs)) {
         const told = `${title}, ${by}: ${reasons.join('; ')}`;
-        expect(exitCodes, told).toEqual(BEHAVIOURS[index]?.exitCodes);
-        expect(withoutNumbers(seen), told).toEqual(withoutNumbers(runs.script?.seen ?? []));
+        expect.soft(exitCodes, told).toEqual(expected[index]?.exitCodes);
+        expect.soft(withoutNumbers(seen), told).toEqual(withoutNumbers(runs.script?.seen ?? seen));
+        if (by === 'builtIn') expect.soft(handsOver, told).toBe(expected[index]?.handsOver ?? false);
       }
     }
-    const total = (by: string): number => rows.reduce((sum, { runs }) => sum + (runs[by]?.durationMs ?? 0), 0);
-    const ratio = (total('script') / total('builtIn')).toFixed(1);
-    console.log(`The scripts took ${ratio} times as long as what is built in for them.`);
   },
 );

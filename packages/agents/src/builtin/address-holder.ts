@@ -3,8 +3,8 @@
  * the address, and its table of neighbours tells who has answered. Kernels answer within a millisecond, also on busy hosts.
  */
 import { createSocket } from 'node:dgram';
-import { readFileSync } from 'node:fs';
 import { gatewayOn } from '../core/route-tables.ts';
+import { readKernelFile } from '../io/kernel-files.ts';
 import { type BuiltinCall, becomes } from './builtin-agent.ts';
 import { type AddressPlace, routes } from './network-place.ts';
 
@@ -30,7 +30,7 @@ function lookFor(address: string): Promise<void> {
 
 /** The hardware address that the kernel has of a neighbour of IPv4, or `null`. */
 function neighbour(address: string, interfaceName: string): string | null {
-  const entry = readFileSync('/proc/net/arp', 'latin1')
+  const entry = readKernelFile('/proc/net/arp')
     .split('\n')
     .map((line) => line.trim().split(/\s+/))
     .find(([own, , , , , on]) => own === address && on === interfaceName);

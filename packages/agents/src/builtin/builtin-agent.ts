@@ -3,6 +3,7 @@
  * provider `nyx` (`ocf:nyx:Mattermost`) exist nowhere else; others do what an agent of the field does, with fewer processes.
  */
 import type { AgentMetadata } from '../core/agent-metadata.ts';
+import type { MountedDevices } from '../io/mounted-devices.ts';
 
 /** How a program of the host ended by itself. */
 export interface ProgramEnd {
@@ -20,6 +21,8 @@ export interface HostPrograms {
   runAsResource(file: string, ...args: readonly string[]): Promise<ProgramEnd>;
   /** Starts a program that nobody waits for, and that is over by itself soon. */
   leave(file: string, ...args: readonly string[]): void;
+  /** Kills the programs that earlier actions started with `leave`, and waits until they have exited. */
+  endLeft(): Promise<void>;
   /** The processes in the control group of the resource; none where the host has no groups. */
   left(): readonly { readonly pid: number }[];
 }
@@ -38,6 +41,7 @@ export interface BuiltinCall {
   /** Aborted when the time is up or the action is cancelled. */
   readonly signal: AbortSignal;
   readonly programs: HostPrograms;
+  readonly devices: Pick<MountedDevices, 'mountsOf'>;
 }
 
 export interface BuiltinAnswer {
@@ -45,6 +49,14 @@ export interface BuiltinAnswer {
   readonly exitCode: number;
   /** One sentence for people, of a failure or of a success that is not whole; empty where there is nothing to say. */
   readonly exitReason: string;
+}
+
+/**
+ * Thrown by a built-in agent when the host is not in the plain state that the agent handles. The OCF script then runs the operation
+ * (`io/hand-over.ts`). The message says what is unusual. An `Unresponsive` error from `io/host-files.ts` has the same effect.
+ */
+export class NotPlain extends Error {
+  override readonly name = 'NotPlain';
 }
 
 export interface BuiltinAgent {
@@ -63,9 +75,13 @@ export const BUILTIN_PROVIDER = 'nyx';
 export const ocfAnswer = (exitCode: number, exitReason = ''): BuiltinAnswer => ({ exitCode, exitReason });
 
 /** Looks every few milliseconds until `isSo`, for `limitMs` at most; says whether it became so. Rejects once `signal` is aborted. */
-export async function becomes(isSo: () => boolean, limitMs: number, signal: AbortSignal): Promise<boolean> {
+export async function becomes(
+  isSo: () => boolean | Promise<boolean>,
+  limitMs: number,
+  signal: AbortSignal,
+): Promise<boolean> {
   for (let [waitedMs, pauseMs] = [0, 1]; ; pauseMs = Math.min(2 * pauseMs, 20)) {
-    if (isSo()) return true;
+    if (await isSo()) return true;
     if (waitedMs >= limitMs) return false;
     signal.throwIfAborted();
     const next = Math.min(pauseMs, limitMs - waitedMs);

@@ -1,96 +1,69 @@
 /**
  * Does what `ocf:heartbeat:Filesystem` does for file systems that need nothing but `mount`, by that agent's parameters and exit codes. Like the
  * script it goes by whether something is mounted at the directory, whoever has mounted it.
+ *
+ * The plain state is a single mount that nothing uses, with no mount below it and no other mount of its device. `io/mount-verdict.ts` confirms
+ * the stop.
  */
-import { readFileSync, type Stats } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
+import { directoryOf, exclusiveDeviceOf } from '../core/filesystem-parameters.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { mountPointOf, mountPoints } from '../io/mount-table.ts';
-import { type BuiltinAgent, type BuiltinAnswer, type BuiltinCall, becomes, ocfAnswer } from './builtin-agent.ts';
-import { usersOf } from './mount-users.ts';
+import { ensureDirectory, fileStatus } from '../io/host-files.ts';
+import { readKernelFile } from '../io/kernel-files.ts';
+import { isMounted, mountPointOf, mounts } from '../io/mount-table.ts';
+import { type BuiltinAgent, type BuiltinAnswer, type BuiltinCall, NotPlain, ocfAnswer } from './builtin-agent.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
-/** With `fast_stop`, how long users of the file system may take to end before they are killed. */
-const FAST_STOP_MS = 6000;
-const RETRY_MS = 200;
-
-const isOff = (value: string | undefined): boolean => /^(?:false|no|0|off)$/i.test(value ?? '');
-const isOn = (value: string | undefined): boolean => /^(?:true|yes|1|on)$/i.test(value ?? '');
-
-const kindOf = (path: string): Promise<Stats | null> => stat(path).catch(() => null);
 
 const isKnownToKernel = (fileSystem: string): boolean =>
-  readFileSync('/proc/filesystems', 'latin1').split(/\s+/).includes(fileSystem);
+  readKernelFile('/proc/filesystems').split(/\s+/).includes(fileSystem);
 
-const withoutSlash = ({ parameters: { directory = '' } }: BuiltinCall): string => directory.replace(/(?<=.)\/+$/, '');
-
-/** Where something is mounted at the directory and below it, the last first; nothing where there is none at the directory itself. */
-async function mountedAt(directory: string): Promise<readonly string[]> {
-  const place = await mountPointOf(directory);
-  const all = mountPoints();
-  return all.includes(place) ? all.filter((each) => `${each}/`.startsWith(`${place}/`)).toReversed() : [];
+function requireNothingBelow(mountPoint: string): void {
+  const nested = mounts().find((each) => each.mountPoint.startsWith(`${mountPoint}/`));
+  if (nested) throw new NotPlain(`${nested.mountPoint} is mounted below ${mountPoint}`);
 }
 
-async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
-  const { parameters, programs } = call;
+async function start(mountPoint: string, { parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
   const { device = '', fstype = '', options = '' } = parameters;
-  const directory = withoutSlash(call);
-  if ((await mountedAt(directory)).length > 0) return SUCCESS;
-  const isOnDevice = fstype !== 'none' && fstype !== 'tmpfs';
-  if (isOnDevice && !(await kindOf(device))?.isBlockDevice()) {
-    return ocfAnswer(OCF_EXIT.notInstalled, `there is no block device ${device}`);
-  }
-  await mkdir(directory, { recursive: true }).catch(() => {});
-  if (!(await kindOf(directory))?.isDirectory()) {
-    return ocfAnswer(OCF_EXIT.notInstalled, `${directory} is no directory and cannot be made`);
-  }
+  requireNothingBelow(mountPoint);
+  if (isMounted(mountPoint)) return SUCCESS;
+  const isOnDevice = exclusiveDeviceOf(parameters) !== null;
+  // The script waits for udev to create the device.
+  if (isOnDevice && !(await fileStatus(device))?.isBlockDevice())
+    throw new NotPlain(`there is no block device ${device}`);
+  if (!(await ensureDirectory(mountPoint))) throw new NotPlain(`the directory ${mountPoint} cannot be created`);
   // On a shared disk another host may have written since this one has last read.
   if (isOnDevice) await programs.run('blockdev', '--flushbufs', device);
   const type = fstype === 'none' ? [] : ['-t', fstype];
   const { exitCode, complaint } = await programs.run(
-    ...(['mount', ...type, ...(options === '' ? [] : ['-o', options]), device, directory] as const),
+    ...(['mount', ...type, ...(options === '' ? [] : ['-o', options]), device, mountPoint] as const),
   );
   if (exitCode === 0) return SUCCESS;
-  const isUnknown = fstype !== 'none' && !isKnownToKernel(fstype);
-  return ocfAnswer(isUnknown ? OCF_EXIT.notInstalled : OCF_EXIT.genericError, complaint);
+  if (fstype !== 'none' && !isKnownToKernel(fstype)) throw new NotPlain(`the kernel has not loaded ${fstype}`);
+  return ocfAnswer(OCF_EXIT.genericError, complaint);
 }
 
-/** Signals those who use the file system, and says how many there are. */
-async function endUsers(mountPoint: string, signal: 'SIGTERM' | 'SIGKILL'): Promise<number> {
-  const users = await usersOf(mountPoint);
-  for (const pid of users) {
-    try {
-      process.kill(pid, signal);
-    } catch {
-      // It has just ended.
-    }
-  }
-  return users.length;
+async function stop(mountPoint: string, { parameters, programs, devices }: BuiltinCall): Promise<BuiltinAnswer> {
+  if (!isMounted(mountPoint)) return SUCCESS;
+  requireNothingBelow(mountPoint);
+  const other = devices.mountsOf(directoryOf(parameters), mounts()).find((each) => each.mountPoint !== mountPoint);
+  if (other) throw new NotPlain(`${other.source} is also mounted at ${other.mountPoint}`);
+  const { exitCode, complaint } = await programs.run('umount', mountPoint);
+  if (exitCode !== 0) throw new NotPlain(complaint);
+  if (isMounted(mountPoint)) throw new NotPlain(`several file systems are mounted at ${mountPoint}`);
+  return SUCCESS;
 }
 
-async function stop(call: BuiltinCall): Promise<BuiltinAnswer> {
-  const { parameters, programs, signal, timeoutMs } = call;
-  const directory = withoutSlash(call);
-  const isUserSpared = isOff(parameters.force_unmount);
-  const politeMs = isOn(parameters.fast_stop) ? Math.min(FAST_STOP_MS, timeoutMs / 2) : timeoutMs / 2;
-  const startedMs = performance.now();
-  for (let ended = 0; ; ) {
-    const [last] = await mountedAt(directory);
-    if (last === undefined)
-      return ocfAnswer(OCF_EXIT.success, ended === 0 ? '' : `${ended} processes that used it were ended`);
-    const { exitCode, complaint } = await programs.run('umount', last);
-    if (exitCode === 0) continue;
-    const elapsedMs = performance.now() - startedMs;
-    if (elapsedMs > 0.8 * timeoutMs) return ocfAnswer(OCF_EXIT.genericError, complaint);
-    if (!isUserSpared) ended = Math.max(ended, await endUsers(last, elapsedMs < politeMs ? 'SIGTERM' : 'SIGKILL'));
-    await becomes(() => false, RETRY_MS, signal);
-  }
+async function monitor(mountPoint: string): Promise<BuiltinAnswer> {
+  if (!isMounted(mountPoint)) return ocfAnswer(OCF_EXIT.notRunning);
+  // The script touches the mount point too, so its monitor times out on a bind mount of a hung network file system.
+  await fileStatus(mountPoint);
+  return SUCCESS;
 }
 
 export const filesystemAgent: BuiltinAgent = {
   async run(call) {
-    if (call.action === 'start') return start(call);
-    if (call.action === 'stop') return stop(call);
-    return (await mountedAt(withoutSlash(call))).length > 0 ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    const mountPoint = await mountPointOf(directoryOf(call.parameters));
+    if (call.action === 'start') return start(mountPoint, call);
+    return call.action === 'stop' ? stop(mountPoint, call) : monitor(mountPoint);
   },
 };

@@ -5,18 +5,22 @@
  * What there is to see of it is the kernel's own list of addresses, so it goes on with what the script has started, and the script with this. It
  * looks for a host that has the address before it takes it, and says so if there is one. Like the script it leaves an address of IPv4 to that host only
  * where `run_arping` is on: a node that was cut off from its disk, and runs on, still answers for what another has taken over.
+ *
+ * The plain state for a start is an interface that exists, is up and is not InfiniBand. A stop stays built in when the interface is down, because
+ * the script then cannot find the address and leaves it.
  */
-import { existsSync, mkdirSync } from 'node:fs';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { ensureDirectory, fileStatus } from '../io/host-files.ts';
 import { holderOf } from './address-holder.ts';
 import {
   type BuiltinAgent,
   type BuiltinAnswer,
   type BuiltinCall,
   type HostPrograms,
+  NotPlain,
   ocfAnswer,
 } from './builtin-agent.ts';
-import { type AddressPlace, addressPlace, isInterface, isThere, isUp } from './network-place.ts';
+import { type AddressPlace, addressPlace, isInfiniband, isInterface, isThere, isUp } from './network-place.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 const ANNOUNCEMENTS = { count: '5', intervalMs: '200' };
@@ -27,24 +31,28 @@ const SCRIPT_STATE = '/run/resource-agents';
 
 const isOn = (value: string | undefined): boolean => /^(?:true|yes|1|on)$/i.test(value ?? '');
 
-/** Starts to tell the neighbours who has the address now, again and again for a second. Says what is missing for that. */
+/** The program that announces the address, or `null` if this host has none. */
+async function announcerOf(address: string): Promise<string | null> {
+  for (const directory of ANNOUNCER_DIRECTORIES) {
+    const program = `${directory}/${address.includes(':') ? 'send_ua' : 'send_arp'}`;
+    if (await fileStatus(program)) return program;
+  }
+  return null;
+}
+
+/** Starts to tell the neighbours who has the address now, again and again for a second. */
 function announce(
+  program: string,
   { address, interfaceName, prefixLength }: AddressPlace,
   { parameters, programs }: BuiltinCall,
-): string {
-  const isIpv6 = address.includes(':');
-  const name = isIpv6 ? 'send_ua' : 'send_arp';
-  const program = ANNOUNCER_DIRECTORIES.map((directory) => `${directory}/${name}`).find(existsSync);
-  if (program === undefined) return `the network was not told of it: this host has no ${name}`;
+): void {
   const { arp_interval: interval = ANNOUNCEMENTS.intervalMs, arp_count: count = ANNOUNCEMENTS.count } = parameters;
-  if (isIpv6) {
+  if (address.includes(':')) {
     programs.leave(program, '-i', interval, '-c', count, address, String(prefixLength), interfaceName);
-    return '';
+    return;
   }
-  mkdirSync(SCRIPT_STATE, { recursive: true });
   const times = ['-i', interval, '-r', count, '-p', `${SCRIPT_STATE}/send_arp-${address}`];
   programs.leave(program, ...times, interfaceName, address, 'auto', 'not_used', 'not_used');
-  return '';
 }
 
 /** The words of `ip address add` behind its name. */
@@ -73,23 +81,25 @@ const looksForHolder = ({ ip = '', nodad, run_arping: arping = '' }: Readonly<Re
 async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const { parameters, programs } = call;
   const { nic = '', ip = '' } = parameters;
-  if (nic !== '' && !isInterface(nic)) return ocfAnswer(OCF_EXIT.notConfigured, `this host has no interface ${nic}`);
+  if (nic !== '' && !isInterface(nic)) throw new NotPlain(`this host has no interface ${nic}`);
   const place = addressPlace(parameters);
-  if (place === null) return ocfAnswer(OCF_EXIT.genericError, `no network of this host has ${ip} in it`);
+  if (place === null) throw new NotPlain(`no network of this host has ${ip} in it`);
   if (await isThere(place, programs)) return SUCCESS;
   const { address, interfaceName } = place;
-  const wasUp = isUp(interfaceName);
+  if (!isUp(interfaceName)) throw new NotPlain(`the interface ${interfaceName} is down`);
+  if (isInfiniband(interfaceName)) throw new NotPlain(`${interfaceName} is an InfiniBand interface`);
   const yields = address.includes(':') || isOn(parameters.run_arping);
-  const holder = wasUp && looksForHolder(parameters) ? await holderOf(place, call, yields) : null;
+  // These calls can hand over, so they come first: the script does not announce an address that exists already.
+  await ensureDirectory(SCRIPT_STATE);
+  const announcer = await announcerOf(address);
+  const holder = looksForHolder(parameters) ? await holderOf(place, call, yields) : null;
   const conflict = holder === null ? '' : `another host has ${address}: ${holder} on ${interfaceName}`;
   if (conflict !== '' && yields) return ocfAnswer(OCF_EXIT.genericError, conflict);
   const added = await programs.run('ip', 'address', 'add', ...addition(place, call));
-  if (added.exitCode !== 0) return ocfAnswer(OCF_EXIT.genericError, added.complaint);
-  if (!wasUp) {
-    const raised = await programs.run('ip', 'link', 'set', 'dev', interfaceName, 'up');
-    if (raised.exitCode !== 0) return ocfAnswer(OCF_EXIT.genericError, raised.complaint);
-  }
-  return ocfAnswer(OCF_EXIT.success, [conflict, announce(place, call)].filter((each) => each !== '').join('; '));
+  if (added.exitCode !== 0) throw new NotPlain(added.complaint);
+  if (announcer !== null) announce(announcer, place, call);
+  const silence = announcer === null ? 'the network was not told of it: this host has no send_arp or send_ua' : '';
+  return ocfAnswer(OCF_EXIT.success, [conflict, silence].filter((each) => each !== '').join('; '));
 }
 
 async function stop({ parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
@@ -101,6 +111,7 @@ async function stop({ parameters, programs }: BuiltinCall): Promise<BuiltinAnswe
       // It has just ended.
     }
   }
+  await programs.endLeft();
   const { ip = '' } = parameters;
   const place = addressPlace(parameters);
   if (place !== null) return (await isThere(place, programs)) ? remove(place, programs) : SUCCESS;

@@ -1,8 +1,8 @@
 /** Where an address belongs on this host, and whether it is there now. */
-import { existsSync, readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { addressDigits, networkWith } from '../core/route-tables.ts';
-import type { HostPrograms } from './builtin-agent.ts';
+import { readKernelFile } from '../io/kernel-files.ts';
+import { type HostPrograms, NotPlain } from './builtin-agent.ts';
 
 export interface AddressPlace {
   readonly address: string;
@@ -11,19 +11,14 @@ export interface AddressPlace {
 }
 
 const IFF_UP = 1;
+/** `ARPHRD_INFINIBAND` of if_arp.h. */
+const INFINIBAND = '32';
 
-const contents = (path: string): string => {
-  try {
-    return readFileSync(path, 'latin1');
-  } catch {
-    return '';
-  }
-};
+export const routes = (isIpv6: boolean): string => readKernelFile(isIpv6 ? '/proc/net/ipv6_route' : '/proc/net/route');
 
-export const routes = (isIpv6: boolean): string => contents(isIpv6 ? '/proc/net/ipv6_route' : '/proc/net/route');
-
-const device = (name: string, file: string): string => contents(`/sys/class/net/${name}/${file}`).trim();
-export const isInterface = (name: string): boolean => existsSync(`/sys/class/net/${name}`);
+const device = (name: string, file: string): string => readKernelFile(`/sys/class/net/${name}/${file}`).trim();
+export const isInterface = (name: string): boolean => device(name, 'type') !== '';
+export const isInfiniband = (name: string): boolean => device(name, 'type') === INFINIBAND;
 export const isUp = (name: string): boolean => (Number(device(name, 'flags')) & IFF_UP) !== 0;
 
 /** As the parameters say; what they leave out, the kernel's routes tell. `null` where these do not either. */
@@ -38,7 +33,7 @@ export function addressPlace(parameters: Readonly<Record<string, string>>): Addr
 
 function hasIpv6({ address, interfaceName, prefixLength }: AddressPlace): boolean {
   const digits = addressDigits(address);
-  return contents('/proc/net/if_inet6')
+  return readKernelFile('/proc/net/if_inet6')
     .split('\n')
     .some((line) => {
       const [own, , length = '', , , name] = line.trim().split(/\s+/);
@@ -51,10 +46,12 @@ export async function isThere(place: AddressPlace, programs: HostPrograms): Prom
   const { address, interfaceName, prefixLength } = place;
   if (address.includes(':')) return hasIpv6(place);
   const cidr = `${address}/${prefixLength}`;
-  // An address with a label stands there under the label.
-  const isListed = Object.entries(networkInterfaces()).some(
-    ([name, entries]) => name.split(':', 1)[0] === interfaceName && entries?.some((entry) => entry.cidr === cidr),
+  // An address with a label is listed under the label, which need not begin with the name of its interface.
+  const names = Object.entries(networkInterfaces()).flatMap(([name, entries]) =>
+    entries?.some((entry) => entry.cidr === cidr) ? name.split(':', 1) : [],
   );
+  const isListed = names.includes(interfaceName);
+  if (!isListed && names.length > 0) throw new NotPlain(`${cidr} is listed under ${names.join(', ')}`);
   // Addresses of interfaces that are down or have no carrier are left out of that list.
   if (isListed || !isInterface(interfaceName)) return isListed;
   if (isUp(interfaceName) && ['up', 'unknown'].includes(device(interfaceName, 'operstate'))) return false;

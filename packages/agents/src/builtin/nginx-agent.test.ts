@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { pidFileOf } from './nginx-agent.ts';
+import { pidFileIn } from './nginx-agent.ts';
 
 test.each([
   ['user www;\npid /run/site.pid;\n', '/run/site.pid'],
   ['user www; pid "/run/site.pid";', '/run/site.pid'],
-  ['# pid /run/old.pid;\nevents {}\n', '/run/nginx.pid'],
+  ['# pid /run/old.pid;\nevents {}\n', null],
   ['pid logs/nginx.pid;', '/usr/share/nginx/logs/nginx.pid'],
-  ['http { server { set $pid 1; } }', '/run/nginx.pid'],
+  ['http { server { set $pid 1; } }', null],
 ])('the file with the process id of %o', (configuration, file) => {
-  expect(pidFileOf(configuration)).toBe(file);
+  expect(pidFileIn(configuration)).toBe(file);
 });

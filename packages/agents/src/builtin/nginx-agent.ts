@@ -1,11 +1,22 @@
 /**
  * Does what `ocf:heartbeat:nginx` does to start nginx, to end it and to see whether it runs, by that agent's parameters and exit codes. Like the
  * script it goes by nginx's own file with its process id. What a file names that is no nginx any more does not count.
+ *
+ * The plain state is a configuration of small regular files on a file system that responds.
  */
-import { globSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { type BuiltinAgent, type BuiltinAnswer, type BuiltinCall, becomes, ocfAnswer } from './builtin-agent.ts';
+import { listDirectory, readProcessStrings, readSmallFile } from '../io/host-files.ts';
+import { readKernelFile, readKernelLink } from '../io/kernel-files.ts';
+import { processIds } from '../io/process-identity.ts';
+import {
+  type BuiltinAgent,
+  type BuiltinAnswer,
+  type BuiltinCall,
+  becomes,
+  NotPlain,
+  ocfAnswer,
+} from './builtin-agent.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 const PROGRAM = '/usr/sbin/nginx';
@@ -15,82 +26,88 @@ const PID_FILE = '/run/nginx.pid';
 const PREFIX = '/usr/share/nginx';
 /** With its parent gone nginx writes the file in its next moment. */
 const PID_FILE_MS = 5000;
-/** Files that include each other are followed no further. */
-const INCLUDES_DEPTH_MAX = 4;
+/** How many files are searched for the `pid` directive. */
+const FILES_MAX = 200;
 
-const PID = /^(?:[^#\n]*;)?\s*pid\s+["']?([^\s"';]+)["']?\s*;/m;
-const INCLUDE = /^\s*include\s+["']?([^\s"';]+)["']?\s*;/gm;
+const WILDCARD = /[*?[]/;
 
-const contents = (path: string): string | null => {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return null;
-  }
-};
+/** The single argument of each use of `directive`. Takes time linear in the size of the text, whatever it holds. */
+const argumentsOf = (directive: string, configuration: string): readonly string[] =>
+  configuration
+    .replaceAll(/#.*/g, '')
+    .split(/[;{}]/)
+    .map((statement) => statement.trim().split(/\s+/, 3))
+    .flatMap(([name, value, more]) => (name === directive && value && !more ? value.replaceAll(/["']/g, '') : []));
 
-/** The text of a configuration; with what it includes where it does not name the file of the process id itself. */
-function configurationIn(file: string, directory = dirname(file), depth = 0): string | null {
-  const text = contents(file);
-  if (text === null || PID.test(text) || depth === INCLUDES_DEPTH_MAX) return text;
-  const included = [...text.matchAll(INCLUDE)].flatMap(([, pattern = '']) => globSync(resolve(directory, pattern)));
-  return [text, ...included.map((each) => configurationIn(each, directory, depth + 1) ?? '')].join('\n');
-}
-
-/** The file in which nginx keeps its process id, by the text of its configuration. */
-export function pidFileOf(configuration: string): string {
-  const [, written] = PID.exec(configuration) ?? [];
-  if (written === undefined) return PID_FILE;
+/** The pid file that the text of one configuration file names, or `null`. */
+export function pidFileIn(configuration: string): string | null {
+  const [written] = argumentsOf('pid', configuration);
+  if (written === undefined) return null;
   return isAbsolute(written) ? written : join(PREFIX, written);
 }
 
+async function filesMatching(pattern: string): Promise<readonly string[]> {
+  if (!WILDCARD.test(pattern)) return [pattern];
+  const directory = dirname(pattern);
+  const names = (await listDirectory(directory)) ?? [];
+  if (WILDCARD.test(directory) || names.length > FILES_MAX) throw new NotPlain(`${pattern} may include many files`);
+  return names.filter((name) => matchesGlob(name, basename(pattern))).map((name) => join(directory, name));
+}
+
+/** The pid file of the configuration `file` and of the files that it includes; `null` if `file` does not exist. */
+async function pidFileOf(file: string): Promise<string | null> {
+  const files = new Set([file]);
+  for (const each of files) {
+    const read = await readSmallFile(each);
+    if (read === null && each === file) return null;
+    if (read?.text === null) throw new NotPlain(`${each} is not a small regular file`);
+    const pidFile = pidFileIn(read?.text ?? '');
+    if (pidFile !== null) return pidFile;
+    for (const pattern of new Set(argumentsOf('include', read?.text ?? ''))) {
+      for (const included of await filesMatching(resolve(dirname(file), pattern))) files.add(included);
+      if (files.size > FILES_MAX) throw new NotPlain(`${file} includes more than ${FILES_MAX} files`);
+    }
+  }
+  return PID_FILE;
+}
+
 function isNginx(pid: number): boolean {
-  const [, name, state] = /^\d+ \((.*)\) (\S)/s.exec(contents(`/proc/${pid}/stat`) ?? '') ?? [];
+  const [, name, state] = /^\d+ \((.*)\) (\S)/s.exec(readKernelFile(`/proc/${pid}/stat`)) ?? [];
   return name === 'nginx' && state !== 'Z' && state !== 'X';
 }
 
-/** The process id of the nginx that runs with the configuration, or `null`. */
-function runningAs(configuration: string): number | null {
-  const pid = Number(contents(pidFileOf(configuration))?.trim());
+/** The process id of the nginx that the pid file names, or `null`. As for the script, a FIFO or a device names none. */
+async function runningAs(pidFile: string): Promise<number | null> {
+  const pid = Number((await readSmallFile(pidFile))?.text?.trim());
   return Number.isInteger(pid) && pid > 1 && isNginx(pid) ? pid : null;
 }
 
 /** The nginx whose command line names the configuration, or `null`. One in a container has files of its own under the same names. */
-function startedWith(file: string): number | null {
-  const isIt = (pid: number): boolean => {
-    const words = (contents(`/proc/${pid}/cmdline`) ?? '').split(/[\0 ]/);
-    if (!words.includes(PROGRAM) || !words.includes(file) || words[1] !== 'master') return false;
-    try {
-      return readlinkSync(`/proc/${pid}/ns/pid`) === readlinkSync('/proc/self/ns/pid');
-    } catch {
-      // It has just ended.
-      return false;
-    }
-  };
-  return readdirSync('/proc').map(Number).filter(Number.isInteger).filter(isNginx).find(isIt) ?? null;
+async function startedWith(file: string): Promise<number | null> {
+  const namespace = readKernelLink('/proc/self/ns/pid');
+  for (const pid of processIds().filter(isNginx)) {
+    if (readKernelLink(`/proc/${pid}/ns/pid`) !== namespace) continue;
+    const words = (await readProcessStrings(pid, 'cmdline')).flatMap((each) => each.split(' '));
+    if (words.includes(PROGRAM) && words.includes(file) && words[1] === 'master') return pid;
+  }
+  return null;
 }
 
-async function start(file: string, configuration: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
-  if (configuration === null) return ocfAnswer(OCF_EXIT.notConfigured, `there is no configuration ${file}`);
-  if (runningAs(configuration) !== null) return SUCCESS;
+async function start(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
+  if (pidFile === null) throw new NotPlain(`there is no configuration ${file}`);
+  if ((await runningAs(pidFile)) !== null) return SUCCESS;
   const { programs, signal } = call;
   const started = await programs.runAsResource(PROGRAM, '-c', file);
   if (started.exitCode !== 0) {
     const tested = await programs.run(PROGRAM, '-t', '-q', '-c', file);
     return ocfAnswer(tested.exitCode === 0 ? OCF_EXIT.genericError : OCF_EXIT.notInstalled, started.complaint);
   }
-  if (await becomes(() => runningAs(configuration) !== null, PID_FILE_MS, signal)) return SUCCESS;
-  return ocfAnswer(OCF_EXIT.genericError, `nginx has started, and ${pidFileOf(configuration)} does not name it`);
+  if (await becomes(async () => (await runningAs(pidFile)) !== null, PID_FILE_MS, signal)) return SUCCESS;
+  return ocfAnswer(OCF_EXIT.genericError, `nginx has started, and ${pidFile} does not name it`);
 }
 
-async function stop(
-  file: string,
-  configuration: string | null,
-  { signal, timeoutMs }: BuiltinCall,
-): Promise<BuiltinAnswer> {
-  // Its file may be lost, and no control group has what was started before the cluster.
-  const pid = configuration === null ? null : (runningAs(configuration) ?? startedWith(file));
-  if (pid === null) return SUCCESS;
+/** Escalates to SIGKILL itself: the script takes 13 seconds for that, more than a stop has left by then. */
+async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promise<void> {
   for (const [name, limitMs] of [
     ['SIGTERM', timeoutMs / 2],
     ['SIGKILL', timeoutMs / 4],
@@ -100,17 +117,29 @@ async function stop(
     } catch {
       // It has just ended.
     }
-    if (await becomes(() => !isNginx(pid), limitMs, signal)) return SUCCESS;
+    if (await becomes(() => !isNginx(pid), limitMs, signal)) return;
   }
-  return ocfAnswer(OCF_EXIT.genericError, `nginx (${pid}) does not go away although killed`);
+  throw new Error(`nginx (${pid}) does not go away although killed`);
+}
+
+async function stop(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
+  const pid = pidFile === null ? null : await runningAs(pidFile);
+  const isInGroup = call.programs.left().some((each) => each.pid === pid);
+  if (pid !== null) await terminate(pid, call);
+  // The rest of the control group is ended after the stop.
+  if (isInGroup) return SUCCESS;
+  // The pid file may be lost, or name only the new one of two masters during a binary upgrade.
+  for (let other = await startedWith(file); other !== null; other = await startedWith(file))
+    await terminate(other, call);
+  return SUCCESS;
 }
 
 export const nginxAgent: BuiltinAgent = {
   async run(call) {
     const file = call.parameters.configfile || CONFIGURATION;
-    const configuration = configurationIn(file);
-    if (call.action === 'start') return start(file, configuration, call);
-    if (call.action === 'stop') return stop(file, configuration, call);
-    return configuration !== null && runningAs(configuration) !== null ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    const pidFile = await pidFileOf(file);
+    if (call.action === 'start') return start(file, pidFile, call);
+    if (call.action === 'stop') return stop(file, pidFile, call);
+    return pidFile !== null && (await runningAs(pidFile)) !== null ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
   },
 };

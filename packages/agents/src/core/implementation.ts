@@ -6,6 +6,7 @@
  * (another setting, a new version of either) disturbs nothing that runs.
  */
 import type { OperationRequest } from '../contract.ts';
+import { FILESYSTEM_AGENT } from './filesystem-parameters.ts';
 
 /** The setting of a resource by which its script always runs, as a meta attribute. */
 export const BUILT_IN = 'built-in';
@@ -114,7 +115,7 @@ const WEB_SERVER: Coverage = {
 };
 
 const COVERAGE: Readonly<Record<string, Coverage>> = {
-  'ocf:heartbeat:Filesystem': MOUNT,
+  [FILESYSTEM_AGENT]: MOUNT,
   'ocf:heartbeat:IPaddr2': ADDRESS,
   'ocf:heartbeat:nginx': WEB_SERVER,
 };
@@ -153,6 +154,20 @@ export function implementationOf(request: Asked, script: ScriptState): Implement
  */
 export const isLeftToScript = ({ action, checkLevel = 0 }: Pick<OperationRequest, 'action' | 'checkLevel'>): boolean =>
   !BUILT_IN_ACTIONS.has(action) || checkLevel > 0;
+
+/**
+ * The parameters for the script when the built-in agent hands an operation over.
+ *
+ * By default the Filesystem script frees a bind mount by killing every user of the file system that it comes from, unless that is `/`. For a
+ * directory of `/var` this includes the manager. With `force_unmount=safe` it kills only the processes that use the mount point.
+ */
+export const handOverParameters = ({
+  agent,
+  parameters,
+}: Pick<OperationRequest, 'agent' | 'parameters'>): Parameters =>
+  agent === FILESYSTEM_AGENT && parameters.options === 'bind' && !off(parameters.force_unmount ?? '', {})
+    ? { ...parameters, force_unmount: 'safe' }
+    : parameters;
 
 /** The implementation in the words of `status`. */
 export const implementationInWords = (implementation: Implementation): string =>

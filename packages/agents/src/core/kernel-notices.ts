@@ -3,6 +3,7 @@
  * `ip -oneline monitor link address` and `findmnt --poll` print, as their manual pages describe them.
  */
 import type { OperationRequest } from '../contract.ts';
+import { directoryOf, FILESYSTEM_AGENT } from './filesystem-parameters.ts';
 
 /** What there is to watch of a resource that no process belongs to. */
 export type WatchedPart =
@@ -10,7 +11,6 @@ export type WatchedPart =
   | { readonly kind: 'mount'; readonly directory: string };
 
 const ADDRESS_AGENTS: ReadonlySet<string> = new Set(['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr']);
-const MOUNT_AGENT = 'ocf:heartbeat:Filesystem';
 
 /** Where an IPv6 address can be written in several ways, the kernel's. */
 function asTheKernelWrites(address: string): string {
@@ -26,7 +26,7 @@ export function watchedPart({ agent, parameters }: Pick<OperationRequest, 'agent
     const [interfaceName = ''] = (nic ?? '').split(':', 1);
     return { kind: 'address', address: asTheKernelWrites(ip), interfaceName: interfaceName || null };
   }
-  if (agent === MOUNT_AGENT && directory) return { kind: 'mount', directory: directory.replace(/(?<=.)\/+$/, '') };
+  if (agent === FILESYSTEM_AGENT && directory) return { kind: 'mount', directory: directoryOf(parameters) };
   return null;
 }
 

@@ -18,6 +18,7 @@ export interface RunOutcome {
   readonly durationMs: number;
   readonly errorCode?: NyxErrorCode;
   readonly implementation?: string;
+  readonly handedOver?: string;
 }
 
 /** One operation under way. `outcome` never rejects. */

@@ -1,5 +1,5 @@
 /** Runs the agents that are part of Nyx, with the same limits and results as those that are programs. */
-import { BUILTIN_PROVIDER, type BuiltinAgent } from '../builtin/builtin-agent.ts';
+import { BUILTIN_PROVIDER, type BuiltinAgent, NotPlain } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_TWINS } from '../builtin/builtin-agents.ts';
 import type { OperationRequest } from '../contract.ts';
 import { ocfInstanceName } from '../core/ocf-environment.ts';
@@ -9,17 +9,13 @@ import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun
 import type { AgentProcessSurroundings } from './agent-process.ts';
 import { verdictOf } from './group-verdict.ts';
 import { Interrupted } from './host-commands.ts';
+import { Unresponsive } from './host-files.ts';
+import type { MountedDevices } from './mounted-devices.ts';
 import type { OperationRecords } from './operation-records.ts';
 import { type AgentGroups, describeEnd } from './program-class.ts';
-import { RecordedPrograms } from './recorded-programs.ts';
+import { type LeftPrograms, RecordedPrograms } from './recorded-programs.ts';
 
-type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'errorCode'>;
-
-/**
- * How long an agent that was told to end may take, with a program that is killed by then. An action that is still at work must not be taken for
- * over: what comes next for the resource would meet it.
- */
-const END_MAX_MS = 10_000;
+type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'errorCode' | 'handedOver'>;
 
 const agentNamed = (name: string): BuiltinAgent | undefined => {
   const prefix = `ocf:${BUILTIN_PROVIDER}:`;
@@ -31,17 +27,21 @@ export class BuiltinAgentClass implements ResourceAgentClass {
   readonly #records: OperationRecords;
   readonly #surroundings: AgentProcessSurroundings;
   readonly #groups: AgentGroups;
+  readonly #devices: MountedDevices;
+  readonly #left: LeftPrograms = new Set();
 
   constructor(
     stateDirectory: string,
     records: OperationRecords,
     surroundings: AgentProcessSurroundings,
     groups: AgentGroups,
+    devices: MountedDevices,
   ) {
     this.#stateDirectory = stateDirectory;
     this.#records = records;
     this.#surroundings = surroundings;
     this.#groups = groups;
+    this.#devices = devices;
   }
 
   run(request: OperationRequest): OperationRun {
@@ -54,19 +54,15 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       const outcome = withoutRun('not-installed', reason, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
       return { outcome: Promise.resolve(outcome), cancel() {} };
     }
-    const programs = new RecordedPrograms(request, this.#records, this.#surroundings, this.#groups);
+    const programs = new RecordedPrograms(request, this.#records, this.#surroundings, this.#groups, this.#left);
     const abort = new AbortController();
-    const givenUp = Promise.withResolvers<Ending>();
-    let stopped: Ending | null = null;
-    const timers: NodeJS.Timeout[] = [];
+    let stopped: 'cancelled' | 'timed-out' | null = null;
     const stop = (kind: 'cancelled' | 'timed-out'): void => {
-      if (stopped !== null) return;
-      stopped = describeEnd({ kind, stuck: false }, request);
+      stopped ??= kind;
       abort.abort();
       programs.cancel();
-      timers.push(setTimeout(() => givenUp.resolve(describeEnd({ kind, stuck: true }, request)), END_MAX_MS));
     };
-    timers.push(setTimeout(() => stop('timed-out'), request.timeoutMs));
+    const timer = setTimeout(() => stop('timed-out'), request.timeoutMs);
     const call = {
       action: request.action,
       resource: ocfInstanceName(request),
@@ -76,13 +72,17 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       timeoutMs: request.timeoutMs,
       signal: abort.signal,
       programs,
+      devices: this.#devices,
     };
+    const ended = (ending: Ending, stuck = false): Ending =>
+      stopped === null ? ending : describeEnd({ kind: stopped, stuck }, request);
+    // The operation lasts until the agent returns, which every wait of an agent bounds. Otherwise the next operation could overtake it.
     const ran = agent.run(call).then(
-      (answer): Ending => stopped ?? { status: 'done', ...answer },
-      (error: unknown): Ending => stopped ?? failure(request, error),
+      (answer) => ended({ status: 'done', ...answer }),
+      (error: unknown) => ended(failure(request, error), isStuck(error)),
     );
-    const outcome = Promise.race([givenUp.promise, ran]).then((ending) => {
-      for (const timer of timers) clearTimeout(timer);
+    const outcome = ran.then((ending) => {
+      clearTimeout(timer);
       programs.end();
       const durationMs = clock.nowMs() - startedMs;
       return verdictOf(request, { ...withoutRun('done', '', startedAtMs), ...ending, durationMs }, this.#groups, clock);
@@ -91,8 +91,16 @@ export class BuiltinAgentClass implements ResourceAgentClass {
   }
 }
 
+const isStuck = (error: unknown): boolean => error instanceof Interrupted && 'stuck' in error.end && error.end.stuck;
+
 function failure(request: OperationRequest, error: unknown): Ending {
   if (error instanceof Interrupted) return describeEnd(error.end, request);
   const exitReason = oneLine(printableOutput(error instanceof Error ? error.message : String(error)));
-  return { status: 'error', exitCode: OCF_EXIT.genericError, exitReason };
+  const isHandedOver = error instanceof NotPlain || error instanceof Unresponsive;
+  return {
+    status: 'error',
+    exitCode: OCF_EXIT.genericError,
+    exitReason,
+    ...(isHandedOver ? { handedOver: exitReason } : {}),
+  };
 }

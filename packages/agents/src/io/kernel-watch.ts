@@ -8,7 +8,7 @@ import { networkInterfaces } from 'node:os';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
 import { readNetworkNotice, type WatchedPart, watchedPart } from '../core/kernel-notices.ts';
 import { EventProgram } from './event-program.ts';
-import { mountPointOf, mountPoints } from './mount-table.ts';
+import { mountPointOf, mounts } from './mount-table.ts';
 import type { DeathWatch, OnKernelNotice } from './node-agent-executor.ts';
 import type { ResourceGroups } from './resource-groups.ts';
 
@@ -29,7 +29,7 @@ function interfaceWith(address: string): string | null {
 /** What is watched, as the kernel names it. */
 const asNamedByKernel = async (part: WatchedPart): Promise<WatchedPart> =>
   part.kind === 'mount'
-    ? { ...part, directory: await mountPointOf(part.directory) }
+    ? { ...part, directory: await mountPointOf(part.directory).catch(() => part.directory) }
     : { ...part, interfaceName: interfaceWith(part.address) ?? part.interfaceName };
 
 export class KernelWatch implements DeathWatch {
@@ -113,7 +113,7 @@ export class KernelWatch implements DeathWatch {
   }
 
   #onUnmount(): void {
-    const mounted = new Set(mountPoints());
+    const mounted = new Set(mounts().map(({ mountPoint }) => mountPoint));
     this.#notify('mount', (watched) => {
       const wasThere = watched.isThere;
       watched.isThere = watched.part.kind === 'mount' && mounted.has(watched.part.directory);

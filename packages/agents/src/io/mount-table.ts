@@ -2,8 +2,16 @@
  * Where something is mounted, as `/proc/self/mountinfo` (proc(5)) says, without touching what is mounted: a file
  * system that does not answer any more would hold up whoever asks.
  */
-import { readFileSync } from 'node:fs';
-import { realpath } from 'node:fs/promises';
+import { canonicalPath } from './host-files.ts';
+import { readKernelFile } from './kernel-files.ts';
+
+export interface Mount {
+  readonly mountPoint: string;
+  /** `MAJOR:MINOR` of the file system, which all of its mounts share. For btrfs it is not the number of the block device. */
+  readonly fileSystem: string;
+  /** The device as it was given to `mount`. A bind mount has the source of the file system that it shows. */
+  readonly source: string;
+}
 
 const unescapeOctal = (text: string): string =>
   Buffer.from(
@@ -11,27 +19,27 @@ const unescapeOctal = (text: string): string =>
     'latin1',
   ).toString();
 
-/** Where something is mounted, in the order in which it was; a place with several mounts is there as often. */
-export function readMountPoints(table: string): readonly string[] {
-  return table.split('\n').flatMap((line) => {
-    const mountPoint = line.split(' ')[4];
-    return mountPoint === undefined ? [] : [unescapeOctal(mountPoint)];
-  });
+/** The mounts of the manager's namespace, oldest first. Throws if the table cannot be read: that must not look as if nothing were mounted. */
+export function mounts(): readonly Mount[] {
+  const table = readKernelFile('/proc/self/mountinfo');
+  if (table === '') throw new Error('/proc/self/mountinfo cannot be read');
+  return table
+    .trimEnd()
+    .split('\n')
+    .map((line) => {
+      const fields = line.split(' ');
+      const [, , fileSystem = '', , mountPoint = ''] = fields;
+      const source = fields[fields.indexOf('-') + 2] ?? '';
+      return { mountPoint: unescapeOctal(mountPoint), fileSystem, source: unescapeOctal(source) };
+    });
 }
 
-export const mountPoints = (): readonly string[] => readMountPoints(readFileSync('/proc/self/mountinfo', 'latin1'));
+/** Whether something is mounted at `mountPoint`, which has no symbolic links. */
+export const isMounted = (mountPoint: string): boolean => mounts().some((each) => each.mountPoint === mountPoint);
 
-/** Each directory is resolved once at a time: one on a disk that does not answer holds up no more than that. */
-const resolving = new Map<string, Promise<string>>();
-
-/** The directory without symbolic links, as the kernel names mount points. One that is mounted under its own name is not touched. */
-export async function mountPointOf(directory: string): Promise<string> {
-  if (mountPoints().includes(directory)) return directory;
-  const known = resolving.get(directory);
-  if (known) return known;
-  const resolved = realpath(directory)
-    .catch(() => directory)
-    .finally(() => resolving.delete(directory));
-  resolving.set(directory, resolved);
-  return resolved;
-}
+/**
+ * The directory without symbolic links, as the kernel names mount points. One that is mounted under its own name is not touched.
+ * Rejects with `Unresponsive` if a file system hangs.
+ */
+export const mountPointOf = async (directory: string): Promise<string> =>
+  isMounted(directory) ? directory : ((await canonicalPath(directory)) ?? directory);

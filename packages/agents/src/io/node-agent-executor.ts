@@ -333,6 +333,7 @@ export class NodeAgentExecutor implements AgentExecutor {
       status: result.status,
       exitCode: result.exitCode,
       durationMs: Math.round(result.durationMs),
+      ...(result.handedOver === undefined ? {} : { handedOver: result.handedOver }),
       ...(isExpected ? {} : { stderr: result.stderrTail }),
     });
   }

@@ -5,6 +5,8 @@
  * A record is written before the process starts and completed with its id and start time right after. One that
  * was never completed is matched by the marker in the process's environment. Records lie under `/run`: they do
  * not outlive the host's boot, and neither do processes.
+ *
+ * The record of an interrupted operation stays, with the processes that were killed, until all of them have exited.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,6 +15,7 @@ import type { LeftoverOperation, OperationRequest } from '../contract.ts';
 import {
   findSessionLeader,
   isSameProcessAlive,
+  livingProcesses,
   type ProcessIdentity,
   processAgeMs,
   processIdentity,
@@ -25,6 +28,16 @@ const FORMAT = 1;
 const SUFFIX = '.json';
 const POLL_MS = 20;
 const KILL_WAIT_MS = 5000;
+/** Actions that change nothing, so that it does not matter when their processes exit. */
+const READ_ONLY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'validate-all', 'meta-data']);
+
+type KilledProcess = Pick<ProcessIdentity, 'pid' | 'startTicks'>;
+
+/** An interrupted operation, and one of its processes that has not exited. */
+export interface UnfinishedOperation {
+  readonly action: string;
+  readonly pid: number;
+}
 
 interface StoredOperation {
   readonly format: number;
@@ -35,6 +48,8 @@ interface StoredOperation {
   readonly timeoutMs: number;
   readonly pid: number | null;
   readonly startTicks: number | null;
+  /** Set once the operation has been interrupted. */
+  readonly killed?: readonly KilledProcess[];
 }
 
 /** What is recorded of a run, of resource and fence agents alike. */
@@ -51,16 +66,30 @@ function isStoredOperation(value: unknown): value is StoredOperation {
     [stored.operationId, stored.resource, stored.agent, stored.action].every((field) => typeof field === 'string') &&
     typeof stored.timeoutMs === 'number' &&
     isNumberOrNull(stored.pid) &&
-    isNumberOrNull(stored.startTicks)
+    isNumberOrNull(stored.startTicks) &&
+    (stored.killed === undefined || Array.isArray(stored.killed))
   );
 }
 
-function killGroup(pid: number): void {
+const isAlive = ({ pid, startTicks }: KilledProcess): boolean => isSameProcessAlive(pid, startTicks);
+
+/** Kills the process group, and returns its members that have not exited yet. */
+function killGroup(pid: number): readonly KilledProcess[] {
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
     // Nothing is left of the group.
+    return [];
   }
+  return livingProcesses()
+    .filter(({ groupId }) => groupId === pid)
+    .map(({ pid: member, startTicks }) => ({ pid: member, startTicks }));
+}
+
+function writeStored(path: string, stored: StoredOperation): void {
+  // Renamed into place: whoever reads it finds a whole record, whenever this process dies.
+  writeFileSync(`${path}.new`, JSON.stringify(stored), { mode: 0o600 });
+  renameSync(`${path}.new`, path);
 }
 
 /** The record of one run. */
@@ -68,33 +97,30 @@ export class RunRecord {
   /** The value of {@link OPERATION_MARKER} in the environment of the process. */
   readonly marker = randomUUID();
   readonly #path: string;
-  readonly #stored: StoredOperation;
+  #stored: StoredOperation;
 
   constructor(directory: string, request: RecordedOperation) {
     this.#path = join(directory, this.marker + SUFFIX);
     const { operationId, resource, agent, action, timeoutMs } = request;
     this.#stored = { format: FORMAT, operationId, resource, agent, action, timeoutMs, pid: null, startTicks: null };
-    this.#write(this.#stored);
+    writeStored(this.#path, this.#stored);
+  }
+
+  get stored(): StoredOperation {
+    return this.#stored;
   }
 
   started(pid: number): void {
-    this.#write({ ...this.#stored, pid, startTicks: processIdentity(pid)?.startTicks ?? null });
-  }
-
-  remove(): void {
-    rmSync(this.#path, { force: true });
-  }
-
-  #write(stored: StoredOperation): void {
-    // Renamed into place: whoever reads it finds a whole record, whenever this process dies.
-    writeFileSync(`${this.#path}.new`, JSON.stringify(stored), { mode: 0o600 });
-    renameSync(`${this.#path}.new`, this.#path);
+    this.#stored = { ...this.#stored, pid, startTicks: processIdentity(pid)?.startTicks ?? null };
+    writeStored(this.#path, this.#stored);
   }
 }
 
 export class OperationRecords {
   readonly #directory: string;
   readonly #own = new Set<string>();
+  /** The records of interrupted operations, by file name. */
+  readonly #interrupted = new Map<string, StoredOperation>();
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -108,10 +134,40 @@ export class OperationRecords {
     return record;
   }
 
-  /** The process of `record` is gone, or never came to be. */
-  end(record: RunRecord): void {
-    record.remove();
-    this.#own.delete(record.marker + SUFFIX);
+  /**
+   * The run is over. `isInterrupted`: its process did not exit by itself, so the rest of its process group is killed, and the operation is
+   * {@link unfinished} until all members have exited.
+   */
+  end({ marker, stored }: RunRecord, isInterrupted = false): void {
+    this.#retire(marker + SUFFIX, stored, isInterrupted && stored.pid !== null ? killGroup(stored.pid) : []);
+  }
+
+  /** An interrupted operation on the resource that can still take effect, or `null`. Includes those that the sweep found. */
+  unfinished(resource: string): UnfinishedOperation | null {
+    for (const [name, stored] of this.#interrupted) {
+      const survivor = stored.killed?.find(isAlive);
+      if (!survivor) this.#retire(name, stored, []);
+      else if (stored.resource === resource) return { action: stored.action, pid: survivor.pid };
+    }
+    return null;
+  }
+
+  /** Removes the record, unless killed processes can still change the resource. */
+  #retire(name: string, stored: StoredOperation | null, killed: readonly KilledProcess[]): void {
+    const path = join(this.#directory, name);
+    if (stored === null || killed.length === 0 || READ_ONLY_ACTIONS.has(stored.action)) {
+      this.#interrupted.delete(name);
+      this.#own.delete(name);
+      rmSync(path, { force: true });
+      return;
+    }
+    this.#interrupted.set(name, { ...stored, killed });
+    this.#own.add(name);
+    try {
+      writeStored(path, { ...stored, killed });
+    } catch {
+      // With a full /run the earlier record stays, from which a successor still finds the first process.
+    }
   }
 
   /** See {@link AgentExecutor.sweepLeftovers}. Records of this process's own runs are left alone. */
@@ -127,14 +183,23 @@ export class OperationRecords {
   }
 
   async #sweepOne(name: string, waitMs: number): Promise<LeftoverOperation | null> {
-    const path = join(this.#directory, name);
-    const stored = readStored(path);
-    const identity = stored && identify(stored, name.slice(0, -SUFFIX.length));
-    const outcome = stored && identity ? await awaitEnd(identity, stored.timeoutMs, waitMs) : 'gone';
-    if (outcome !== 'stuck') rmSync(path, { force: true });
+    const stored = readStored(join(this.#directory, name));
+    const identity = stored && !stored.killed ? await identify(stored, name.slice(0, -SUFFIX.length)) : null;
+    let killed = stored?.killed?.filter(isAlive) ?? [];
+    let outcome: LeftoverOperation['outcome'] = identity ? 'finished' : 'gone';
+    if (
+      stored &&
+      identity &&
+      !(await exitWithin([identity], Math.min(waitMs, stored.timeoutMs - processAgeMs(identity))))
+    ) {
+      killed = [...killGroup(identity.pid)];
+      outcome = 'killed';
+    }
+    if (!(await exitWithin(killed, KILL_WAIT_MS))) outcome = 'stuck';
+    this.#retire(name, stored, killed.filter(isAlive));
     if (!stored) return null;
     const { operationId, resource, agent, action } = stored;
-    return { operationId, resource, agent, action, pid: identity?.pid ?? null, outcome };
+    return { operationId, resource, agent, action, pid: (identity ?? killed[0])?.pid ?? null, outcome };
   }
 }
 
@@ -148,25 +213,15 @@ function readStored(path: string): StoredOperation | null {
 }
 
 /** The process of a record, where it still runs. */
-function identify(stored: StoredOperation, marker: string): ProcessIdentity | null {
+async function identify(stored: StoredOperation, marker: string): Promise<ProcessIdentity | null> {
   if (stored.pid === null || stored.startTicks === null) return findSessionLeader(OPERATION_MARKER, marker);
   return isSameProcessAlive(stored.pid, stored.startTicks) ? processIdentity(stored.pid) : null;
 }
 
-async function awaitEnd(
-  identity: ProcessIdentity,
-  timeoutMs: number,
-  waitMs: number,
-): Promise<'finished' | 'killed' | 'stuck'> {
-  const { pid, startTicks } = identity;
-  const endsWithin = async (limitMs: number): Promise<boolean> => {
-    for (let waitedMs = 0; isSameProcessAlive(pid, startTicks); waitedMs += POLL_MS) {
-      if (waitedMs >= limitMs) return false;
-      await pause(POLL_MS);
-    }
-    return true;
-  };
-  if (await endsWithin(Math.min(waitMs, timeoutMs - processAgeMs(identity)))) return 'finished';
-  killGroup(pid);
-  return (await endsWithin(KILL_WAIT_MS)) ? 'killed' : 'stuck';
+async function exitWithin(processes: readonly KilledProcess[], limitMs: number): Promise<boolean> {
+  for (let waitedMs = 0; processes.some(isAlive); waitedMs += POLL_MS) {
+    if (waitedMs >= limitMs) return false;
+    await pause(POLL_MS);
+  }
+  return true;
 }

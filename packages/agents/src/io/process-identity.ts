@@ -3,31 +3,38 @@
  *
  * Reads `/proc`, as proc(5) describes it.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readProcessStrings } from './host-files.ts';
+import { listKernelDirectory, readKernelFile } from './kernel-files.ts';
 
 /** Ticks of process times in a second: fixed at 100 on Linux for every program outside the kernel. */
 const TICKS_PER_SECOND = 100;
 const SCHED_OTHER = 0;
 // Positions behind the command's name, which is in parentheses and may itself hold anything.
-const [STATE, SESSION, START_TICKS, POLICY] = [0, 3, 19, 38];
+const [STATE, GROUP, SESSION, THREADS, START_TICKS, POLICY] = [0, 2, 3, 17, 19, 38];
 
 export interface ProcessIdentity {
   readonly pid: number;
   /** When it started, in ticks since the host's boot. */
   readonly startTicks: number;
+  readonly groupId: number;
   readonly sessionId: number;
   /** It has ended and only waits for its parent to notice. */
   readonly isZombie: boolean;
 }
 
 function statFields(pid: number | 'self'): string[] | null {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  } catch {
-    return null;
-  }
+  const stat = readKernelFile(`/proc/${pid}/stat`);
+  return stat === '' ? null : stat.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
+
+/** The ids of all processes. */
+export const processIds = (): readonly number[] => listKernelDirectory('/proc').map(Number).filter(Number.isInteger);
+
+/** The processes that have not exited. */
+export const livingProcesses = (): readonly ProcessIdentity[] =>
+  processIds()
+    .flatMap((pid) => processIdentity(pid) ?? [])
+    .filter(({ isZombie }) => !isZombie);
 
 /** The process that has `pid` now, or `null` where none has. */
 export function processIdentity(pid: number): ProcessIdentity | null {
@@ -37,8 +44,10 @@ export function processIdentity(pid: number): ProcessIdentity | null {
   return {
     pid,
     startTicks: Number(fields[START_TICKS]),
+    groupId: Number(fields[GROUP]),
     sessionId: Number(fields[SESSION]),
-    isZombie: state === 'Z' || state === 'X',
+    // The main thread is shown as a zombie while another thread is still in a system call.
+    isZombie: (state === 'Z' || state === 'X') && Number(fields[THREADS]) <= 1,
   };
 }
 
@@ -50,22 +59,17 @@ export function isSameProcessAlive(pid: number, startTicks: number): boolean {
 
 /** Milliseconds since the process of `identity` started. */
 export function processAgeMs(identity: ProcessIdentity): number {
-  const uptimeSeconds = Number(readFileSync('/proc/uptime', 'latin1').split(' ', 1)[0]);
+  const uptimeSeconds = Number(readKernelFile('/proc/uptime').split(' ', 1)[0]);
   return Math.max(0, (uptimeSeconds - identity.startTicks / TICKS_PER_SECOND) * 1000);
 }
 
 /** The session leader whose environment holds `variable=value`, or `null`. */
-export function findSessionLeader(variable: string, value: string): ProcessIdentity | null {
-  const needle = `${variable}=${value}`;
-  for (const name of readdirSync('/proc')) {
-    if (!/^\d+$/.test(name)) continue;
-    const identity = processIdentity(Number(name));
-    if (!identity || identity.sessionId !== identity.pid || identity.isZombie) continue;
-    try {
-      if (readFileSync(`/proc/${name}/environ`, 'latin1').split('\0').includes(needle)) return identity;
-    } catch {
-      // It has ended meanwhile, or belongs to someone whose environment this process may not read.
-    }
+export async function findSessionLeader(variable: string, value: string): Promise<ProcessIdentity | null> {
+  // Newest first: the search ends at a process whose memory cannot be read, and an agent is among the newest.
+  for (const identity of livingProcesses().toSorted((left, right) => right.startTicks - left.startTicks)) {
+    if (identity.sessionId !== identity.pid) continue;
+    const environment = await readProcessStrings(identity.pid, 'environ').catch((): readonly string[] => []);
+    if (environment.includes(`${variable}=${value}`)) return identity;
   }
   return null;
 }

@@ -123,7 +123,7 @@ export class ProgramClass implements ResourceAgentClass {
   run(request: OperationRequest): OperationRun {
     let running: AgentProcess | null = null;
     let isCancelled = false;
-    let isStuck = false;
+    let isInterrupted = false;
     const now = (): number => this.#surroundings.wallClock.epochMs();
     const execute = async (): Promise<RunOutcome> => {
       const agent = await this.#convention.find(request.agent);
@@ -154,12 +154,11 @@ export class ProgramClass implements ResourceAgentClass {
         running = process;
         if (isCancelled) process.cancel();
         const outcome = await process.outcome;
-        // What does not go away although killed stays recorded: a successor has to know of it.
-        isStuck = 'stuck' in outcome.end && outcome.end.stuck;
+        isInterrupted = outcome.end.kind !== 'exited';
         const ended = runOutcome(request, this.#understood(request, outcome));
         return await verdictOf(request, ended, this.#groups, this.#surroundings.clock);
       } finally {
-        if (!isStuck) this.#records.end(record);
+        this.#records.end(record, isInterrupted);
       }
     };
     const outcome = execute().catch((error: unknown) =>

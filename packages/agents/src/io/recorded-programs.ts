@@ -5,7 +5,7 @@ import { printableTail } from '../core/printable-text.ts';
 import { tellingLine } from '../core/telling-line.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
-import { type AgentProcessSurroundings, startAgentProcess } from './agent-process.ts';
+import { type AgentProcess, type AgentProcessSurroundings, startAgentProcess } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords, type RunRecord } from './operation-records.ts';
 import type { AgentGroups } from './program-class.ts';
@@ -13,13 +13,18 @@ import type { AgentGroups } from './program-class.ts';
 /** What nobody waits for is over by then, or killed. */
 const LEFT_MAX_MS = 60_000;
 
+/** The programs that built-in agents have started without waiting for them, while they run. */
+export type LeftPrograms = Set<{ readonly resource: string; readonly started: Promise<AgentProcess> }>;
+
 export class RecordedPrograms implements HostPrograms {
   readonly #request: OperationRequest;
   readonly #records: OperationRecords;
   readonly #surroundings: AgentProcessSurroundings;
   readonly #groups: AgentGroups;
+  readonly #left: LeftPrograms;
   readonly #startedMs: number;
   #record: RunRecord | null = null;
+  /** Still set at the end of the operation if the last program was interrupted. */
   #running: HostCommands | null = null;
   #isCancelled = false;
 
@@ -28,11 +33,13 @@ export class RecordedPrograms implements HostPrograms {
     records: OperationRecords,
     surroundings: AgentProcessSurroundings,
     groups: AgentGroups,
+    left: LeftPrograms,
   ) {
     this.#request = request;
     this.#records = records;
     this.#surroundings = surroundings;
     this.#groups = groups;
+    this.#left = left;
     this.#startedMs = surroundings.clock.nowMs();
   }
 
@@ -54,7 +61,18 @@ export class RecordedPrograms implements HostPrograms {
       timeoutMs: LEFT_MAX_MS,
       ...(group === null ? {} : { joinGroup: group }),
     };
-    void startAgentProcess(request, this.#surroundings);
+    const program = { resource: this.#request.resource, started: startAgentProcess(request, this.#surroundings) };
+    this.#left.add(program);
+    void program.started.then(({ outcome }) => outcome).then(() => this.#left.delete(program));
+  }
+
+  async endLeft(): Promise<void> {
+    for (const { resource, started } of this.#left) {
+      if (resource !== this.#request.resource) continue;
+      const program = await started;
+      program.cancel();
+      await program.outcome;
+    }
   }
 
   left(): readonly { readonly pid: number }[] {
@@ -69,7 +87,7 @@ export class RecordedPrograms implements HostPrograms {
 
   /** The operation is over. */
   end(): void {
-    if (this.#record) this.#records.end(this.#record);
+    if (this.#record) this.#records.end(this.#record, this.#running !== null);
   }
 
   async #run(group: string | null, file: string, args: readonly string[]): Promise<ProgramEnd> {
@@ -88,6 +106,7 @@ export class RecordedPrograms implements HostPrograms {
     this.#running = commands;
     if (this.#isCancelled) commands.cancel();
     const { exitCode, stdout, stderr } = await commands.call(file, ...args);
+    this.#running = null;
     const complaint = tellingLine(printableTail(stderr, OUTPUT_TAIL_MAX, secretValues(this.#request)));
     return { exitCode, stdout, complaint };
   }

@@ -1,0 +1,26 @@
+/** Interprets the parameters of `ocf:heartbeat:Filesystem` as that agent does. */
+
+export const FILESYSTEM_AGENT = 'ocf:heartbeat:Filesystem';
+
+type Parameters = Readonly<Record<string, string>>;
+
+/** File systems that have no block device, or whose device is meant to be used by several hosts at once. */
+const NOT_EXCLUSIVE =
+  /^(?:none|tmpfs|overlay(?:fs)?|zfs|nfs4?|efs|smbfs|cifs|glusterfs|ceph|rozofs|cvfs|lustre|gfs2|ocfs2)$/;
+/** Options that mount a file or a part of a file system. */
+const PARTIAL = /(?:^|,)(?:r?bind|loop|subvol|subvolid)(?:[=,]|$)/;
+const BY_TAG = /^(?:(?<uuid>-U|--uuid|UUID(?==))|-L|--label|LABEL(?==))[\s=]*(?<value>.+)$/;
+
+/** The `directory` parameter without trailing slashes; empty if it is not given. */
+export const directoryOf = ({ directory = '' }: Parameters): string => directory.replace(/(?<=.)\/+$/, '');
+
+/**
+ * The path of the block device that the resource mounts as a whole, and that must not be mounted on two hosts. `null` for bind mounts, btrfs
+ * subvolumes, and memory, network and cluster file systems. A label or UUID gives the link that udev maintains for it.
+ */
+export function exclusiveDeviceOf({ device = '', fstype = '', options = '' }: Parameters): string | null {
+  if (NOT_EXCLUSIVE.test(fstype) || PARTIAL.test(options)) return null;
+  const tag = BY_TAG.exec(device)?.groups;
+  if (tag) return `/dev/disk/by-${tag.uuid === undefined ? 'label' : 'uuid'}/${tag.value}`;
+  return device.startsWith('/') ? device : null;
+}

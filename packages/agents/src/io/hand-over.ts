@@ -1,0 +1,27 @@
+/**
+ * Runs an operation by a built-in agent, and hands it over to the OCF script if the host is not in the plain state that the built-in agent handles.
+ * OCF actions are idempotent, so the script can continue from wherever the built-in agent stopped.
+ */
+import { handOverParameters } from '../core/implementation.ts';
+import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import type { ResourceAgentClass } from './agent-class.ts';
+import type { AgentProcessSurroundings } from './agent-process.ts';
+import { inSteps } from './operation-steps.ts';
+
+/** Both runs share the operation's timeout. The result is the script's, and `handedOver` says why it ran. */
+export const withHandOver = (
+  builtin: ResourceAgentClass,
+  script: ResourceAgentClass,
+  surroundings: AgentProcessSurroundings,
+): ResourceAgentClass => ({
+  run: (request) =>
+    inSteps(request, surroundings, async (steps) => {
+      const attempt = await steps.run(builtin);
+      const { handedOver } = attempt;
+      if (handedOver === undefined) return attempt;
+      const outcome = { ...(await steps.run(script, handOverParameters(request))), handedOver };
+      if (outcome.exitCode === OCF_EXIT.success || outcome.exitReason === '') return outcome;
+      // The built-in agent often names the cause more precisely than the script, which may only say "[findif] failed".
+      return { ...outcome, exitReason: `${handedOver}; ${outcome.exitReason}` };
+    }),
+});

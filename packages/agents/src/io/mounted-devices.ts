@@ -1,0 +1,67 @@
+/**
+ * Remembers which block device each Filesystem resource has mounted on this host, until the kernel confirms that the device is released.
+ *
+ * Once the resource's own mount is gone, the mount table cannot tell a bind mount that the resource left behind from a disk that the host uses
+ * itself, such as a local `/dev/sdb1` on a node that never runs the resource. The file is under `/run`: like the mounts, it outlives the manager but
+ * not a reboot.
+ */
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import type { Mount } from './mount-table.ts';
+
+const FORMAT = 1;
+
+function readStored(path: string): readonly (readonly [string, Mount])[] {
+  try {
+    const { format, mounts } = JSON.parse(readFileSync(path, 'utf8')) as { format: unknown; mounts: object };
+    const isMount = (value: Partial<Mount>): boolean =>
+      [value.mountPoint, value.fileSystem, value.source].every((field) => typeof field === 'string');
+    return format === FORMAT ? Object.entries(mounts).filter(([, mount]) => isMount(mount)) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Resources are identified by their `directory` parameter, which survives renaming a resource and renumbering a clone's instances. */
+export class MountedDevices {
+  readonly #path: string;
+  readonly #mounts: Map<string, Mount>;
+  /** The directories of starts that are running, whose mounts may exist before they are remembered. */
+  readonly starting = new Set<string>();
+
+  constructor(path: string) {
+    this.#path = path;
+    this.#mounts = new Map(readStored(path));
+  }
+
+  /** The resource's mount as it was last seen. */
+  of(directory: string): Mount | undefined {
+    return this.#mounts.get(directory);
+  }
+
+  remember(directory: string, mount: Mount): void {
+    if (JSON.stringify(this.of(directory)) === JSON.stringify(mount)) return;
+    this.#mounts.set(directory, mount);
+    this.#store();
+  }
+
+  forget(directory: string): void {
+    if (this.#mounts.delete(directory)) this.#store();
+  }
+
+  /** The mounts of the resource's device in `table`, wherever they are, except those of other Filesystem resources. */
+  mountsOf(directory: string, table: readonly Mount[]): readonly Mount[] {
+    const own = this.of(directory);
+    const others = [...this.#mounts.values()].filter((each) => each !== own && each.fileSystem === own?.fileSystem);
+    const shared = new Set([...this.starting, ...others.map(({ mountPoint }) => mountPoint)]);
+    return table.filter(({ fileSystem, mountPoint }) => fileSystem === own?.fileSystem && !shared.has(mountPoint));
+  }
+
+  #store(): void {
+    try {
+      writeFileSync(`${this.#path}.new`, JSON.stringify({ format: FORMAT, mounts: Object.fromEntries(this.#mounts) }));
+      renameSync(`${this.#path}.new`, this.#path);
+    } catch {
+      // A full /run must not fail the operation. The next manager learns of existing mounts from its probes.
+    }
+  }
+}

@@ -1,0 +1,60 @@
+/** Composes one operation of several steps, such as agent runs and checks, that share its timeout and its cancellation. */
+import type { OperationRequest } from '../contract.ts';
+import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
+import type { AgentProcessSurroundings } from './agent-process.ts';
+
+type Clocks = Pick<AgentProcessSurroundings, 'clock' | 'wallClock'>;
+
+/** Time is charged in whole units of this, so that an agent that starts at once is told the configured timeout. Scripts round it down to seconds. */
+const CHARGED_UNIT_MS = 100;
+const POLL_MS = 20;
+
+export interface OperationSteps {
+  /** The time that is left of the operation's timeout; negative when it is over. */
+  remainingMs(): number;
+  /** Runs the operation by `agentClass` in the time that is left, with other `parameters` if they are given. */
+  run(agentClass: ResourceAgentClass, parameters?: OperationRequest['parameters']): Promise<RunOutcome>;
+  /** Waits briefly before a check is repeated. Resolves with `false` once the operation has timed out or is cancelled. */
+  pause(): Promise<boolean>;
+}
+
+/** Runs `body` as one operation. If it rejects, the operation ends with the status `error`. */
+export function inSteps(
+  request: OperationRequest,
+  { clock, wallClock }: Clocks,
+  body: (steps: OperationSteps) => Promise<RunOutcome>,
+): OperationRun {
+  const [startedAtMs, startedMs] = [wallClock.epochMs(), clock.nowMs()];
+  const elapsedMs = (): number => clock.nowMs() - startedMs;
+  let running: OperationRun | null = null;
+  let isCancelled = false;
+  let isCutShort = false;
+  const cancelled = withoutRun('cancelled', 'it was cancelled', startedAtMs);
+  const steps: OperationSteps = {
+    remainingMs: () => request.timeoutMs - elapsedMs(),
+    async run(agentClass, parameters = request.parameters) {
+      if (isCancelled) return cancelled;
+      const timeoutMs = request.timeoutMs - Math.floor(elapsedMs() / CHARGED_UNIT_MS) * CHARGED_UNIT_MS;
+      if (timeoutMs <= 0) return withoutRun('timed-out', `it did not end within ${request.timeoutMs} ms`, startedAtMs);
+      running = agentClass.run({ ...request, parameters, timeoutMs });
+      return running.outcome.finally(() => {
+        running = null;
+      });
+    },
+    async pause() {
+      isCutShort = isCancelled;
+      if (isCancelled || steps.remainingMs() <= 0) return false;
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      return true;
+    },
+  };
+  return {
+    outcome: body(steps)
+      .catch((error: unknown) => withoutRun('error', `it could not be run: ${String(error)}`, startedAtMs))
+      .then((outcome) => ({ ...(isCutShort ? cancelled : outcome), startedAtMs, durationMs: elapsedMs() })),
+    cancel() {
+      isCancelled = true;
+      running?.cancel();
+    },
+  };
+}

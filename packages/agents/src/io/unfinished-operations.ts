@@ -1,0 +1,39 @@
+/**
+ * Keeps a resource from counting as stopped while an interrupted operation on it can still take effect.
+ *
+ * A process in uninterruptible sleep survives SIGKILL and completes its system call first. A `mount` that timed out on a stalled disk therefore
+ * mounts the file system when the disk recovers, possibly after another node has mounted it.
+ */
+import { OCF_EXIT } from '../core/ocf-exit-code.ts';
+import { type ResourceAgentClass, withoutRun } from './agent-class.ts';
+import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { OperationRecords, UnfinishedOperation } from './operation-records.ts';
+import { inSteps } from './operation-steps.ts';
+
+/** Killed processes that are not stuck are gone after this time. */
+const MONITOR_WAIT_MS = 1000;
+
+const inWords = ({ action, pid }: UnfinishedOperation): string =>
+  `process ${pid} of an earlier ${action} was killed but has not exited, so the ${action} can still take effect`;
+
+/** A stop first waits for the processes of interrupted operations, and times out if they remain. A monitor fails instead of reporting "not running". */
+export const afterUnfinishedOperations = (
+  agentClass: ResourceAgentClass,
+  records: OperationRecords,
+  surroundings: AgentProcessSurroundings,
+): ResourceAgentClass => ({
+  run(request) {
+    const { resource, action, timeoutMs } = request;
+    if ((action !== 'stop' && action !== 'monitor') || !records.unfinished(resource)) return agentClass.run(request);
+    const reservedMs = action === 'stop' ? 0 : Math.max(timeoutMs - MONITOR_WAIT_MS, timeoutMs / 2);
+    return inSteps(request, surroundings, async (steps) => {
+      while (records.unfinished(resource) && steps.remainingMs() > reservedMs && (await steps.pause()));
+      const unfinished = records.unfinished(resource);
+      if (!unfinished) return steps.run(agentClass);
+      if (action === 'stop') return withoutRun('timed-out', inWords(unfinished), surroundings.wallClock.epochMs());
+      const outcome = await steps.run(agentClass);
+      const isAbsent = outcome.exitCode === OCF_EXIT.notRunning;
+      return isAbsent ? { ...outcome, exitCode: OCF_EXIT.genericError, exitReason: inWords(unfinished) } : outcome;
+    });
+  },
+});
