@@ -8,6 +8,7 @@ import { sharedNames } from './rules/shared-names.ts';
 const CORE = 'packages/membership/src/core/ring/gather.ts';
 const SHELL = 'packages/membership/src/io/ring.ts';
 const TEST = 'packages/membership/src/core/ring/gather.test.ts';
+const AGENT = 'packages/agents/src/builtin/a.ts';
 const lines = (count: number): string => 'x();\n'.repeat(count);
 
 type Case = readonly [rule: string, what: string, path: string, text: string, line?: number];
@@ -39,6 +40,9 @@ const CAUGHT: readonly Case[] = [
   ['core-rule', 'the global object', CORE, 'globalThis.x = 1;'],
   ['core-rule', 'the console', CORE, "console.log('x');"],
   ['core-rule', 'a global handed on', CORE, 'const clock = { performance };'],
+  ['blocking-io', 'a file read by an agent', AGENT, "import { readFile } from 'node:fs/promises';"],
+  ['blocking-io', 'a synchronous call', 'packages/agents/src/io/host-files.ts', 'fs.statSync(path);'],
+  ['blocking-io', 'a program that is waited for', 'packages/agents/src/io/pipe-pool.ts', "execFileSync('mkfifo');"],
   ['sizes', 'a long function', SHELL, `const a = 1;\nfunction f() {\n${lines(70)}}\n`, 2],
   ['sizes', 'a long arrow function', SHELL, `const f = () => {\n${lines(69)}};\n`],
   ['sizes', 'a long file', SHELL, lines(501), 501],
@@ -93,6 +97,8 @@ const LET_PASS: readonly Case[] = [
   ['core-rule', 'a property of a type of that name', CORE, 'interface A { process: string; fetch(): void }'],
   ['core-rule', 'a word in a comment or a text', CORE, "// Date.now()\nconst x = 'Promise';"],
   ['core-rule', 'a library that only computes', 'packages/crm/src/controller/a.ts', "import { setup } from 'xstate';"],
+  ['blocking-io', 'a type of node:fs', AGENT, "import type { Stats } from 'node:fs';"],
+  ['blocking-io', 'a file in memory', 'packages/agents/src/io/kernel-files.ts', 'readFileSync(path);'],
   ['sizes', 'a function of 70 lines', SHELL, `function f() {\n${lines(68)}}\n`],
   ['sizes', 'a long test', TEST, `test('x', () => {\n${lines(600)}});\n`],
   ['words', 'a part of a word', SHELL, 'const mastered = 1; const utility = 2; const released = 3;'],

@@ -1,6 +1,7 @@
 /** The rules of the repository, each in a file of its own. */
 import type { RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
+import { blockingIo } from './blocking-io.ts';
 import { coreRule } from './core-rule.ts';
 import { fileNames } from './file-names.ts';
 import { importCircles } from './import-circles.ts';
@@ -18,6 +19,7 @@ export type Rule = (file: RepositoryFile) => readonly Violation[];
 export const RULES: Readonly<Record<string, Rule>> = {
   'import-table': importTable,
   'core-rule': coreRule,
+  'blocking-io': blockingIo,
   sizes,
   words,
   'file-names': fileNames,
