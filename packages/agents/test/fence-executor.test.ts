@@ -101,7 +101,6 @@ test.each<[string, string, boolean, FenceResult['power']]>([
 test.each([
   ['cuts nodes off and cannot reboot them', 'fence_port', METADATA.replace('<action name="reboot"/>', '')],
   ['has to let nodes in again', 'fence_port', METADATA.replace('name="on"', 'name="on" automatic="1"')],
-  ['leaves a message on a disk', 'fence_sbd', METADATA],
 ])('an agent that %s says nothing of their power', async (_, agent, metadata) => {
   bed.fenceAgent(agent, script('echo "Status: OFF"; exit 2', metadata));
   const { fencing } = bed.agents();

@@ -4,7 +4,7 @@
  */
 import { hostname } from 'node:os';
 import { MANAGER_GROUP } from '@nyx/crm';
-import { agentsNamed, type KnownAgents, readConfiguration } from '@nyx/crm/configuration';
+import { agentsNamed, type KnownAgents, readNewConfiguration } from '@nyx/crm/configuration';
 import { hostFiles } from '@nyx/doctor/host-files';
 import type { RingClient } from '@nyx/membership/client';
 import type { DaemonOptions } from './command-line.ts';
@@ -25,6 +25,6 @@ export async function checkFoundingFile(
   if (groups.some(({ group, members }) => group === MANAGER_GROUP && members.length > 0)) return;
   const agents = await agentsOf(agentsNamed(document));
   const surroundings = { hostName: hostname(), files: hostFiles, checkTiming: timingProblem, agents };
-  const read = readConfiguration(document, path, surroundings);
+  const read = readNewConfiguration(document, path, surroundings);
   if (!read.ok) throw unusableConfiguration(path, read.errors);
 }

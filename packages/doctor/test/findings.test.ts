@@ -113,6 +113,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'node-mute': (cluster) => {
     cluster.silent = [{ node: 'beta', how: 'mute' }];
   },
+  'drbd-calls-pacemaker': ({ beta }) => {
+    beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
+  },
   'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its key is another' }),
   'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its disk'),
   'rival-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),

@@ -70,17 +70,15 @@ export const fenceSucceeded = (action: FenceAction, exitCode: number): boolean =
 
 /** What the library of the fence agents prints; `fence_virt` and its like do the same. */
 const SAYS_OFF = /^\s*status:\s*off\s*$/im;
-/** Their `status` tells of something else: of a message that waits on a disk, of a service of OpenStack. */
-const TELL_OF_OTHER_THINGS: readonly string[] = ['fence_sbd', 'fence_evacuate'];
 
 /**
  * Whether the agent's `status` tells of the host's power. One that cuts its targets off from a disk or a network cannot reboot them, or has to
  * let them in again; such a host can run without its port.
  */
-function tellsOfPower(agent: string, metadata: AgentMetadata | null): boolean {
+function tellsOfPower(metadata: AgentMetadata | null): boolean {
   const actions = metadata?.actions ?? [];
   const lettingIn = actions.some(({ name, automatic }) => name === 'on' && automatic);
-  return actions.some(({ name }) => name === 'reboot') && !lettingIn && !TELL_OF_OTHER_THINGS.includes(agent);
+  return actions.some(({ name }) => name === 'reboot') && !lettingIn;
 }
 
 /**
@@ -88,11 +86,11 @@ function tellsOfPower(agent: string, metadata: AgentMetadata | null): boolean {
  * agents end with the same one where they were called wrongly.
  */
 export function fencePower(
-  { action, agent }: Pick<FenceRequest, 'action' | 'agent'>,
+  { action }: Pick<FenceRequest, 'action'>,
   metadata: AgentMetadata | null,
   answer: { readonly exitCode: number; readonly stdout: string },
 ): FenceResult['power'] {
-  if (action !== 'status' || !tellsOfPower(agent, metadata)) return 'unknown';
+  if (action !== 'status' || !tellsOfPower(metadata)) return 'unknown';
   if (answer.exitCode === POWER_ON) return 'on';
   return answer.exitCode === POWER_OFF && SAYS_OFF.test(answer.stdout) ? 'off' : 'unknown';
 }

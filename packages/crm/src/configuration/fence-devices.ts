@@ -1,5 +1,6 @@
 /** Which devices are used for a node, and with which others. */
 import type { ClusterConfiguration, ConfiguredParameters, FenceDevice } from './cluster-configuration.ts';
+import { type DeviceDefect, deviceDefects } from './fence-agents.ts';
 
 /** A fence device with what its agent needs to act on one node. */
 export interface DeviceUse {
@@ -28,6 +29,15 @@ export const withCompanions = ({ fencing }: ClusterConfiguration, device: FenceD
   device,
   ...device.with.flatMap((id) => fencing.devices.find((each) => each.id === id) ?? []),
 ];
+
+/**
+ * Why the level that begins with `device` must not be used, or `null`. New configurations with such a level are refused, but one that an
+ * earlier version committed stays in effect.
+ */
+export function levelDefect(configuration: ClusterConfiguration, device: FenceDevice): DeviceDefect | null {
+  const defects = deviceDefects(configuration.fencing.devices);
+  return [device.id, ...device.with].flatMap((id) => defects.get(id) ?? [])[0] ?? null;
+}
 
 /** The levels that may be asked whether `target` has power, each with its first device: none of their devices leaves it running. */
 export const powerLevels = (

@@ -49,9 +49,11 @@ export {
   placedPrimitives,
   restartsIfTwice,
 } from './effective-meta.ts';
+export { deviceDefects } from './fence-agents.ts';
 export {
   type DeviceUse,
   devicesFor,
+  levelDefect,
   powerLevels,
   splitSecrets,
   unfencingDevices,
@@ -73,8 +75,14 @@ export { parseAddress } from './ip-address.ts';
 export { keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
 export { localPartOf } from './local-part.ts';
 export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';
-export { agentsNamed, type ReadConfigurationResult, readConfiguration, secretsNamed } from './read-configuration.ts';
-export { replicatedDisks } from './replicated-disks.ts';
+export {
+  agentsNamed,
+  type ReadConfigurationResult,
+  readConfiguration,
+  readNewConfiguration,
+  secretsNamed,
+} from './read-configuration.ts';
+export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { stoppingBefore } from './stop-order.ts';
 export type {
   AgentDescription,

@@ -9,7 +9,7 @@ import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
 import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
-import { checkFencing } from './checks/fencing.ts';
+import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkResources } from './checks/resources.ts';
@@ -50,6 +50,27 @@ export function readConfiguration(
   origin: string,
   surroundings: Surroundings = {},
 ): ReadConfigurationResult {
+  return readWith(CHECKS, document, origin, surroundings);
+}
+
+/**
+ * Like {@link readConfiguration}, for a document that is to be applied or to create a cluster. It also refuses fence devices that cannot
+ * work. A committed document is never read this way: a cluster must keep the configuration that an earlier version accepted.
+ */
+export function readNewConfiguration(
+  document: string | Uint8Array,
+  origin: string,
+  surroundings: Surroundings = {},
+): ReadConfigurationResult {
+  return readWith([checkDeviceDefects, ...CHECKS], document, origin, surroundings);
+}
+
+function readWith(
+  checks: typeof CHECKS,
+  document: string | Uint8Array,
+  origin: string,
+  surroundings: Surroundings,
+): ReadConfigurationResult {
   const { text, problem } = decodeDocument(document);
   const problems = problemList(origin, text);
   if (problem) problems.report(problem.place, problem);
@@ -57,7 +78,7 @@ export function readConfiguration(
     ? null
     : untilEnough(() => {
         const read = readDocument(text, problems, surroundings);
-        for (const check of read ? CHECKS : []) if (read) check(read);
+        for (const check of read ? checks : []) if (read) check(read);
         return read;
       });
   if (!context || problems.hasErrors()) return { ok: false, errors: problems.inOrder() };

@@ -4,6 +4,19 @@ import { placedPrimitives } from './effective-meta.ts';
 
 const DRBD_AGENT = 'ocf:linbit:drbd';
 
+/** The handlers from drbd-utils that call Pacemaker's programs, and so do not work in a Nyx cluster. */
+export const PACEMAKER_DRBD_HANDLERS: readonly string[] = [
+  'crm-fence-peer.sh',
+  'crm-fence-peer.9.sh',
+  'crm-unfence-peer.sh',
+  'crm-unfence-peer.9.sh',
+  'stonith_admin-fence-peer.sh',
+];
+
+/** How to replace {@link PACEMAKER_DRBD_HANDLERS}, as whole sentences. */
+export const DRBD_HANDLER_REMEDY =
+  'Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer RESOURCE" on every node, remove the unfence handler, and run drbdadm adjust RESOURCE.';
+
 export interface ReplicatedDisk {
   /** The id that people know: of the clone, where it is one. */
   readonly resource: string;

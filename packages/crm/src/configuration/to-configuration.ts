@@ -127,7 +127,7 @@ export function watchdog(value: PartialDocument['watchdog']): WatchdogConfigurat
   };
 }
 
-function fencing(value: NonNullable<DocumentValue['fencing']>): FencingConfiguration {
+export function fencing(value: NonNullable<DocumentValue['fencing']>): FencingConfiguration {
   if (value === 'unfenced') return { enabled: false, devices: [] };
   const devices = Object.entries(value).map(
     ([id, device]): FenceDevice => ({

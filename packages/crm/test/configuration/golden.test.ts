@@ -19,8 +19,8 @@ function problemsOf(name: string) {
   return result.ok ? result.warnings : result.errors;
 }
 
-/** Codes whose documents are too large to be kept here, or that are about an edit, not a document. */
-const SHOWN_ELSEWHERE = ['NYX_CONFIG_TOO_LARGE', 'NYX_CONFIG_NOT_EDITED'];
+/** Codes whose documents are too large to be kept here, that are about an edit, or that only a new configuration gets. */
+const SHOWN_ELSEWHERE = ['NYX_CONFIG_TOO_LARGE', 'NYX_CONFIG_NOT_EDITED', 'NYX_CONFIG_UNSAFE_FENCE_DEVICE'];
 
 describe('messages about a configuration', () => {
   test.each(names)('%s', async (name) => {

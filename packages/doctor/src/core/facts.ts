@@ -86,6 +86,8 @@ export const HostFacts = Type.Object({
   hasWatchdogDevice: Type.Boolean(),
   /** The file system of the cluster's state. */
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),
+  /** Pacemaker's handlers in DRBD's configuration files. Absent in answers from earlier versions. */
+  drbdHandlers: Type.Optional(Type.Array(Type.Object({ path: Type.String(), handler: Type.String() }))),
   /** What it wanted to look at and could not, or not in time. */
   missed: Names,
 });

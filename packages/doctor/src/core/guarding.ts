@@ -1,6 +1,6 @@
 /** Findings about what a failover rests on: fencing, the watchdog, secrets, room on the disk, and whether one was ever tried. */
 
-import { writeSecret } from '@nyx/crm/configuration';
+import { DRBD_HANDLER_REMEDY, deviceDefects, writeSecret } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
@@ -18,10 +18,13 @@ const USUAL_CAUSES: Readonly<Record<string, string>> = {
 const fencingFails: FindingKind = {
   severity: 'fault',
   commands: 'none',
-  look: ({ hosts }) =>
+  look: ({ hosts, configuration }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
-        .filter(({ trouble }) => trouble !== '')
+        // The configuration check reports a defective device, with the right remedy.
+        .filter(
+          ({ device, trouble }) => trouble !== '' && !deviceDefects(configuration?.fencing.devices ?? []).has(device),
+        )
         .map(({ device, agent, target, trouble }) => ({
           nodes: [node],
           message: `${node} could not isolate ${target} through ${device} (${agent}): ${trouble}`,
@@ -90,6 +93,20 @@ const notFenced: FindingKind = {
       },
     ];
   },
+};
+
+const drbdCallsPacemaker: FindingKind = {
+  severity: 'fault',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts: { drbdHandlers = [] } }) =>
+      drbdHandlers.map(({ path, handler }) => ({
+        nodes: [node],
+        message: `${path} on ${node} uses the Pacemaker handler ${handler}: when replication breaks, DRBD can freeze or an outdated replica can be promoted`,
+        remedy: DRBD_HANDLER_REMEDY,
+        commands: [],
+      })),
+    ),
 };
 
 const watchdogUnusable: FindingKind = {
@@ -199,6 +216,7 @@ export const GUARDING = {
   'fencing-fails': fencingFails,
   'fencing-lies': fencingLies,
   'not-fenced': notFenced,
+  'drbd-calls-pacemaker': drbdCallsPacemaker,
   'secret-differs': secretDiffers,
   'watchdog-unusable': watchdogUnusable,
   'disk-nearly-full': diskNearlyFull,

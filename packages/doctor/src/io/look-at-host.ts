@@ -7,13 +7,21 @@ import { existsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { AgentCatalogue, FenceExecutor } from '@nyx/agents/contract';
-import { type ClusterConfiguration, type DeviceUse, nodeOfHost, secretsNamed, useOf } from '@nyx/crm/configuration';
+import {
+  type ClusterConfiguration,
+  type DeviceUse,
+  deviceDefects,
+  nodeOfHost,
+  secretsNamed,
+  useOf,
+} from '@nyx/crm/configuration';
 import type { ConfigurationProblem } from '@nyx/crm/contract';
 import { isNyxError, within } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
 import { EXAMINED_UNITS } from '../core/services.ts';
+import { pacemakerHandlersIn } from './drbd-handlers.ts';
 import {
   addressesHere,
   addressesNamed,
@@ -64,7 +72,7 @@ export async function lookAtHost(look: HostLook, { document, configuration }: In
     if (answer === null) missed.push(what);
     return answer === null ? instead : answer.value;
   };
-  const [names, peers, units, chains, problems, secrets, devices, ring, disk] = await Promise.all([
+  const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
     part('its way to the others', peersOf(others, links, configuration), []),
     part('its services', look.catalogue.units(...EXAMINED_UNITS), null),
@@ -74,6 +82,7 @@ export async function lookAtHost(look: HostLook, { document, configuration }: In
     deviceAnswers(look, configuration, self?.name ?? ''),
     part('its ring', look.ringStatus(), null),
     part('its disk', freeSpace(look.stateDirectory), null),
+    part('its DRBD configuration', pacemakerHandlersIn('/etc'), []),
   ]);
   return {
     hostName: look.hostName,
@@ -90,6 +99,7 @@ export async function lookAtHost(look: HostLook, { document, configuration }: In
     ring: ring && ringFacts(ring),
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,
+    drbdHandlers,
     missed,
   };
 }
@@ -155,7 +165,14 @@ async function deviceAnswers(
       .filter((target) => target !== self)
       .map((target) => ({ target: target as string, use: configuration && useOf(configuration, device, target) })),
   );
-  const asked = uses.flatMap(({ target, use }) => (use === null ? [] : [askDevice(look, use, target)]));
+  const defects = deviceDefects(configuration?.fencing.devices ?? []);
+  const asked = uses.flatMap(({ target, use }) => {
+    if (use === null) return [];
+    const { device, agent } = use;
+    // The agent of a defective device would answer, and the answer would pass for a successful test.
+    const trouble = defects.get(device)?.problem;
+    return [trouble === undefined ? askDevice(look, use, target) : { device, agent, target, trouble, durationMs: 0 }];
+  });
   return Promise.all(asked);
 }
 

@@ -127,6 +127,11 @@ export const CONFIG_ERRORS = {
     meaning: 'No fencing device can isolate a node, so what it ran is never taken over when it is lost.',
     remedy: 'Add the node to the targets of a fencing device.',
   },
+  NYX_CONFIG_UNSAFE_FENCE_DEVICE: {
+    meaning:
+      'A fence device can report success while its target still runs, or can fence the wrong node. A running cluster does not use such a device.',
+    remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl config edit',
+  },
   NYX_CONFIG_SELF_FENCING: {
     meaning: 'Self-fencing by a watchdog is asked for in a cluster whose nodes are quorate by themselves.',
     remedy: 'Remove self-fencing, and list fencing devices; or use three nodes and a majority.',

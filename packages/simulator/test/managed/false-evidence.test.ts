@@ -53,6 +53,29 @@ describe('a device that calls a node off which runs on', () => {
   });
 });
 
+describe.each([
+  ['fence_sbd', (text: string) => text.replace('fence_lab', 'fence_sbd')],
+  [
+    'one BMC for two nodes',
+    (text: string) => text.replace('fence_lab, targets: [node-1', 'fence_ipmilan, targets: [node-1, node-2'),
+  ],
+])('a committed configuration with %s', (_, edit) => {
+  it('runs the service, warns of the device, and neither fences through it nor believes its status', () => {
+    const scene = Scene.started({ isUnjudged: true, document: edit(document()), deviceLies: true, devicesTell: true });
+    scene.expectService('node-1');
+    scene.runFor(5000);
+    const { warnings, fencing, takeoverGaps } = scene.core('node-2').status();
+    expect(warnings).toMatchObject([{ code: 'NYX_CONFIG_UNSAFE_FENCE_DEVICE' }]);
+    expect([fencing.devices[0]?.state, takeoverGaps?.length]).toEqual(['failing', 1]);
+    scene.kill('node-1');
+    scene.runFor(5000);
+    expect(scene.fenced).toEqual([]);
+    expect(scene.core('node-2').status().fencing.pending).toMatchObject([
+      { target: 'node-1', state: 'no-device', lastError: expect.stringContaining('fence device power-1') },
+    ]);
+  });
+});
+
 describe('a disk that tells of another day', () => {
   const copyOf = (scene: Scene, name: string): StateDisk => {
     const copy = new StateDisk(scene.cluster.queue, new SeededRandom('copy'));

@@ -1,9 +1,12 @@
 /** Checks of fencing: whether it is settled at all, which nodes the devices isolate, and which nodes none isolates. */
-import { nearestWord } from '@nyx/foundation';
+import { isNodeName, nearestWord } from '@nyx/foundation';
 import { isTwoEqualNodes } from '../defaults.ts';
+import type { DocumentValue } from '../document-schema.ts';
 import type { Place } from '../document-text.ts';
+import { deviceDefects } from '../fence-agents.ts';
 import type { Path } from '../places.ts';
 import { listedNames, quoted } from '../text-forms.ts';
+import { fencing } from '../to-configuration.ts';
 import { type CheckContext, pathName, readEntriesOf, readItems } from './check-context.ts';
 
 export function checkFencing(context: CheckContext): void {
@@ -46,6 +49,19 @@ export function checkFencing(context: CheckContext): void {
       message: `no fencing device isolates ${quoted(name)}: what it ran is not taken over when it is lost`,
       remedy: `Add ${quoted(name)} to the \`targets\` of a fencing device.`,
     });
+  }
+}
+
+/** Refuses devices that cannot work. Runs before the other checks, and only on a document whose shape is complete. */
+export function checkDeviceDefects({ document, places, problems }: CheckContext): void {
+  if (document.fencing === undefined || problems.hasErrors()) return;
+  const section = document.fencing as NonNullable<DocumentValue['fencing']>;
+  const targets = section === 'unfenced' ? [] : Object.values(section).flatMap((device) => device.targets ?? []);
+  // `checkTargets` reports such a name.
+  if (!targets.every(isNodeName)) return;
+  const { devices } = fencing(section);
+  for (const [id, { problem, remedy }] of deviceDefects(devices)) {
+    problems.report(places.key(['fencing', id]), { code: 'NYX_CONFIG_UNSAFE_FENCE_DEVICE', message: problem, remedy });
   }
 }
 

@@ -10,7 +10,7 @@
  *
  * *On*, silence and a late answer prove nothing.
  */
-import { type ClusterConfiguration, powerLevels, useOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, levelDefect, powerLevels, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 
@@ -52,6 +52,7 @@ export class PowerDuty {
     if (incarnation === null || this.#questions.get(target)?.incarnation === incarnation) return;
     const levels = powerLevels(configuration, target).flatMap(({ device, level }) => {
       if ((state.devices[device]?.disproof ?? null) !== null) return [];
+      if (level[0] && levelDefect(configuration, level[0])) return [];
       const uses = level.map((each) => useOf(configuration, each, target));
       return [{ device, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, ANSWER_MS) })) }];
     });

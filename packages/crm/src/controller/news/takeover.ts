@@ -7,7 +7,13 @@
 import { listed } from '@nyx/foundation';
 import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import { type ClusterConfiguration, devicesFor, primitiveOf, withCompanions } from '../../configuration/index.ts';
+import {
+  type ClusterConfiguration,
+  devicesFor,
+  levelDefect,
+  primitiveOf,
+  withCompanions,
+} from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unfitCopies } from '../planning/unfit-copies.ts';
@@ -86,7 +92,7 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): strin
   if (!configuration.quorum.twoNode && !isMajority(votersOf(configuration), present))
     return `only ${present.join(' and ')} would be left, too few to go on`;
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
-  const devices = devicesFor(configuration, node);
+  const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
   if (devices.length === 0) return `nothing can switch ${node} off`;
   const isBroken = (id: string): boolean =>
     state.devices[id]?.state === 'failing' || state.devices[id]?.disproof != null;

@@ -1,5 +1,5 @@
 /** The status of fencing: devices, the delay that would hold now, and what is being isolated. */
-import type { FenceDevice } from '../../configuration/index.ts';
+import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
 import { afterPatience, fencingDelay, isolationTimes, withDelayOfDevice } from '../fencing/delay.ts';
 import { holdings } from '../replica/records.ts';
@@ -22,11 +22,12 @@ export function fencingStatus(input: StatusInput): FencingStatus {
         id: device.id,
         agent: device.agent,
         targets: [...device.targets],
-        state: record?.disproof
-          ? 'failing'
-          : input.isCurrent && isChecked(state, device)
-            ? (record?.state ?? 'unknown')
-            : 'unknown',
+        state:
+          record?.disproof || deviceDefects(devices).has(device.id)
+            ? 'failing'
+            : input.isCurrent && isChecked(state, device)
+              ? (record?.state ?? 'unknown')
+              : 'unknown',
         lastOffMs: durations.length === 0 ? null : Math.max(...durations),
       };
     }),

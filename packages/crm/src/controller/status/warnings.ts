@@ -1,7 +1,7 @@
 /** What people should settle, each with the command that settles it. */
 import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import { devicesFor, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
+import { deviceDefects, devicesFor, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
 import { awaitedNodes } from '../replica/presence.ts';
@@ -124,7 +124,14 @@ function fencingWarnings(input: StatusInput): Warning[] {
       ),
     );
   }
-  for (const device of configuration?.fencing.devices ?? []) {
+  const devices = configuration?.fencing.devices ?? [];
+  for (const device of devices) {
+    const defect = deviceDefects(devices).get(device.id);
+    if (defect) {
+      const remedy = `${defect.remedy} Until then Nyx does not use the device. Change it with: nyxctl config edit`;
+      warnings.push(warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy));
+      continue;
+    }
     const record = state.devices[device.id];
     const amiss = record?.disproof
       ? `isolates nobody any more: ${record.disproof}`

@@ -1,0 +1,173 @@
+/**
+ * Decides which fence devices cannot work, from the behavior of the agents in Debian's fence-agents 4.12.
+ *
+ * A successful `off` must prove that the target has stopped or, for fabric fencing, has lost access. An agent that is not listed here is
+ * assumed to power off the plug that it is given and to verify the result. Nyx reboots with `off` and then `on`, so the unverified
+ * `method=cycle` and `action=diag` never take effect and need no rule.
+ */
+import { listed } from '@nyx/foundation';
+import type { FenceDevice } from './cluster-configuration.ts';
+
+type AgentBehavior =
+  /** Controls the one machine at its address and ignores the plug. */
+  | { readonly kind: 'bmc' }
+  /** Acts as a BMC or as a blade chassis, depending on the hardware. Only a chassis has plugs. */
+  | { readonly kind: 'bmc-or-chassis' }
+  /** Blocks access and leaves the target running. `unfences`: each node must register itself before it has access. */
+  | { readonly kind: 'fabric'; readonly unfences: boolean }
+  /** Does not fence, but has a use in a level beside a device that does. */
+  | { readonly kind: 'auxiliary'; readonly reason: string }
+  /** Claims to fence, and reports success while the target runs. */
+  | { readonly kind: 'unverified'; readonly reason: string };
+
+const named = (names: string, behavior: AgentBehavior) =>
+  names.split(' ').map((name) => [`fence_${name}`, behavior] as const);
+const auxiliary = (name: string, reason: string) => named(name, { kind: 'auxiliary', reason });
+const unverified = (name: string, reason: string) => named(name, { kind: 'unverified', reason });
+
+const AGENTS: ReadonlyMap<string, AgentBehavior> = new Map([
+  ...named('ipmilan ipmilanplus idrac imm ilo3 ilo4 ilo5 redfish amt amt_ws alom drac rsa rsb', { kind: 'bmc' }),
+  ...named('ilo ilo2 ilo_mp ilo_ssh ilo3_ssh ilo4_ssh ilo5_ssh', { kind: 'bmc' }),
+  ...named('drac5', { kind: 'bmc-or-chassis' }),
+  ...named('scsi mpath', { kind: 'fabric', unfences: true }),
+  ...named('brocade cisco_mds ifmib sanbox2', { kind: 'fabric', unfences: false }),
+  ...auxiliary('heuristics_ping', 'only tests the network of the node that runs it'),
+  ...auxiliary('dummy', 'only writes a local file'),
+  ...auxiliary('compute', 'only marks a compute service as down in OpenStack'),
+  ...auxiliary('evacuate', 'only asks OpenStack to restart instances elsewhere'),
+  ...unverified('sbd', 'only writes a message for the sbd daemon, which does not run without Corosync'),
+  ...unverified('watchdog', "does nothing without Pacemaker's fencer and the sbd daemon"),
+  ...unverified('crosslink', 'reports a node as off when it does not answer a ping'),
+  ...unverified('rcd_serial', 'toggles a serial line and succeeds even when no reset cable is connected'),
+  ...unverified('legacy', 'runs Linux-HA plugins, some of which report success without fencing'),
+  ...unverified('ack_manual', 'only asks an operator for confirmation'),
+]);
+
+/** Parameters that select the machine and override the plug that Nyx passes. */
+const OVERRIDING_PARAMETER: ReadonlyMap<string, string> = new Map([
+  ['fence_openstack', 'uuid'],
+  ['fence_mpath', 'key'],
+  ['fence_scsi', 'key'],
+]);
+
+/** Parameters that can differ between two devices that reach the same machine. */
+const NOT_AN_ADDRESS = /passw|login|username|delay|timeout|wait|verbose|^(plug|port|ip|ipaddr|action|method)$/;
+
+/** Why a fence device must not be used. */
+export interface DeviceDefect {
+  /** A sentence without a final period. It names the device. */
+  readonly problem: string;
+  /** One or more whole sentences. */
+  readonly remedy: string;
+}
+
+const USE_A_REAL_DEVICE =
+  'Use a BMC, a switched PDU, a hypervisor or fabric fencing (fence_scsi). With three or more nodes, watchdog self-fencing also works.';
+
+/** Whether the agent blocks access to storage or a network and leaves the target running. */
+export const isFabricAgent = (agent: string): boolean => AGENTS.get(agent)?.kind === 'fabric';
+
+/** Whether nodes must be unfenced through the agent, even where Pacemaker's configuration does not say so. */
+export function needsUnfencing(agent: string): boolean {
+  const behavior = AGENTS.get(agent);
+  return behavior?.kind === 'fabric' && behavior.unfences;
+}
+
+type Addressing = Pick<FenceDevice, 'agent' | 'parameters' | 'plugs'>;
+
+/** The fence agents' library tests only whether a flag is present, so `false` enables it too. */
+const hasFlag = ({ parameters }: Addressing, name: string): boolean =>
+  name in parameters || name.replaceAll('_', '-') in parameters;
+
+/** The plugs that the agent switches when it fences `target`. A BMC has the single plug `''`. */
+export function plugsOf(device: Addressing, target: string): readonly string[] {
+  const { agent, parameters, plugs } = device;
+  const kind = AGENTS.get(agent)?.kind;
+  const own = Object.hasOwn(plugs, target) ? plugs[target] : undefined;
+  const given = parameters[OVERRIDING_PARAMETER.get(agent) ?? ''] ?? own ?? parameters.plug ?? parameters.port;
+  const isBmc = kind === 'bmc' || (kind === 'bmc-or-chassis' && given === undefined);
+  if (isBmc && !hasFlag(device, 'port_as_ip')) return [''];
+  const plug = given ?? target;
+  return typeof plug === 'string' ? plug.split(',').map((each) => each.trim()) : [`secret:${plug.secret}`];
+}
+
+/** Equal for devices that certainly talk to the same controller. A device without an address equals only itself. */
+function controllerOf({ id, agent, parameters }: FenceDevice): string {
+  const address = parameters.ip ?? parameters.ipaddr;
+  if (address === undefined) return id;
+  const selectors = Object.keys(parameters).filter((name) => !NOT_AN_ADDRESS.test(name));
+  return JSON.stringify([agent, address, selectors.sort().map((name) => [name, parameters[name]])]);
+}
+
+function sameMachineDefects(devices: readonly FenceDevice[]): readonly (readonly [string, DeviceDefect])[] {
+  const uses = devices
+    .filter(({ agent }) => AGENTS.get(agent)?.kind !== 'auxiliary')
+    .flatMap((device) => {
+      const controller = controllerOf(device);
+      return device.targets.flatMap((target) =>
+        plugsOf(device, target).map((plug) => ({ device, target, plug, machine: `${controller}\n${plug}` })),
+      );
+    });
+  return [...Map.groupBy(uses, ({ machine }) => machine).values()].flatMap((shared) => {
+    const targets = [...new Set(shared.map(({ target }): string => target))];
+    if (targets.length < 2) return [];
+    return shared.map(({ device: { id, agent }, plug }) => {
+      const defect: DeviceDefect = {
+        problem: `fence device ${id} (${agent}) acts on the same machine for ${listed(targets)}, so it can fence the wrong node`,
+        remedy:
+          plug === ''
+            ? 'Configure one device for each BMC, with the address of that BMC and only its own node under `targets`.'
+            : 'Give each target its own plug under `plugs`, and remove any fixed `plug`, `port`, `uuid` or `key` parameter.',
+      };
+      return [id, defect] as const;
+    });
+  });
+}
+
+function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): DeviceDefect | null {
+  const { id, agent } = device;
+  const behavior = AGENTS.get(agent);
+  const noProof = (reason: string, remedy: string): DeviceDefect => ({
+    problem: `fence device ${id} cannot prove that a node has stopped: ${agent} ${reason}`,
+    remedy,
+  });
+  if (behavior?.kind === 'unverified') return noProof(behavior.reason, USE_A_REAL_DEVICE);
+  if (hasFlag(device, 'missing_as_off')) {
+    return noProof(
+      'with `missing_as_off` reports success for a machine that it cannot find, such as a migrated guest',
+      'Remove the parameter `missing_as_off`. The agent treats every value as true.',
+    );
+  }
+  // A companion never runs alone, so its level is judged at the device that lists it.
+  if (devices.some((other) => other.with.includes(id))) return null;
+  const level = [device, ...devices.filter((other) => device.with.includes(other.id))];
+  const fencing = level.filter((each) => AGENTS.get(each.agent)?.kind !== 'auxiliary');
+  if (behavior?.kind === 'auxiliary' && fencing.length === 0) {
+    return noProof(
+      behavior.reason,
+      `${USE_A_REAL_DEVICE} To keep ${id} as an extra step, list that device in \`with\`.`,
+    );
+  }
+  const isFabricOnly = fencing.every((each) => isFabricAgent(each.agent));
+  if (device.action !== 'reboot' || !isFabricOnly || fencing.every(({ unfence }) => unfence)) return null;
+  return {
+    problem: `fence device ${id} leaves its target running, and \`action: reboot\` restores the target's access right after fencing`,
+    remedy: 'Remove `action: reboot`.',
+  };
+}
+
+/** Status and fencing decisions ask for every node at every step, and a configuration never changes in place. */
+const knownDefects = new WeakMap<readonly FenceDevice[], ReadonlyMap<string, DeviceDefect>>();
+
+/** The devices among `devices` that must not be used, by id, each with its most basic defect. Depends on no host. */
+export function deviceDefects(devices: readonly FenceDevice[]): ReadonlyMap<string, DeviceDefect> {
+  const known = knownDefects.get(devices);
+  if (known) return known;
+  const defects = new Map(sameMachineDefects(devices));
+  for (const device of devices) {
+    const defect = ownDefect(device, devices);
+    if (defect) defects.set(device.id, defect);
+  }
+  knownDefects.set(devices, defects);
+  return defects;
+}
