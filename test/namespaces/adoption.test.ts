@@ -97,6 +97,15 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     await on('nyx-primary', 'crm_resource', '--wait');
   });
 
+  it('stays with Pacemaker while something blocks the import', async () => {
+    const option = ['crm_attribute', '--name', 'shutdown-lock'];
+    await on('nyx-primary', ...option, '--update', 'true');
+    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...PATIENCE);
+    expect([status, stderr]).toEqual([4, expect.stringContaining('The import is blocked by option shutdown-lock')]);
+    await on('nyx-primary', ...option, '--delete');
+    await on('nyx-primary', 'crm_resource', '--wait');
+  });
+
   it('answers every request while it changes hands, there, back and there for good', async () => {
     const program = [process.execPath, '--input-type=module', '--eval', ASKING, '--', SERVICE_ADDRESS];
     const client = await session.lab.spawnIn(CLIENT_NAME, program, { stdio: ['pipe', 'pipe', 'inherit'] });

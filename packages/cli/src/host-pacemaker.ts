@@ -6,6 +6,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { NyxError } from '@nyx/foundation';
 
+export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 const PROGRAMS = '/usr/sbin';
 const MAINTENANCE = ['--name', 'maintenance-mode'] as const;
 /** More than any configuration has. */

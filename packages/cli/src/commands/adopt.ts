@@ -8,7 +8,15 @@ import { TIMEOUT_DEFAULT_MS, tellMoves } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
-import { maintenanceMode, readRunningCib, refreshResources, setMaintenanceMode, untilIdle } from '../host-pacemaker.ts';
+import {
+  COROSYNC_CONF,
+  maintenanceMode,
+  readRunningCib,
+  refreshResources,
+  setMaintenanceMode,
+  untilIdle,
+} from '../host-pacemaker.ts';
+import { readInputFile } from '../input-file.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** How the change is called in the journal. */
@@ -103,9 +111,11 @@ async function letNyxBegin(handOver: HandOver, document: string): Promise<Comman
 async function takeOver(handOver: HandOver): Promise<ExitCode> {
   const { context, api } = handOver;
   const { terminal, program } = context;
-  const { withManagement } = await import('@nyx/crm/import');
+  const { importObstacles, withManagement } = await import('@nyx/crm/import');
   const { document } = await api.configuration();
   if (await manages(document)) throw refusal(['Nyx manages already']);
+  const blockers = importObstacles(await readRunningCib(), readInputFile(COROSYNC_CONF), Date.now());
+  if (blockers.length > 0) throw refusal(blockers);
   const { outcome } = await letNyxBegin(handOver, withManagement(document, true));
   terminal.print('Nyx manages everything now.');
   if (outcome) tellMoves(context, outcome);
@@ -155,7 +165,7 @@ export const adopt: Command = {
   details: [
     'For a cluster in which Nyx looks on, by a configuration of nyxctl import --beside. Run it on one node. Pacemaker is put into ' +
       'maintenance, everything is probed, and Nyx manages it from then on. Nothing is stopped.',
-    'It is refused where Nyx does not see everything running where Pacemaker runs it, or would stop or move something. Then Pacemaker ' +
+    'It is refused where anything blocks nyxctl import --beside, where Nyx does not see everything running where Pacemaker runs it, or would stop or move something. Then Pacemaker ' +
       'manages again, as before.',
   ],
   examples: ['nyxctl adopt', 'nyxctl adopt --undo'],

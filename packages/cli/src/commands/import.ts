@@ -5,12 +5,11 @@ import type { ImportedCluster } from '@nyx/crm/import';
 import { NyxError } from '@nyx/foundation';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { outputOf, readRunningCib } from '../host-pacemaker.ts';
+import { COROSYNC_CONF, outputOf, readRunningCib } from '../host-pacemaker.ts';
 import { readInputFile } from '../input-file.ts';
 import { importLines } from '../screens/import-lines.ts';
 import { plainStyles } from '../terminal.ts';
 
-const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 const DIRECTORY = 'nyx-import';
 
 interface Source {
@@ -70,7 +69,7 @@ export const importCommand: Command = {
   details: [
     "FILE is a document in Pacemaker's format, such as cib.xml, or a backup of pcs config backup. Without it the " +
       'cluster that runs on this host is asked, and nothing of it is changed.',
-    'Each element and attribute is taken over, changed with a reason, or blocks the import. Then nodes are lost on paper, ' +
+    'Each element and attribute, and each key of corosync.conf, is taken over, changed with a reason, or blocks the import. Then nodes are lost on paper, ' +
       'one and two at a time, in both clusters, and what would run elsewhere is told.',
     'Passwords are written to files of their own, which belong into /etc/nyx/secrets on every node.',
   ],
@@ -91,11 +90,11 @@ export const importCommand: Command = {
       nowMs: Date.now(),
     });
     write(directory, imported, `${importLines(imported, directory, plainStyles).join('\n')}\n`);
-    const { account, mistakes, failures } = imported;
+    const { isComplete, account, mistakes, failures } = imported;
     if (options.has('json')) {
       const told = mistakes.map(({ line, message, remedy }) => ({ line, message, remedy }));
-      terminal.print(JSON.stringify({ ...account, mistakes: told, failures }, null, 2));
+      terminal.print(JSON.stringify({ isComplete, ...account, mistakes: told, failures }, null, 2));
     } else for (const line of importLines(imported, directory, terminal.styles)) terminal.print(line);
-    return account.counts.blocking > 0 || mistakes.length > 0 ? EXIT.failed : EXIT.done;
+    return isComplete ? EXIT.done : EXIT.failed;
   },
 };

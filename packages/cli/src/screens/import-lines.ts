@@ -5,15 +5,14 @@ import type { Styles } from '../terminal.ts';
 const LINES_SHOWN = 12;
 
 export function importLines(
-  { account, mistakes, lacksCorosync, secrets, failures }: ImportedCluster,
+  { isComplete, account, mistakes, lacksCorosync, secrets, failures }: ImportedCluster,
   directory: string,
   styles: Styles,
 ): readonly string[] {
   const { taken, changed, blocking } = account.counts;
-  const verdict =
-    blocking + mistakes.length === 0
-      ? styles.good('The whole configuration is taken over.')
-      : styles.bad(blocking > 0 ? 'Nyx cannot take over everything yet.' : 'Some things only you can know.');
+  const verdict = isComplete
+    ? styles.good(changed === 0 ? 'The whole configuration is taken over.' : 'The import is complete, with changes.')
+    : styles.bad(blocking > 0 ? 'The import is blocked.' : 'The import is incomplete.');
   // What is said of an element holds for all that is in it, so the numbers are those of the lists below.
   const below = (['blocking', 'changed'] as const).flatMap((fate) => {
     const count = account.findings.filter((finding) => finding.verdict === fate).length;
@@ -21,20 +20,26 @@ export function importLines(
   });
   const all = taken + changed + blocking;
   return [
-    `${verdict} ${taken} of ${all} elements and attributes are the same${below.length === 0 ? '' : `; below: ${below.join(', ')}`}.`,
+    `${verdict} ${taken} of ${all} elements, attributes and keys are the same${below.length === 0 ? '' : `; below: ${below.join(', ')}`}.`,
     ...findingLines('Blocking', account.findings, 'blocking', styles),
-    ...(mistakes.length === 0 ? [] : ['', styles.bold('Correct these in nyx.yaml')]),
     ...(lacksCorosync
       ? [
-          '  All addresses at once: repeat this with --corosync FILE, the corosync.conf of that cluster, and another --out.',
+          '',
+          styles.bold('corosync.conf is missing'),
+          '  Addresses, quorum and timing are unknown. Repeat the import with --corosync FILE and another --out.',
         ]
       : []),
+    ...(mistakes.length === 0 ? [] : ['', styles.bold('Correct these in nyx.yaml')]),
     ...mistakes.map(({ line, message, remedy }) => `  line ${line}: ${message}. ${remedy}`),
     ...findingLines('Changed', account.findings, 'changed', styles),
     ...failureLines(failures, styles),
     '',
     `Written to ${directory}: nyx.yaml, report.txt${secrets.size > 0 ? `, and ${secrets.size} ${secrets.size === 1 ? 'secret' : 'secrets'} for /etc/nyx/secrets on every node` : ''}.`,
-    styles.dim(`Next: nyxctl config check ${directory}/nyx.yaml`),
+    styles.dim(
+      blocking > 0
+        ? 'Next: resolve what blocks the import, then repeat it with another --out.'
+        : `Next: nyxctl config check ${directory}/nyx.yaml`,
+    ),
   ];
 }
 
@@ -55,7 +60,7 @@ function findingLines(
     bold(heading),
     ...[...reasons].flatMap(([reason, all]) => [
       `  ${reason}`,
-      ...all.slice(0, LINES_SHOWN).map(({ line, what }) => dim(`    line ${line}: ${what}`)),
+      ...all.slice(0, LINES_SHOWN).map(({ file, line, what }) => dim(`    ${file} line ${line}: ${what}`)),
       ...(all.length > LINES_SHOWN ? [dim(`    and ${all.length - LINES_SHOWN} more`)] : []),
     ]),
   ];

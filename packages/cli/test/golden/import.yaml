@@ -1,5 +1,6 @@
 # The configuration of this cluster, made from that of its Pacemaker by "nyxctl import".
 # Read its report, then check it on every node: nyxctl config check nyx.yaml
+# INCOMPLETE: everything that the report lists under "Blocking" is missing from this file.
 
 cluster: office
 nodes:
@@ -20,6 +21,7 @@ fencing:
     parameters: { ip: 10.0.9.2, username: nyx, password: { secret: fence-beta-password } }
     action: reboot
 resources:
+  # DRBD's handlers crm-fence-peer.sh, crm-fence-peer.9.sh, crm-unfence-peer.sh, crm-unfence-peer.9.sh, stonith_admin-fence-peer.sh call Pacemaker and must be replaced. Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer RESOURCE" on every node, remove the unfence handler, and run drbdadm adjust RESOURCE. nyxctl doctor finds them.
   disk:
     promotable: { interleave: false, notify: true }
     primitive:

@@ -1,11 +1,14 @@
-/** Goes through a Pacemaker configuration, element by element and attribute by attribute, and says of each what became of it. */
+/** Says what became of each element and attribute of the CIB, and of each section and key of `corosync.conf`. */
 import type { XmlElement } from '@nyx/scheduler';
+import type { CorosyncConf } from './corosync-conf.ts';
+import { judgeCorosyncEntry } from './corosync-verdicts.ts';
 import type { Decisions, Fate, Judgement } from './findings.ts';
 import { judgeAttribute, judgeElement, judgePair, type PairPlace } from './verdicts.ts';
 
 /** One thing that became something else, or blocks the import. */
 export interface Finding {
   readonly verdict: Exclude<Fate, 'taken'>;
+  readonly file: 'CIB' | 'corosync.conf';
   readonly line: number;
   /** Such as `option batch-limit=30` or `<bundle> httpd`. */
   readonly what: string;
@@ -13,18 +16,42 @@ export interface Finding {
 }
 
 export interface Account {
-  /** How many elements and attributes have each fate. Their sum is the number of all that there are. */
+  /** How many elements, attributes, sections and keys have each fate. Their sum is the number of all that there are. */
   readonly counts: Readonly<Record<Fate, number>>;
   /** In the order of the document; what is said of an element is not said again of its parts. */
   readonly findings: readonly Finding[];
 }
 
-export function accountFor(configuration: XmlElement, decisions: Decisions): Account {
+export function accountFor(
+  configuration: XmlElement | undefined,
+  corosync: CorosyncConf,
+  decisions: Decisions,
+): Account {
+  const cib = accountForCib(configuration, decisions);
+  const counts = { ...cib.counts };
+  const findings = [...cib.findings];
+  let section = { path: '', reason: '' };
+  for (const entry of corosync.entries) {
+    const { kind, path, line } = entry;
+    const own = judgeCorosyncEntry(entry);
+    const decision = decisions.get(`corosync line ${line}`) ?? decisions.get(`corosync ${path}`);
+    const { verdict, reason } = own.verdict === 'blocking' ? own : (decision ?? own);
+    counts[verdict] += 1;
+    if (verdict === 'taken' || (path.startsWith(`${section.path}.`) && reason === section.reason)) continue;
+    if (kind === 'section') section = { path, reason };
+    // Values are left out, because one of them can be the cluster's key.
+    findings.push({ verdict, file: 'corosync.conf', line, what: path || 'text outside any section', reason });
+  }
+  return { counts, findings };
+}
+
+function accountForCib(configuration: XmlElement | undefined, decisions: Decisions): Account {
   const counts: Record<Fate, number> = { taken: 0, changed: 0, blocking: 0 };
   const findings: Finding[] = [];
   const note = (judgement: Judgement, line: number, what: string): void => {
     counts[judgement.verdict] += 1;
-    if (judgement.verdict !== 'taken') findings.push({ ...judgement, verdict: judgement.verdict, line, what });
+    if (judgement.verdict !== 'taken')
+      findings.push({ ...judgement, verdict: judgement.verdict, file: 'CIB', line, what });
   };
   const countAll = (element: XmlElement, verdict: Fate): void => {
     counts[verdict] += 1 + Object.keys(element.attributes).length;
@@ -35,10 +62,11 @@ export function accountFor(configuration: XmlElement, decisions: Decisions): Acc
     const words = attributes.id === undefined ? `<${name}>` : `<${name}> ${attributes.id}`;
     const decision = decisions.get(attributes.id ?? name);
     const { judgement, isWhole } = judgeElement(name, place, () => kindsWithin(element));
-    const fate = decision ?? judgement;
+    const fate = judgement.verdict === 'blocking' ? judgement : (decision ?? judgement);
     if (isWhole || decision?.verdict === 'blocking') {
       findings.push({
         verdict: fate.verdict === 'taken' ? 'changed' : fate.verdict,
+        file: 'CIB',
         line,
         what: words,
         reason: fate.reason,
@@ -50,7 +78,7 @@ export function accountFor(configuration: XmlElement, decisions: Decisions): Acc
     if (name === 'nvpair') {
       const { name: key = '', value = '' } = attributes;
       // One judgement holds for the name and its value.
-      const pair = judgePair(place, key, value);
+      const pair = decisions.get(`${place} ${key}`) ?? judgePair(place, key, value);
       note(pair, line, `${place === 'timed-meta' ? 'meta' : place} ${key}`);
       counts[pair.verdict] += Object.keys(attributes).length - 1;
       return;
@@ -60,7 +88,7 @@ export function accountFor(configuration: XmlElement, decisions: Decisions): Acc
     }
     for (const child of element.children) visit(child, placeWithin(element, place));
   };
-  visit(configuration, 'parameter');
+  if (configuration) visit(configuration, 'parameter');
   return { counts, findings };
 }
 

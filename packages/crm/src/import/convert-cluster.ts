@@ -9,10 +9,11 @@ import { DEFAULTS, PORTS } from '../configuration/defaults.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../configuration/index.ts';
 import { convertAlerts } from './convert-alerts.ts';
 import { convertConstraints } from './convert-constraints.ts';
-import { convertFenceDevice, fenceDevicesIn, inLevels, withoutFenceDevices } from './convert-fencing.ts';
+import { convertCorosync, listedNode, type MembershipSettings } from './convert-corosync.ts';
+import { convertFencing, withoutFenceDevices } from './convert-fencing.ts';
 import { convertMeta, convertResource, convertWhen, flagOf, type ResourceConversion } from './convert-resources.ts';
-import type { CorosyncSettings } from './corosync-conf.ts';
-import { changed, type Decisions } from './findings.ts';
+import { type CorosyncConf, valueAt } from './corosync-conf.ts';
+import { changed, Decisions } from './findings.ts';
 import { idsWithin, usableNames } from './names.ts';
 import { isFixedByImport } from './verdicts.ts';
 
@@ -35,19 +36,24 @@ const NODE_ID_MAX = 65_535;
 /** Parameters whose values are nobody's business. */
 const SECRET = /passw|secret|token|community|login_key/i;
 
-/** `written` is the element that the model was read from: what does not concern the scheduler, the model does not have. */
+/** `beside`: Nyx starts while Pacemaker still runs. `written` is the element that the model was read from: what does not concern the scheduler, the model does not have. */
 export function convertCluster(
   given: ClusterModel,
-  corosync: CorosyncSettings | null,
-  written?: XmlElement,
+  corosync: CorosyncConf,
+  { written, beside = false }: { readonly written?: XmlElement | undefined; readonly beside?: boolean } = {},
 ): ConvertedCluster {
   const model = withPresentSettings(given, isFixedByImport);
-  const decisions: Decisions = new Map();
+  const decisions = new Decisions();
   const secrets = new Map<string, string>();
   const members = model.nodes.filter(({ kind }) => kind !== 'remote' && kind !== 'ping');
   const conversion = { ...namesIn(model, members, decisions), decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));
-  const configuration = withoutConstraints(conversion, model, nodes, corosync);
+  const membership = convertCorosync({ corosync, members, options: model.options, written, beside, decisions });
+  const configuration = withoutConstraints(conversion, model, membership, {
+    cluster: clusterName(valueAt(corosync, 'totem.cluster_name') ?? model.clusterName),
+    nodes,
+    fencing: convertFencing({ ...conversion, model, members }),
+  });
   const subjects = subjectsOf(model.resources, configuration, conversion.nameOf);
   const constraints = convertConstraints(
     {
@@ -106,27 +112,15 @@ const secretsInto =
 function withoutConstraints(
   conversion: ResourceConversion,
   model: ClusterModel,
-  nodes: readonly NodeConfiguration[],
-  corosync: CorosyncSettings | null,
+  { isolationPatienceMs, ...membership }: MembershipSettings,
+  converted: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'>,
 ): ClusterConfiguration {
   const { options } = model;
-  const names = nodes.map(({ name }) => name as string);
-  const devices = model.resources
-    .flatMap(fenceDevicesIn)
-    .flatMap((device) => convertFenceDevice(conversion, device, names, options.fencingAction) ?? []);
-  const twoNode = nodes.length === 2 && (corosync?.twoNode ?? true);
   return {
-    cluster: clusterName(corosync?.clusterName ?? model.clusterName),
-    nodes,
+    ...converted,
+    ...membership,
     keyFile: DEFAULT_KEY_FILE,
-    linkPolicy: 'passive',
     ports: PORTS,
-    timing: { profile: 'default', values: {} },
-    quorum: { twoNode, waitForAll: corosync?.waitForAll ?? twoNode },
-    watchdog: null,
-    fencing: options.fencingEnabled
-      ? { enabled: true, devices: inLevels(devices, model.fencingLevels ?? []) }
-      : { enabled: false, devices: [] },
     resources: withoutFenceDevices(model.resources).flatMap((each) => convertResource(conversion, each) ?? []),
     constraints: [],
     placement: convertPlacement(options),
@@ -138,6 +132,7 @@ function withoutConstraints(
       ...convertWhen(conversion, 'rsc_defaults', model.conditionalDefaults),
       ...(options.stopAllResources ? { targetRole: 'Stopped' } : {}),
       operationTimeoutMs: model.operationDefaults?.timeoutMs || options.defaultOperationTimeoutMs,
+      isolationPatienceMs,
       startFailureIsFatal: options.startFailureIsFatal,
       withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
     },
@@ -171,10 +166,9 @@ function convertNode(
   node: ClusterModel['nodes'][number],
   index: number,
   nameOf: (name: string) => string,
-  corosync: CorosyncSettings | null,
+  corosync: CorosyncConf,
 ): NodeConfiguration {
-  const known =
-    corosync?.nodes.find(({ name }) => name === node.name) ?? corosync?.nodes.find(({ id }) => String(id) === node.id);
+  const known = listedNode(corosync, node);
   const id = known?.id ?? Number(node.id);
   const attributes = Object.entries(node.attributes).filter(([name]) => !NODE_STATES.includes(name));
   return {

@@ -1,14 +1,33 @@
-/** From fence devices that are resources to those of a configuration. */
-import { nodeName } from '@nyx/foundation';
-import { type FencingLevel, type PrimitiveModel, parseIntervalMs, type ResourceModel } from '@nyx/scheduler';
-import type { FenceDevice } from '../configuration/index.ts';
+/** Converts Pacemaker's fence devices, which are resources, and its fencing topology. Sources: Pacemaker Explained, chapter Fencing. */
+import { listed, nodeName } from '@nyx/foundation';
+import {
+  type ClusterModel,
+  type FencingLevel,
+  holds,
+  INFINITY,
+  type LocationConstraint,
+  type PrimitiveModel,
+  parseIntervalMs,
+  type ResourceModel,
+} from '@nyx/scheduler';
+import { FENCE_TIMEOUT_MS } from '../configuration/defaults.ts';
+import { deviceDefects, isFabricAgent, needsUnfencing, plugsOf } from '../configuration/fence-agents.ts';
+import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
 import type { ResourceConversion } from './convert-resources.ts';
 import { blocking, changed } from './findings.ts';
 
-const TIMEOUT_MS = 60_000;
+type Node = ClusterModel['nodes'][number];
 
-/** Agents that say of themselves that nodes are unfenced through them, which Pacemaker needs no document for. */
-const LEAVE_RUNNING: readonly string[] = ['fence_scsi', 'fence_mpath'];
+interface FencingConversion extends ResourceConversion {
+  readonly model: ClusterModel;
+  /** The nodes that can be targets: no remote nodes. */
+  readonly members: readonly Node[];
+}
+
+const TIMEOUT_MAX_MS = 3_600_000;
+
+/** The values of `pcmk_host_argument` for which Nyx passes the target in an equivalent way. */
+const HOST_ARGUMENTS: readonly string[] = ['plug', 'port', 'nodename', 'key', 'uuid', 'none'];
 
 /** The fence devices among what a resource consists of: itself, or what is within a clone or a group, as people once did. */
 export function fenceDevicesIn(resource: ResourceModel): readonly PrimitiveModel[] {
@@ -35,8 +54,26 @@ export const withoutFenceDevices = (resources: readonly ResourceModel[]): readon
     return members.length === 0 ? [] : [resource.kind === 'clone' ? { ...resource, child: left } : left];
   });
 
+/** The devices that Nyx can use, in the order in which it tries them. Every other device gets a decision that says why it is left out. */
+export function convertFencing(conversion: FencingConversion): ClusterConfiguration['fencing'] {
+  const { model, decisions, nameOf } = conversion;
+  const originals = model.resources.flatMap(fenceDevicesIn);
+  const levels = (model.fencingLevels ?? []).map((level) => ({ ...level, devices: level.devices.map(nameOf) }));
+  const converted = originals.flatMap((device) => convertDevice(conversion, device) ?? []);
+  const defects = deviceDefects(inLevels(converted, levels));
+  for (const { id } of originals) {
+    const defect = defects.get(nameOf(id));
+    if (defect) decisions.set(id, blocking(`${defect.problem}. ${defect.remedy.replace(/\.$/, '')}`));
+  }
+  if (!model.options.fencingEnabled) return { enabled: false, devices: [] };
+  const usable = converted.filter(({ id }) => !defects.has(id));
+  const devices = inLevels(usable, levels);
+  checkLevels(conversion, devices, levels);
+  return { enabled: true, devices };
+}
+
 /** Devices in the order of their levels; those of one level are needed together. */
-export function inLevels(devices: readonly FenceDevice[], levels: readonly FencingLevel[]): readonly FenceDevice[] {
+function inLevels(devices: readonly FenceDevice[], levels: readonly FencingLevel[]): readonly FenceDevice[] {
   const levelOf = ({ id }: FenceDevice): number =>
     Math.min(...levels.flatMap((each) => (each.devices.includes(id) ? [each.level] : [])), Number.MAX_SAFE_INTEGER);
   return devices
@@ -48,47 +85,152 @@ export function inLevels(devices: readonly FenceDevice[], levels: readonly Fenci
     .sort((left, right) => levelOf(left) - levelOf(right));
 }
 
-/** The device, or `null` where Nyx cannot use it. `nodes` are those of the cluster, which a device without a list can all isolate. */
-export function convertFenceDevice(
-  conversion: ResourceConversion,
-  device: PrimitiveModel,
-  nodes: readonly string[],
-  usual: FenceDevice['action'],
-): FenceDevice | null {
-  const { id, agent, parameters } = device;
-  if (!agent.type.startsWith('fence_')) {
-    conversion.decisions.set(id, blocking(`Nyx runs fence agents of the kind fence_*, not ${agent.type}`));
+/** The model keeps one text for a level's `target`, `target-pattern` or `target-value`. */
+function nodesOfLevel({ target }: FencingLevel, members: readonly Node[]): readonly Node[] {
+  const named = members.filter(({ name }) => name === target);
+  if (named.length > 0) return named;
+  const matches = (name: string): boolean => {
+    try {
+      return new RegExp(target).test(name);
+    } catch {
+      return false;
+    }
+  };
+  return members.filter(({ name, attributes }) => matches(name) || Object.values(attributes).includes(target));
+}
+
+/**
+ * Pacemaker has levels for each node, and Nyx has one `with` list for each device. Blocks where that would count a node as fenced after fewer
+ * devices than Pacemaker requires, such as one of two power supplies, or would leave the node without a level.
+ */
+function checkLevels(
+  { members, nodeNameOf, decisions }: FencingConversion,
+  devices: readonly FenceDevice[],
+  levels: readonly FencingLevel[],
+): void {
+  const companions = new Set(devices.flatMap((device) => device.with));
+  const differing = members.filter((node) => {
+    const required = levels.filter((level) => nodesOfLevel(level, members).includes(node));
+    const name = nodeName(nodeNameOf(node.name));
+    const targeting = devices.filter(({ targets }) => targets.includes(name));
+    const used = targeting.filter(({ id }) => !companions.has(id)).map((device) => [device.id, ...device.with]);
+    if (used.length === 0) return required.length + targeting.length > 0;
+    const isEnough = (ids: readonly string[]): boolean =>
+      required.some((level) => level.devices.every((id) => ids.includes(id)));
+    return required.length > 0 && !used.every(isEnough);
+  });
+  if (differing.length === 0) return;
+  const reason = `the fencing levels of ${listed(differing.map(({ name }) => name))} cannot be converted. Put each of their devices into exactly one level, with the same companions for every target`;
+  decisions.set('fencing-topology', blocking(reason));
+}
+
+function convertDevice(conversion: FencingConversion, device: PrimitiveModel): FenceDevice | null {
+  const { model, decisions } = conversion;
+  const { id, agent, parameters, meta } = device;
+  if (meta['target-role']?.toLowerCase() === 'stopped') {
+    decisions.set(id, changed('the fence device is disabled, so it is left out'));
     return null;
   }
-  const { pcmk_host_list: list, pcmk_host_map: map } = parameters;
-  const plugs = Object.fromEntries(
-    (map ?? '').split(/[;\s]+/).flatMap((pair) => {
-      const [name, plug] = pair.split(/[:=]/);
-      return name && plug ? [[conversion.nodeNameOf(name), plug] as const] : [];
-    }),
+  const obstacle = obstacleOf(device);
+  if (obstacle !== null) {
+    decisions.set(id, blocking(obstacle));
+    return null;
+  }
+  const unfence = /\bunfencing\b/.test(meta.provides ?? '') || needsUnfencing(agent.type);
+  const staysOff = [model.options.fencingAction, parameters.pcmk_reboot_action, parameters.action].includes('off');
+  const timeoutsMs = [parameters.pcmk_off_timeout, parameters.pcmk_reboot_timeout].flatMap(
+    (text) => parseIntervalMs(text ?? '') || [],
   );
-  const listed = (list ?? '').split(/[,;\s]+/).filter((name) => name !== '');
-  const named = [...new Set([...listed.map(conversion.nodeNameOf), ...Object.keys(plugs)])];
-  const targets = named.filter((name) => nodes.includes(name));
-  const unfence = /\bunfencing\b/.test(device.meta.provides ?? '') || LEAVE_RUNNING.includes(agent.type);
-  conversion.decisions.set(
-    id,
-    changed('a fencing device stands under `fencing`, belongs to no node and is checked by Nyx itself'),
+  const timeoutMs = Math.max(
+    1000,
+    ...(timeoutsMs.length > 0 ? timeoutsMs : [FENCE_TIMEOUT_MS, model.options.fencingTimeoutMs]),
   );
-  return {
+  const converted: FenceDevice = {
     id: conversion.nameOf(id),
     agent: agent.type,
-    targets: (targets.length > 0 ? targets : nodes).map(nodeName),
+    targets: [],
     parameters: Object.fromEntries(
       Object.entries(parameters)
-        .filter(([name]) => !/^(pcmk_|crm_|priority$|provides$|stonith-timeout$)/.test(name))
+        .filter(([name]) => !/^(pcmk_|crm_|priority$|provides$|stonith-timeout$|action$)/.test(name))
         .map(([name, value]) => [name, conversion.parameter(id, name, value)]),
     ),
-    timeoutMs: Math.max(1000, parseIntervalMs(parameters.pcmk_off_timeout ?? '') ?? TIMEOUT_MS),
-    action: usual === 'off' || unfence || parameters.pcmk_reboot_action === 'off' ? 'off' : 'reboot',
+    timeoutMs: Math.min(TIMEOUT_MAX_MS, timeoutMs),
+    action: staysOff || unfence || isFabricAgent(agent.type) ? 'off' : 'reboot',
     unfence,
     with: [],
     delayMs: parseIntervalMs(parameters.pcmk_delay_base ?? '') ?? 0,
-    plugs: Object.fromEntries(Object.entries(plugs).filter(([name]) => nodes.includes(name))),
+    plugs: Object.fromEntries(
+      hostMapOf(device).flatMap(([host, plug]) =>
+        nodesNamed(conversion, [host]).map(({ name }) => [conversion.nodeNameOf(name), plug]),
+      ),
+    ),
   };
+  const targets = targetsOf(conversion, device, converted).map(({ name }) => nodeName(conversion.nodeNameOf(name)));
+  if (targets.length === 0) return null;
+  const reason = model.options.fencingEnabled
+    ? 'a fencing device stands under `fencing`, belongs to no node and is checked by Nyx itself'
+    : 'fencing is disabled, so the fence device is left out';
+  decisions.set(id, changed(reason));
+  const plugs = Object.entries(converted.plugs).filter(([name]) => targets.includes(nodeName(name)));
+  return { ...converted, targets, plugs: Object.fromEntries(plugs) };
+}
+
+function obstacleOf({ agent, parameters, conditionalParameters = [] }: PrimitiveModel): string | null {
+  if (!agent.type.startsWith('fence_')) return `Nyx runs fence agents of the kind fence_*, not ${agent.type}`;
+  if (conditionalParameters.length > 0)
+    return 'the parameters of a fence device cannot depend on a rule in Nyx. Configure one device for each target';
+  const argument = parameters.pcmk_host_argument ?? 'plug';
+  return HOST_ARGUMENTS.includes(argument)
+    ? null
+    : `Nyx passes the target as the plug, not as ${argument}. Configure one device for each target`;
+}
+
+const hostMapOf = ({ parameters }: PrimitiveModel): readonly (readonly [host: string, plug: string])[] =>
+  [...(parameters.pcmk_host_map ?? '').matchAll(/([^;\s:=]+)[:=]([^;\s]+)/g)].map(([, host = '', plug = '']) => [
+    host,
+    plug,
+  ]);
+
+const nodesNamed = ({ members }: FencingConversion, names: readonly string[]): readonly Node[] =>
+  members.filter((node) => names.some((name) => name.toLowerCase() === node.name.toLowerCase()));
+
+/**
+ * The nodes that the device fences. Returns none, and blocks, where the CIB does not determine them.
+ *
+ * Without a host list Pacemaker offers a device for every node. That is right for a shared device. For a device that controls one machine, the
+ * fixed plug, the topology and the bans must agree on one node: a node is banned from its own BMC so that it does not fence itself.
+ */
+function targetsOf(conversion: FencingConversion, device: PrimitiveModel, converted: FenceDevice): readonly Node[] {
+  const { model, members, decisions, nodeNameOf } = conversion;
+  const { pcmk_host_list: list = '', pcmk_host_map: map = '' } = device.parameters;
+  const hosts = [...list.split(/[,;\s]+/), ...hostMapOf(device).map(([host]) => host)];
+  const candidates = `${list}${map}`.trim() === '' ? members : nodesNamed(conversion, hosts);
+  const locations = model.constraints.locations.filter(({ resource }) => resource === device.id);
+  for (const { id } of locations) {
+    decisions.set(id, changed('Nyx runs a fence agent on any node except its target, so the constraint is left out'));
+  }
+  if (candidates.length === 0) {
+    const reason = 'the host list or host map of the fence device names no cluster node. Correct the names';
+    decisions.set(device.id, blocking(reason));
+    return [];
+  }
+  const machines = new Set(candidates.map(({ name }) => plugsOf(converted, nodeNameOf(name)).join()));
+  if (machines.size > 1 || candidates.length === 1) return candidates;
+  const levels = (model.fencingLevels ?? []).filter(({ devices }) => devices.includes(device.id));
+  const hints = [
+    nodesNamed(conversion, [...machines]),
+    levels.flatMap((level) => nodesOfLevel(level, members)),
+    members.filter((node) => locations.some((location) => isBan(location, node, model.nowMs))),
+  ].filter((nodes) => nodes.length > 0);
+  const agreed = candidates.filter((node) => hints.every((nodes) => nodes.includes(node)));
+  if (agreed.length === 1) return agreed;
+  const reason = `the ${device.agent.type} device controls one machine, and the CIB does not say which node that is. Set pcmk_host_list to that node`;
+  decisions.set(device.id, blocking(reason));
+  return [];
+}
+
+function isBan({ node, score = 0, rules }: LocationConstraint, { id, name, attributes }: Node, nowMs: number): boolean {
+  if (!rules) return score <= -INFINITY && (node === name || node === id);
+  const nodeAttribute = (key: string): string | null => (key === '#uname' ? name : (attributes[key] ?? null));
+  return rules.some((rule) => rule.score <= -INFINITY && holds(rule.condition, { nowMs, nodeAttribute }));
 }

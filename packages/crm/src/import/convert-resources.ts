@@ -25,7 +25,9 @@ import type {
   ResourceOperations,
   WrittenMeta,
 } from '../configuration/index.ts';
+import { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS } from '../configuration/replicated-disks.ts';
 import { nodeIn, writable } from './convert-constraints.ts';
+import { corosyncDependency } from './corosync-dependents.ts';
 import { blocking, changed, type Decisions } from './findings.ts';
 
 export interface ResourceConversion {
@@ -35,6 +37,10 @@ export interface ResourceConversion {
   /** A parameter as the document has it: those that nobody may read become secrets. */
   readonly parameter: (resource: string, name: string, value: string) => ConfiguredParameters[string];
 }
+
+const DRBD_HANDLERS = changed(
+  `DRBD's handlers ${PACEMAKER_DRBD_HANDLERS.join(', ')} call Pacemaker and must be replaced. ${DRBD_HANDLER_REMEDY} nyxctl doctor finds them`,
+);
 
 const SECOND = 1000;
 const DAY = 86_400_000;
@@ -138,6 +144,7 @@ function convertPrimitive(
     return null;
   }
   if (inItsPlace(agent) !== agent) conversion.decisions.set(model.id, changed(elsewhere(agent)));
+  if (inItsPlace(agent).type === 'drbd') conversion.decisions.set(model.id, DRBD_HANDLERS);
   const parameters = (values: Readonly<Record<string, string>>): ConfiguredParameters =>
     Object.fromEntries(
       Object.entries(values).map(([name, value]) => [name, conversion.parameter(model.id, name, value)]),
@@ -188,13 +195,14 @@ const elsewhere = ({ class: agentClass, provider = '', type }: ResourceAgent): s
 const withoutRoles = (meta: WrittenMeta): WrittenMeta =>
   meta.targetRole === 'Unpromoted' ? { ...meta, targetRole: 'Started' } : meta;
 
-function obstacleOf({ agent, meta }: PrimitiveModel): string | null {
+function obstacleOf(model: PrimitiveModel): string | null {
+  const { agent, meta } = model;
   if (agent.class === 'ocf' && agent.provider === 'pacemaker' && agent.type === 'remote')
     return 'Nyx cannot run remote nodes yet; install Nyx there and add it as a node';
   if (meta['remote-node'] !== undefined)
     return 'Nyx cannot run guest nodes yet; install Nyx there and add it as a node';
   if (meta.container !== undefined) return 'Nyx cannot run resources within the container of another one yet';
-  return null;
+  return corosyncDependency(model);
 }
 
 const ONE_INTERVAL =

@@ -1,79 +1,71 @@
-/** What `corosync.conf` says that a cluster of Nyx needs: names, addresses, votes. */
+/** Parses `corosync.conf` (corosync.conf(5)) and keeps every section and key. What they mean is decided in `convert-corosync.ts`. */
+
+/** A section, a key with its value, or a line that is neither. */
+export interface CorosyncEntry {
+  readonly kind: 'section' | 'key' | 'malformed';
+  /** The names of the enclosing sections and its own, such as `quorum.device.model`. */
+  readonly path: string;
+  /** Empty except for a key. */
+  readonly value: string;
+  readonly line: number;
+}
 
 export interface CorosyncNode {
+  /** The line at which its section begins. */
+  readonly line: number;
   readonly name: string;
   readonly id: number | null;
-  /** One address a link. */
+  /** One address for each link. */
   readonly links: readonly string[];
   readonly votes: number;
 }
 
-export interface CorosyncSettings {
-  readonly clusterName: string | null;
+export interface CorosyncConf {
+  /** In the order of the file. */
+  readonly entries: readonly CorosyncEntry[];
   readonly nodes: readonly CorosyncNode[];
-  readonly twoNode: boolean | null;
-  readonly waitForAll: boolean | null;
-  /** Keys that Nyx has no use for, as `section.key`. */
-  readonly unused: readonly string[];
 }
 
-interface Section {
-  readonly name: string;
-  readonly values: Map<string, string>;
-  readonly sections: Section[];
-}
-
-/** Reads the file; lines that are neither a section, its end nor a value are passed over. */
-export function readCorosyncConf(text: string): CorosyncSettings {
-  const root = sectionsOf(text);
-  const totem = root.sections.find(({ name }) => name === 'totem');
-  const quorum = root.sections.find(({ name }) => name === 'quorum');
-  const list = root.sections.find(({ name }) => name === 'nodelist');
-  const nodes = (list?.sections ?? []).filter(({ name }) => name === 'node').map(nodeOf);
-  const flag = (name: string): boolean | null => {
-    const value = quorum?.values.get(name);
-    return value === undefined ? null : value === '1' || value === 'yes';
-  };
-  const used = new Set(['totem.cluster_name', 'quorum.two_node', 'quorum.wait_for_all', 'quorum.provider']);
-  const unused = root.sections.flatMap((section) =>
-    [...section.values.keys()].map((key) => `${section.name}.${key}`).filter((key) => !used.has(key)),
-  );
+/** Never throws. Lines that cannot be parsed, and sections that are never closed, become `malformed` entries. */
+export function readCorosyncConf(text: string): CorosyncConf {
+  const entries: CorosyncEntry[] = [];
+  const open: CorosyncEntry[] = [];
+  const nodeValues = new Map<CorosyncEntry, Map<string, string>>();
+  for (const [index, raw] of text.split('\n').entries()) {
+    const content = raw.replace(/#.*/s, '').trim();
+    if (content === '' || (content === '}' && open.pop())) continue;
+    const parent = open.at(-1);
+    const [, section] = /^([\w.-]+)\s*\{$/.exec(content) ?? [];
+    const [, key, value = ''] = /^([\w.-]+)\s*:\s*([^{}]*)$/.exec(content) ?? [];
+    const kind = section !== undefined ? 'section' : key !== undefined ? 'key' : 'malformed';
+    const path = [parent?.path ?? [], section ?? key ?? []].flat().join('.');
+    const entry: CorosyncEntry = { kind, path, value, line: index + 1 };
+    entries.push(entry);
+    if (kind === 'section') open.push(entry);
+    if (kind === 'section' && path === 'nodelist.node') nodeValues.set(entry, new Map());
+    if (parent && key !== undefined) nodeValues.get(parent)?.set(key, value);
+  }
   return {
-    clusterName: totem?.values.get('cluster_name') ?? null,
-    nodes,
-    twoNode: flag('two_node'),
-    waitForAll: flag('wait_for_all'),
-    unused,
+    entries: entries.map((entry) => (open.includes(entry) ? { ...entry, kind: 'malformed' } : entry)),
+    nodes: [...nodeValues].map(([{ line }, values]) => nodeOf(line, values)),
   };
 }
 
-function nodeOf({ values }: Section): CorosyncNode {
+/** The value of the key at `path`. Where the key is repeated, the last value applies. */
+export const valueAt = ({ entries }: CorosyncConf, path: string): string | undefined =>
+  entries.findLast((entry) => entry.kind === 'key' && entry.path === path)?.value;
+
+function nodeOf(line: number, values: ReadonlyMap<string, string>): CorosyncNode {
   const links = Array.from({ length: 8 }, (_, link) => values.get(`ring${link}_addr`)).filter(
     (address) => address !== undefined,
   );
   const id = Number(values.get('nodeid') ?? Number.NaN);
   const votes = Number(values.get('quorum_votes') ?? 1);
   return {
+    line,
     name: values.get('name') ?? links[0] ?? '',
     id: Number.isInteger(id) ? id : null,
     links,
     votes: Number.isInteger(votes) ? votes : 1,
   };
-}
-
-function sectionsOf(text: string): Section {
-  const root: Section = { name: '', values: new Map(), sections: [] };
-  const open = [root];
-  for (const line of text.split('\n').map((each) => each.replace(/#.*/, '').trim())) {
-    const current = open.at(-1) ?? root;
-    const [, begun] = /^([\w.-]+)\s*\{$/.exec(line) ?? [];
-    const [, key, value] = /^([\w.-]+)\s*:\s*(.*)$/.exec(line) ?? [];
-    if (begun !== undefined) {
-      const section: Section = { name: begun, values: new Map(), sections: [] };
-      current.sections.push(section);
-      open.push(section);
-    } else if (line === '}' && open.length > 1) open.pop();
-    else if (key !== undefined) current.values.set(key, value ?? '');
-  }
-  return root;
 }

@@ -17,5 +17,12 @@ export const TAKEN: Judgement = { verdict: 'taken', reason: '' };
 export const changed = (reason: string): Judgement => ({ verdict: 'changed', reason });
 export const blocking = (reason: string): Judgement => ({ verdict: 'blocking', reason });
 
-/** Judgements that the conversion has made, by the ids of the elements that they are about. */
-export type Decisions = Map<string, Judgement>;
+/**
+ * Judgements that the conversion has made, by what they are about: the id of an element, `option NAME`, `corosync PATH` or `corosync line N`.
+ * A blocking judgement is final, so that a later remark about the same element cannot hide it.
+ */
+export class Decisions extends Map<string, Judgement> {
+  override set(subject: string, judgement: Judgement): this {
+    return this.get(subject)?.verdict === 'blocking' ? this : super.set(subject, judgement);
+  }
+}

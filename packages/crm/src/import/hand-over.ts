@@ -7,7 +7,8 @@ import { managesSomething, readConfiguration } from '../configuration/index.ts';
 import type { StatusView } from '../contract/index.ts';
 import { assumedModel } from '../controller/planning/assumed-model.ts';
 import { convertCluster } from './convert-cluster.ts';
-import { bothModels } from './import-cluster.ts';
+import { readCorosyncConf } from './corosync-conf.ts';
+import { bothModels, importCluster } from './import-cluster.ts';
 
 export interface HandOverInput {
   /** Who is to manage from now on. */
@@ -27,7 +28,7 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
   const read = readConfiguration(document, 'the configuration in force');
   if (!read.ok) return read.errors.map(({ message }) => message);
   if (!managesSomething(read.configuration)) return ['The configuration has Nyx leave everything alone'];
-  const converted = convertCluster(written, null);
+  const converted = convertCluster(written, readCorosyncConf(''));
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
   const differences = [
     ...nodeDifferences(written, converted.nodeNameOf, status),
@@ -40,6 +41,18 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
       : { ...written, options: { ...written.options, maintenanceMode: false } };
   // To start what is down disturbs nobody.
   return schedule(model).summary.flatMap((entry) => (entry.verb === 'Start' ? [] : [`${to} would ${deedOf(entry)}`]));
+}
+
+/**
+ * What blocks the import of the running cluster, one sentence for each reason. Nyx must not adopt a cluster with any of these: the
+ * configuration that it runs with would lack them. Throws `NYX_SCHEDULER_INVALID_CIB`.
+ */
+export function importObstacles(cib: string, corosync: string, nowMs: number): readonly string[] {
+  const { findings } = importCluster({ cib, corosync, beside: true, nowMs }).account;
+  const blockers = findings.filter(({ verdict }) => verdict === 'blocking');
+  return [...Map.groupBy(blockers, ({ reason }) => reason)].map(
+    ([reason, all]) => `The import is blocked by ${all.map(({ what }) => what).join(', ')}: ${reason}`,
+  );
 }
 
 /** Whether Pacemaker starts and stops nothing, by its document. */

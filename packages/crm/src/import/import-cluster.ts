@@ -8,6 +8,7 @@ import {
   type ConfigurationError,
   placedPrimitives,
   readConfiguration,
+  readNewConfiguration,
 } from '../configuration/index.ts';
 import type { Path } from '../configuration/places.ts';
 import { toDocument } from '../configuration/to-document.ts';
@@ -32,11 +33,13 @@ export interface ImportInput {
 }
 
 export interface ImportedCluster {
+  /** Nothing blocks, `corosync.conf` was given, and the document passes `config check --document-only`. */
+  readonly isComplete: boolean;
   /** The text of a nyx.yaml. */
   readonly document: string;
   /** What is still wrong with it, which only a person can correct, such as unknown addresses. */
   readonly mistakes: readonly ConfigurationError[];
-  /** Its nodes have no addresses, because no corosync.conf was at hand. */
+  /** No corosync.conf was given, so addresses, quorum and timing are unknown. */
   readonly lacksCorosync: boolean;
   /** The values of secrets that it names, by name: each belongs into /etc/nyx/secrets on every node. */
   readonly secrets: ReadonlyMap<string, string>;
@@ -49,22 +52,26 @@ export interface ImportedCluster {
 export function importCluster({ cib, corosync, beside, nowMs }: ImportInput): ImportedCluster {
   const model = readCib(cib, { nowMs });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
-  const converted = convertCluster(model, corosync === null ? null : readCorosyncConf(corosync), configuration);
+  const conf = readCorosyncConf(corosync ?? '');
+  const converted = convertCluster(model, conf, { written: configuration, beside });
+  const account = accountFor(configuration, conf, converted.decisions);
+  const lacksCorosync = conf.entries.length === 0;
+  const heading = account.counts.blocking > 0 ? `${HEADING}\n${BLOCKED}` : HEADING;
+  const notes = [...commentsOf(converted), ...(lacksCorosync ? [UNKNOWN_QUORUM] : [])];
   const write = (written: ClusterConfiguration, comments: readonly DocumentComment[] = []): string =>
-    writeDocument(toDocument(written), { heading: HEADING, comments: [...commentsOf(converted), ...comments] });
+    writeDocument(toDocument(written), { heading, comments: [...notes, ...comments] });
   const document = beside
     ? write(besidePacemaker(converted.configuration), BESIDE_COMMENTS)
     : write(converted.configuration);
-  const read = readConfiguration(document, 'nyx.yaml');
+  const read = readNewConfiguration(document, 'nyx.yaml');
   const managing = beside ? readConfiguration(withManagement(document, true), 'nyx.yaml') : read;
   return {
+    isComplete: read.ok && account.counts.blocking === 0 && !lacksCorosync,
     document,
     mistakes: read.ok ? [] : read.errors.filter(({ severity }) => severity === 'error'),
-    lacksCorosync: corosync === null && converted.withoutLinks.length > 0,
+    lacksCorosync,
     secrets: converted.secrets,
-    account: configuration
-      ? accountFor(configuration, converted.decisions)
-      : { counts: { taken: 0, changed: 0, blocking: 0 }, findings: [] },
+    account,
     failures: managing.ok
       ? compareFailures(...bothModels(model, converted, assumedModel(managing.configuration, nowMs)))
       : null,
@@ -73,6 +80,13 @@ export function importCluster({ cib, corosync, beside, nowMs }: ImportInput): Im
 
 const HEADING = `The configuration of this cluster, made from that of its Pacemaker by "nyxctl import".
 Read its report, then check it on every node: nyxctl config check nyx.yaml`;
+
+const BLOCKED = 'INCOMPLETE: everything that the report lists under "Blocking" is missing from this file.';
+
+const UNKNOWN_QUORUM: DocumentComment = {
+  path: ['quorum'],
+  text: 'Without corosync.conf the quorum settings are unknown. With these, a majority of the nodes must be online.',
+};
 
 const BESIDE_COMMENTS: readonly DocumentComment[] = [
   { path: ['ports'], text: 'Those of Nyx are 5405 and 2224, which Corosync and pcsd have here.' },

@@ -2,5 +2,5 @@
 export type { Account, Finding } from './account.ts';
 export { withManagement } from './beside.ts';
 export type { FailureComparison, FailureDifference } from './compare-failures.ts';
-export { type HandOverInput, handOverObstacles, isInMaintenance } from './hand-over.ts';
+export { type HandOverInput, handOverObstacles, importObstacles, isInMaintenance } from './hand-over.ts';
 export { type ImportedCluster, type ImportInput, importCluster } from './import-cluster.ts';

@@ -13,6 +13,7 @@ const WRITTEN_OUT = changed('it is written out where it is used');
 const BY_PACEMAKER = changed('Pacemaker wrote it down for itself');
 const PLANNED_WHEN_DUE = changed('Nyx plans anew whenever something happens or is due');
 const NO_LIMIT = changed('Nyx does all that it can at once');
+const WATCHDOG_UNUSED = changed('watchdog fencing is disabled, so the option is left out');
 const BY_AGENTS = changed('agents and people may have written it; agents write theirs again');
 
 const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
@@ -175,8 +176,8 @@ const OPTIONS: Table = {
   'concurrent-fencing': changed('Nyx isolates several nodes at once'),
   'priority-fencing-delay': changed('when two nodes lose each other, the one that runs more stays'),
   'startup-fencing': changed('Nyx waits for nodes that were never seen, and isolates none of them unasked'),
-  'stonith-watchdog-timeout': changed('write `watchdog: { self-fencing: true }` where nodes shall reset themselves'),
-  'fencing-watchdog-timeout': changed('write `watchdog: { self-fencing: true }` where nodes shall reset themselves'),
+  'stonith-watchdog-timeout': WATCHDOG_UNUSED,
+  'fencing-watchdog-timeout': WATCHDOG_UNUSED,
   'have-watchdog': BY_PACEMAKER,
   'cluster-infrastructure': BY_PACEMAKER,
   'dc-version': BY_PACEMAKER,
@@ -231,6 +232,20 @@ const META: Table = {
   provides: (value) =>
     value === 'unfencing' ? TAKEN : changed('of what devices provide only unfencing makes a difference'),
   requires: TAKEN,
+};
+
+const OWN_FENCER = changed('Nyx has its own delays, retries and actions for fencing, so the parameter is left out');
+
+/** Parameters of fence devices that Pacemaker interprets itself. */
+const FENCER_PARAMETERS: Table = {
+  ...Object.fromEntries(
+    ['host_list', 'host_map', 'host_check', 'host_argument', 'off_timeout', 'reboot_timeout'].map((name) => [
+      `pcmk_${name}`,
+      TAKEN,
+    ]),
+  ),
+  pcmk_delay_base: (value) => (value.includes(':') ? OWN_FENCER : TAKEN),
+  pcmk_reboot_action: (value) => (['off', 'reboot'].includes(value) ? TAKEN : OWN_FENCER),
 };
 
 /** Meta attributes of alerts and of their recipients. */
@@ -307,6 +322,6 @@ export function judgePair(place: PairPlace, name: string, value: string): Judgem
     case 'node':
       return name === 'standby' ? changed('say it to the running cluster: nyxctl standby NODE') : TAKEN;
     case 'parameter':
-      return TAKEN;
+      return name.startsWith('pcmk_') ? apply(FENCER_PARAMETERS[name], OWN_FENCER) : TAKEN;
   }
 }

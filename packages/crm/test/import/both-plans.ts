@@ -5,7 +5,7 @@ import { toDocument } from '../../src/configuration/to-document.ts';
 import { writeDocument } from '../../src/configuration/write-document.ts';
 import { assumedModel } from '../../src/controller/planning/assumed-model.ts';
 import { type ConvertedCluster, convertCluster } from '../../src/import/convert-cluster.ts';
-import type { CorosyncSettings } from '../../src/import/corosync-conf.ts';
+import type { CorosyncConf } from '../../src/import/corosync-conf.ts';
 import { bothModels } from '../../src/import/import-cluster.ts';
 
 export interface BothPlans {
@@ -16,17 +16,15 @@ export interface BothPlans {
 }
 
 /** Some corosync.conf that the document could have had beside it. */
-const corosyncOf = (model: ClusterModel): CorosyncSettings => ({
-  clusterName: 'conformance',
+const corosyncOf = (model: ClusterModel): CorosyncConf => ({
+  entries: [],
   nodes: model.nodes.map(({ name }, index) => ({
+    line: 0,
     name,
     id: index + 1,
     links: [`10.0.${Math.floor(index / 250)}.${(index % 250) + 1}`],
     votes: 1,
   })),
-  twoNode: null,
-  waitForAll: null,
-  unused: [],
 });
 
 export function planBoth(cib: string, nowMs: number): BothPlans {

@@ -11,7 +11,8 @@ import { accountFor } from '../../src/import/account.ts';
 import { deeds, planBoth } from './both-plans.ts';
 
 const CASES = resolve(import.meta.dirname, '../../../../../shared/scheduler-conformance/cases');
-const PLANNED_ALIKE_AT_LEAST = 530;
+/** Documents with DLM or OCFS2 resources are not among these: such resources block the import and are left out. */
+const PLANNED_ALIKE_AT_LEAST = 509;
 
 if (!existsSync(CASES))
   console.log(`The conformance cases are not in ${CASES}; the tests of the import by them are skipped.`);
@@ -26,7 +27,7 @@ describe.skipIf(!existsSync(CASES))('the documents of the conformance cases', ()
       const cib = readFileSync(join(CASES, name, 'cib.xml'), 'utf8');
       const { outcome, converted } = planBoth(cib, clockMs(expected.now.value));
       const configuration = parseXml(cib).children.find((each) => each.name === 'configuration');
-      const { counts, findings } = accountFor(configuration as XmlElement, converted.decisions);
+      const { counts, findings } = accountFor(configuration, { entries: [], nodes: [] }, converted.decisions);
       expect(counts.taken + counts.changed + counts.blocking, name).toBe(sizeOf(configuration as XmlElement));
       if (typeof outcome !== 'string' && deeds(outcome.before) === deeds(outcome.after)) return 'alike';
       return findings.some(({ verdict }) => verdict === 'blocking') ? 'cannot all be said' : 'otherwise';

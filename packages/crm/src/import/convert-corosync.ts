@@ -1,0 +1,175 @@
+/**
+ * Converts membership, quorum and watchdog settings, which come from `corosync.conf` and from Pacemaker's cluster options together.
+ * A setting blocks the import when the cluster would lose protection without it.
+ */
+import { formatDuration } from '@nyx/foundation';
+import type { ClusterModel, XmlElement } from '@nyx/scheduler';
+import { ISOLATION_PATIENCE_MS, WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '../configuration/defaults.ts';
+import type { ClusterConfiguration } from '../configuration/index.ts';
+import { type CorosyncConf, type CorosyncNode, valueAt } from './corosync-conf.ts';
+import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
+
+export interface CorosyncConversion {
+  /** Empty where the file was not given. */
+  readonly corosync: CorosyncConf;
+  readonly members: ClusterModel['nodes'];
+  readonly options: ClusterModel['options'];
+  /** The `<configuration>` element. */
+  readonly written: XmlElement | undefined;
+  /** Whether Nyx starts while Corosync and Pacemaker still run. */
+  readonly beside: boolean;
+  readonly decisions: Decisions;
+}
+
+export type MembershipSettings = Pick<ClusterConfiguration, 'linkPolicy' | 'timing' | 'quorum' | 'watchdog'> & {
+  readonly isolationPatienceMs: number | null;
+};
+
+/** Defaults from corosync.conf(5). */
+const TOKEN_MS = 3000;
+const TOKEN_COEFFICIENT_MS = 650;
+const CONSENSUS_PER_TOKEN = 1.2;
+
+/** The token timeout of Nyx's default profile. The import never goes below it. */
+const TOKEN_MIN_MS = 1000;
+const PATIENCE_MAX_MS = 600_000;
+const WATCHDOG_MAX_MS = 255_000;
+/** A watchdog must outlast the suspicion and consensus timeouts by this factor: see docs/membership/watchdog.md. */
+const WATCHDOG_PER_RECOVERY = 1.5;
+
+const TIMING_PATHS = ['totem.token', 'totem.token_coefficient', 'totem.consensus'];
+
+/** The entry of the node list for a node of the CIB. */
+export const listedNode = ({ nodes }: CorosyncConf, node: ClusterModel['nodes'][number]): CorosyncNode | undefined =>
+  nodes.find(({ name }) => name === node.name) ?? nodes.find(({ id }) => String(id) === node.id);
+
+/** Records its judgements in `decisions`, under `corosync PATH`, `corosync line N` and `option NAME`. */
+export function convertCorosync(conversion: CorosyncConversion): MembershipSettings {
+  const { corosync } = conversion;
+  const mode = valueAt(corosync, 'totem.link_mode') ?? valueAt(corosync, 'totem.rrp_mode');
+  const timing = convertTiming(conversion);
+  return {
+    linkPolicy: mode === 'active' ? 'active' : mode === 'rr' ? 'round-robin' : 'passive',
+    ...timing,
+    quorum: convertQuorum(conversion),
+    watchdog: convertWatchdog(conversion, timing.timing),
+  };
+}
+
+/**
+ * Corosync keeps a silent node in the membership for the token timeout, and Pacemaker fences it after the consensus timeout on top. A longer
+ * `isolation-patience` alone would not do: a node that loses quorum stops its resources and stops feeding its watchdog.
+ */
+function convertTiming({
+  corosync,
+  decisions,
+}: CorosyncConversion): Pick<MembershipSettings, 'timing' | 'isolationPatienceMs'> {
+  const [token, coefficient, consensus] = TIMING_PATHS.map((path) => {
+    const value = valueAt(corosync, path) ?? '';
+    return /^\d+$/.test(value) ? Number(value) : undefined;
+  });
+  const unchanged = { timing: { profile: 'default', values: {} }, isolationPatienceMs: null } as const;
+  if (token === undefined && coefficient === undefined && consensus === undefined) {
+    const patience = formatDuration(ISOLATION_PATIENCE_MS.default);
+    const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences a silent node after ${patience}, sooner than Corosync`;
+    decisions.set('corosync totem', changed(reason));
+    return unchanged;
+  }
+  const growthMs = Math.max(0, corosync.nodes.length - 2) * (coefficient ?? TOKEN_COEFFICIENT_MS);
+  const tokenMs = Math.max(TOKEN_MIN_MS, (token ?? TOKEN_MS) + growthMs);
+  const consensusMs = Math.max(consensus ?? 0, Math.ceil(CONSENSUS_PER_TOKEN * tokenMs));
+  const patienceMs = tokenMs + consensusMs;
+  const fits = patienceMs <= PATIENCE_MAX_MS;
+  const judgement = fits
+    ? changed(
+        `Nyx suspects a silent node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(patienceMs)} (\`isolation-patience\`)`,
+      )
+    : blocking(`token and consensus exceed Nyx's limit of ${formatDuration(PATIENCE_MAX_MS)} together. Lower them`);
+  for (const path of TIMING_PATHS) decisions.set(`corosync ${path}`, judgement);
+  if (!fits) return unchanged;
+  const values = { suspicionTimeoutMs: tokenMs, tokenTimeoutMs: tokenMs, consensusTimeoutMs: consensusMs };
+  return { timing: { profile: 'default', values }, isolationPatienceMs: patienceMs };
+}
+
+function convertQuorum({ corosync, members, options, decisions }: CorosyncConversion): MembershipSettings['quorum'] {
+  const listed = members.map((member) => listedNode(corosync, member));
+  for (const { line } of corosync.nodes.filter((node) => !listed.includes(node))) {
+    const reason =
+      'the node votes in Corosync but is missing from the CIB. Start it once, or remove it from the node list';
+    decisions.set(`corosync line ${line}`, blocking(reason));
+  }
+  const votes = listed.reduce((sum, node) => sum + (node?.votes ?? 1), 0);
+  if (Number(valueAt(corosync, 'quorum.expected_votes') ?? votes) !== votes) {
+    const reason = `Nyx expects the sum of the nodes' votes, which is ${votes}. Remove the key, or correct the node list`;
+    decisions.set('corosync quorum.expected_votes', blocking(reason));
+  }
+  if (Number(valueAt(corosync, 'quorum.votes') ?? 1) !== 1) {
+    const reason = 'the key sets the votes of one node only. Set quorum_votes in the node list instead';
+    decisions.set('corosync quorum.votes', blocking(reason));
+  }
+  const wantsTwoNode = valueAt(corosync, 'quorum.two_node') === '1';
+  const twoNode = wantsTwoNode && members.length === 2;
+  if (wantsTwoNode && !twoNode) {
+    decisions.set('corosync quorum.two_node', changed('the key is left out, because it applies only to two nodes'));
+  }
+  if (options.noQuorumPolicy === 'ignore' && !twoNode && members.length > 1 && corosync.entries.length > 0) {
+    const reason =
+      'Pacemaker takes over resources without quorum here, and Nyx never does. With two nodes, set two_node: 1 in corosync.conf; otherwise choose another policy';
+    decisions.set('option no-quorum-policy', blocking(reason));
+  }
+  const waitForAll = valueAt(corosync, 'quorum.wait_for_all');
+  return { twoNode, waitForAll: waitForAll === undefined ? wantsTwoNode : waitForAll === '1' };
+}
+
+const WATCHDOG_TIMEOUT_OPTIONS = ['stonith-watchdog-timeout', 'fencing-watchdog-timeout'];
+
+/** A negative timeout, which the model does not keep, enables watchdog fencing with a timeout taken from sbd. */
+const setsWatchdogTimeout = ({ name, attributes, children }: XmlElement): boolean =>
+  name === 'nvpair'
+    ? WATCHDOG_TIMEOUT_OPTIONS.includes(attributes.name ?? '') && /[1-9]/.test(attributes.value ?? '')
+    : children.some(setsWatchdogTimeout);
+
+/** Nyx feeds the watchdog that sbd or Corosync has fed so far. */
+function convertWatchdog(
+  conversion: CorosyncConversion,
+  { values: { suspicionTimeoutMs = 0, consensusTimeoutMs = 0 } }: MembershipSettings['timing'],
+): MembershipSettings['watchdog'] {
+  const { corosync, options, written, decisions } = conversion;
+  const selfFencing = options.fencingEnabled && written !== undefined && setsWatchdogTimeout(written);
+  const device = valueAt(corosync, 'resources.watchdog_device') ?? 'off';
+  const sources = [
+    ...(selfFencing ? WATCHDOG_TIMEOUT_OPTIONS.map((name) => `option ${name}`) : []),
+    ...(options.haveWatchdog ? ['option have-watchdog'] : []),
+    ...(device === 'off' ? [] : ['corosync resources.watchdog_device']),
+  ];
+  if (sources.length === 0) return null;
+  // By convention Pacemaker's option is twice the timeout of the device.
+  const neededMs = Math.max(
+    WATCHDOG_TIMEOUT_MS,
+    Math.min(WATCHDOG_MAX_MS, options.watchdogTimeoutMs / 2),
+    WATCHDOG_PER_RECOVERY * (suspicionTimeoutMs + consensusTimeoutMs),
+  );
+  const timeoutMs = Math.ceil(neededMs / 1000) * 1000;
+  const judgement = judgeWatchdog(conversion, selfFencing, timeoutMs);
+  for (const source of sources) decisions.set(source, judgement);
+  if (judgement.verdict === 'blocking') return null;
+  return { device: device === 'off' ? WATCHDOG_DEVICE : device, timeoutMs, selfFencing };
+}
+
+function judgeWatchdog({ members, beside }: CorosyncConversion, selfFencing: boolean, timeoutMs: number): Judgement {
+  if (selfFencing && members.length < 3) {
+    return blocking(
+      'watchdog fencing (diskless SBD) needs three or more nodes in Nyx. Add a node, or replace it with a fence device for each node',
+    );
+  }
+  if (timeoutMs > WATCHDOG_MAX_MS) {
+    return blocking(
+      `the token timeout needs a watchdog timeout above the limit of ${formatDuration(WATCHDOG_MAX_MS)}. Lower the token timeout`,
+    );
+  }
+  return beside
+    ? blocking(
+        'sbd or Corosync holds the watchdog, so Nyx cannot take over while they run. Import without --beside, and stop them before Nyx starts',
+      )
+    : changed('Nyx feeds the watchdog itself (`watchdog`). Stop and disable sbd and Corosync before Nyx starts');
+}

@@ -1,0 +1,27 @@
+/** Recognizes resources that stop working when Corosync is stopped, which is the last step of a migration. */
+import { basename } from 'node:path';
+import type { PrimitiveModel } from '@nyx/scheduler';
+
+/** Agents, units and init scripts that run the distributed lock manager or use it. */
+const LOCK_MANAGER_AGENT =
+  /^(controld|dlm([-_]controld)?|(lvm2-)?(lvmlockd|lvmlocks|lvmlocking|clvmd?|cmirrord)|lvm2-cluster-activation|o2cb|ocfs2|gfs2?|evmsd|evmsscc)$/i;
+const COROSYNC_SERVICE = /^(sbd|cman|pacemaker|corosync(-qdevice|-notifyd)?)$/i;
+
+/** Parameters with which a general agent uses the lock manager. */
+const LOCK_MANAGER_PARAMETERS: readonly (readonly [name: string, value: RegExp])[] = [
+  ['fstype', /^(gfs2?|ocfs2)$/i],
+  ['vg_access_mode', /^(lvmlockd|clvmd)$/i],
+];
+
+/** Why the resource cannot run without Corosync, or `null`. The class and provider of its agent do not matter. */
+export function corosyncDependency({ agent, parameters, conditionalParameters = [] }: PrimitiveModel): string | null {
+  const type = basename(agent.type).replace(/(@.*)?\.service$|\.pcmk$/, '');
+  if (COROSYNC_SERVICE.test(type)) return `${type} runs only with Corosync, which Nyx replaces. Remove the resource`;
+  const used = [parameters, ...conditionalParameters.map((block) => block.parameters)].flatMap((values) =>
+    LOCK_MANAGER_PARAMETERS.flatMap(([name, value]) => value.exec(values[name] ?? '')?.[0] ?? []),
+  );
+  const user = LOCK_MANAGER_AGENT.test(type) ? type : used[0];
+  return user === undefined
+    ? null
+    : `${user} depends on cluster locking (DLM) and so on Corosync, which Nyx replaces. Use storage that one node activates at a time, or stay with Pacemaker`;
+}
