@@ -1,6 +1,6 @@
 /** Which devices are used for a node, and with which others. */
 import type { ClusterConfiguration, ConfiguredParameters, FenceDevice } from './cluster-configuration.ts';
-import { type DeviceDefect, deviceDefects } from './fence-agents.ts';
+import { type DeviceDefect, deviceDefects, isFabricAgent } from './fence-agents.ts';
 
 /** A fence device with what its agent needs to act on one node. */
 export interface DeviceUse {
@@ -38,6 +38,10 @@ export function levelDefect(configuration: ClusterConfiguration, device: FenceDe
   const defects = deviceDefects(configuration.fencing.devices);
   return [device.id, ...device.with].flatMap((id) => defects.get(id) ?? [])[0] ?? null;
 }
+
+/** Whether the level that begins with `device` may leave its target running, so that `on` would give a running node its access back. */
+export const isFabricLevel = (configuration: ClusterConfiguration, device: FenceDevice): boolean =>
+  device.unfence || withCompanions(configuration, device).some(({ agent }) => isFabricAgent(agent));
 
 /** The levels that may be asked whether `target` has power, each with its first device: none of their devices leaves it running. */
 export const powerLevels = (

@@ -19,6 +19,16 @@ describe('a rehearsal', () => {
     expect(cluster.core('node-1').status().lastRehearsal).toMatchObject({ node: 'node-1', awayMs: 1200, isBack: true });
   });
 
+  it('does not enable a switch port again behind which the node still runs', () => {
+    const cluster = Scene.started({ document: document().replace('fence_lab', 'fence_brocade') });
+    cluster.runFor(5000);
+    cluster.ask('node-2', rehearse);
+    cluster.runUntil(() => cluster.fenced.length > 0);
+    cluster.settle();
+    const fenced = cluster.core('node-2').state.journal.find(({ kind }) => kind === 'fencing-succeeded');
+    expect(fenced?.data.action).toBe('off');
+  });
+
   it('is refused where a service would run nowhere, and by the node that would be switched off', () => {
     const cluster = Scene.started();
     cluster.runFor(5000);
