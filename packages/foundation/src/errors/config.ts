@@ -130,7 +130,7 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_UNSAFE_FENCE_DEVICE: {
     meaning:
       'A fence device can report success while its target still runs, or can fence the wrong node. A running cluster does not use such a device.',
-    remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl config edit',
+    remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl edit',
   },
   NYX_CONFIG_SELF_FENCING: {
     meaning: 'Self-fencing by a watchdog is asked for in a cluster whose nodes are quorate by themselves.',

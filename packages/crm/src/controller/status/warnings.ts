@@ -128,7 +128,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
   for (const device of devices) {
     const defect = deviceDefects(devices).get(device.id);
     if (defect) {
-      const remedy = `${defect.remedy} Until then Nyx does not use the device. Change it with: nyxctl config edit`;
+      const remedy = `${defect.remedy} Until then Nyx does not use the device. Change it with: nyxctl edit`;
       warnings.push(warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy));
       continue;
     }
