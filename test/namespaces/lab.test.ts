@@ -134,6 +134,16 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.heal();
   });
 
+  it('ends a timed cut without being asked to', async () => {
+    const echoes = (): Promise<number> => answered(lab, 'nyx-primary', '12.0.1.2');
+    // On a busy machine a cut may be over before the first ping is sent.
+    await waitFor('a cut that no ping passes', DEADLINE_MS, async () => {
+      await lab.request({ command: 'timed-cut', node: 'nyx-secondary', networks: ['link-0'], durationMs: 2000 });
+      return (await echoes()) === 0;
+    });
+    await waitFor('the end of the cut', DEADLINE_MS, async () => (await echoes()) === 3);
+  });
+
   it('loses about as much as it is told to', async () => {
     await lab.request({
       command: 'fault',

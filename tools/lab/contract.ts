@@ -67,6 +67,13 @@ export type LabRequest =
       readonly percent: number;
       readonly oneWay: boolean;
     }
+  /** Answered when the cut begins. The kernel ends it after `durationMs`; `heal` does not, and the status does not list it. */
+  | {
+      readonly command: 'timed-cut';
+      readonly node: string;
+      readonly networks: readonly NetworkName[];
+      readonly durationMs: number;
+    }
   | { readonly command: 'heal' | 'boot' | 'status' }
   | { readonly command: 'fencing'; readonly works: boolean }
   /** How long power control takes for an answer at least, whatever it is asked. `saysOn`: it says so also of a node that is off. */

@@ -15,7 +15,7 @@ import type { LabOutcome, LabRefusal, LabRequest, LabSpecification, LabStatus } 
 import { type Fault, faultsBetween, withFaults } from './faults.ts';
 import { LabDirectory } from './lab-directory.ts';
 import { RunningMachine } from './running-machine.ts';
-import { makeBridges, portsUp, putFaultsInForce } from './switchboard.ts';
+import { cutFor, makeBridges, portsUp, putFaultsInForce } from './switchboard.ts';
 import { machinesOf } from './topology.ts';
 
 class Controller {
@@ -128,6 +128,9 @@ class Controller {
         await this.#changeFaults(withFaults(this.#faults, faultsBetween(node, peer, networks, percent, oneWay)));
         return outcome(describe(request));
       }
+      case 'timed-cut':
+        await cutFor(this.#find(request.node).machine, request.networks, request.durationMs);
+        return outcome(`cut ${request.node} for ${request.durationMs} ms`);
       case 'heal':
         await this.#changeFaults([]);
         return outcome('healed the network');

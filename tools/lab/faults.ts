@@ -75,6 +75,25 @@ export function ruleSetOf(faults: readonly Fault[], machines: readonly Machine[]
   ].join('\n');
 }
 
+/**
+ * The rule set for `nft -f -` that drops all frames from and to the ports of `node` on `networks` for `durationMs`. The kernel ends the cut,
+ * so a busy machine cannot prolong it. It replaces an earlier timed cut and leaves the rules of {@link ruleSetOf} alone.
+ */
+export function timedCutRuleSet(node: Machine, networks: readonly NetworkName[], durationMs: number): string {
+  const ports = node.interfaces.filter(({ network }) => networks.includes(network)).map(({ port }) => `"${port}"`);
+  return `table bridge nyx_lab_timed
+delete table bridge nyx_lab_timed
+table bridge nyx_lab_timed {
+  set ports { type ifname; timeout ${durationMs}ms; elements = { ${ports.join(', ')} }; }
+  chain forward {
+    type filter hook forward priority 0; policy accept;
+    iifname @ports drop
+    oifname @ports drop
+  }
+}
+`;
+}
+
 /** One line for people: `nyx-primary -> everyone on link-0: cut`. */
 export function describeFault(fault: Fault): string {
   const effect = fault.percent >= 100 ? 'cut' : `loses ${fault.percent} %`;

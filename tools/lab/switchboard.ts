@@ -2,9 +2,9 @@
  * The lab's switch: one bridge a network, one port a machine's interface, and the faults between them.
  * Runs in the switch's own network namespace.
  */
-import { type Fault, ruleSetOf } from './faults.ts';
+import { type Fault, ruleSetOf, timedCutRuleSet } from './faults.ts';
 import { requireCommand, runCommand } from './system-command.ts';
-import { bridgeOf, type Machine, NETWORKS } from './topology.ts';
+import { bridgeOf, type Machine, NETWORKS, type NetworkName } from './topology.ts';
 
 const inBatch = (lines: readonly string[]): Promise<string> =>
   requireCommand('ip', ['-batch', '-'], `${lines.join('\n')}\n`);
@@ -59,4 +59,9 @@ export async function portsUp(): Promise<ReadonlySet<string>> {
 
 export async function putFaultsInForce(faults: readonly Fault[], machines: readonly Machine[]): Promise<void> {
   await requireCommand('nft', ['-f', '-'], ruleSetOf(faults, machines));
+}
+
+/** Begins a cut of the machine's networks that ends by itself after `durationMs`. */
+export async function cutFor(machine: Machine, networks: readonly NetworkName[], durationMs: number): Promise<void> {
+  await requireCommand('nft', ['-f', '-'], timedCutRuleSet(machine, networks, durationMs));
 }
