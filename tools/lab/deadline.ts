@@ -6,6 +6,9 @@ import { NyxError } from '@nyx/foundation';
 export const DEADLINE_MS = 120_000 * Number(process.env.NYX_TEST_PATIENCE ?? 1);
 
 const LOOK_EVERY_MS = 20;
+/** Most looks ask a node or start a process. A long wait therefore looks less often: it pauses for this share of the time waited so far. */
+const BACKOFF_SHARE = 0.1;
+const BACKOFF_MAX_MS = 250;
 
 /**
  * Resolves with the first result of `look` that is neither `null`, `undefined` nor `false`. Rejects with
@@ -18,14 +21,15 @@ export async function waitFor<Result>(
   instead: () => Promise<string> | string = () => '',
   everyMs = LOOK_EVERY_MS,
 ): Promise<Result> {
-  const until = performance.now() + deadlineMs;
+  const startedMs = performance.now();
   for (;;) {
     const found = await look();
     if (found !== null && found !== undefined && found !== false) return found;
-    if (performance.now() > until) {
+    const waitedMs = performance.now() - startedMs;
+    if (waitedMs > deadlineMs) {
       const seen = await instead();
       throw new NyxError('NYX_LAB_DEADLINE', `${what}: not within ${deadlineMs / 1000} s${seen ? `; ${seen}` : ''}`);
     }
-    await pause(everyMs);
+    await pause(Math.max(everyMs, Math.min(BACKOFF_SHARE * waitedMs, BACKOFF_MAX_MS)));
   }
 }
