@@ -2,12 +2,11 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
-import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
-import { DEADLINE_MS, outputOf } from './bed.ts';
+import { beginCluster, DEADLINE_MS, outputOf } from './bed.ts';
 import { beginPacemaker, canRunPacemaker, endPacemaker } from './pacemaker-bed.ts';
 
 /** Asks for the page every 20 ms until its input ends, each time anew, then waits for every answer and tells what came. */
@@ -49,8 +48,7 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     on(node, 'sh', '-c', ['cd /etc/nyx &&', pages.take(line), ...more].join(' '));
 
   beforeAll(async () => {
-    const options = { nodes: 2, fencingTakesSeconds: 0, owned: true, service: SERVICE };
-    session = await ClusterSession.begin(new LabDirectory(join(parent, 'lab')), options);
+    session = await beginCluster(parent, { service: SERVICE });
     await beginPacemaker(session.lab, session.nodes);
     await waitFor('a page from Pacemaker', DEADLINE_MS, () => session.watch.firstPage(null, 0));
     await on('nyx-primary', 'crm_resource', '--wait');

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, inject, vi } from 'vitest';
 import type { BringUpOptions } from '../../tools/lab/bring-up.ts';
 import { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
@@ -20,6 +20,16 @@ export const repeats = Number(process.env.NYX_TEST_REPEAT ?? 1);
 /** How many whole seconds power control takes beyond what it needs: `NYX_TEST_FENCING_TAKES`, or none. */
 const fencingTakesSeconds = Number(process.env.NYX_TEST_FENCING_TAKES ?? 0);
 
+/** Brings up a lab below the directory `parent`: by default two nodes that run the bundles of this test run. The caller ends it. */
+export const beginCluster = (parent: string, options: Partial<BringUpOptions> = {}): Promise<ClusterSession> =>
+  ClusterSession.begin(new LabDirectory(join(parent, 'lab')), {
+    nodes: 2,
+    fencingTakesSeconds: 0,
+    owned: true,
+    installed: inject('installed'),
+    ...options,
+  });
+
 /** Returns how to get at the cluster from within a test. The first test begins once `untilReady` has resolved: by default, when the service runs. */
 export function useCluster(
   options: Partial<BringUpOptions> = {},
@@ -28,8 +38,7 @@ export function useCluster(
   let session: ClusterSession | null = null;
   const parent = mkdtempSync(join(tmpdir(), 'nyx-cluster-test-'));
   beforeAll(async () => {
-    const directory = new LabDirectory(join(parent, 'lab'));
-    session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds, owned: true, ...options });
+    session = await beginCluster(parent, { fencingTakesSeconds, ...options });
     await untilReady(session);
   });
   // A cut that a failed test has left would fail those after it, and hide which one found something.
@@ -59,19 +68,10 @@ export function useHosts(hostCount = 2): () => HostSite {
   };
 }
 
-/** Cuts all links between two nodes, and mends them after so long: how long it lasts is what such a fault is. */
-export async function cutLinksFor({ lab, nodes }: ClusterSession, durationMs: number): Promise<void> {
-  const [node = '', peer = ''] = nodes;
-  await lab.request({
-    command: 'fault',
-    node,
-    peer,
-    networks: ['link-0', 'link-1'],
-    percent: 100,
-    oneWay: false,
-  });
+/** Cuts all links between two nodes for `durationMs`, however busy the machine is. Resolves once the cut has ended. */
+export async function cutLinksFor({ lab, nodes: [node = ''] }: ClusterSession, durationMs: number): Promise<void> {
+  await lab.request({ command: 'timed-cut', node, networks: ['link-0', 'link-1'], durationMs });
   await new Promise((resolve) => setTimeout(resolve, durationMs));
-  await lab.heal();
 }
 
 /** The node that is not `node`, of two. */

@@ -3,13 +3,11 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { buildConsole } from '../../deploy/build/console.ts';
-import { ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
 import { goTo, untilWhole, Visitor } from '../../tools/lab/console-visitor.ts';
-import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
-import { DEADLINE_MS, otherThan, outputOf } from './bed.ts';
+import { beginCluster, DEADLINE_MS, otherThan, outputOf } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 const hasBrowser = findProgram('chromium') !== null;
@@ -74,7 +72,6 @@ async function change({ lab, nodes }: ClusterSession, edit: (document: string) =
 }
 
 describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS }, () => {
-  beforeAll(() => buildConsole());
   let running: ClusterSession | null = null;
   let visitor: Visitor;
   const cluster = (): ClusterSession => running ?? expect.unreachable('the cluster is not up');
@@ -90,11 +87,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     if (running !== null && (await isUnharmed(running))) return;
     await takeDown();
     mkdirSync(parent, { recursive: true });
-    running = await ClusterSession.begin(new LabDirectory(join(parent, 'lab')), {
-      nodes: 2,
-      fencingTakesSeconds: 0,
-      owned: true,
-    });
+    running = await beginCluster(parent);
     visitor = await Visitor.begin(running);
     await untilWhole(running);
   }, TEST_MS);

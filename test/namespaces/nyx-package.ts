@@ -1,6 +1,6 @@
 /** The Debian package of this source tree, as hosts install it; built where a source is newer. */
 import { execFileSync } from 'node:child_process';
-import { readdirSync, statSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
@@ -22,8 +22,20 @@ export function reasonAgainstPackage(): string | null {
   }
 }
 
-/** The path of the package. Takes some minutes where it has to be built. */
+/** The path of the package. Takes some minutes where it has to be built. Of concurrent callers, one builds it and the others wait. */
 export function currentPackage(): string {
+  mkdirSync(join(REPOSITORY, '.cache'), { recursive: true });
+  const lock = openSync(join(REPOSITORY, '.cache', 'package.lock'), 'w');
+  try {
+    // The lock belongs to the open file, so it outlasts `flock` and ends with this process at the latest.
+    execFileSync('flock', ['3'], { stdio: ['ignore', 'ignore', 'inherit', lock], timeout: BUILD_DEADLINE_MS });
+    return buildIfOutdated();
+  } finally {
+    closeSync(lock);
+  }
+}
+
+function buildIfOutdated(): string {
   const sources = outputOf('git', ['ls-files', 'packages', 'deploy', 'package.json', 'pnpm-lock.yaml']).split('\n');
   const changedMs = Math.max(...sources.map((path) => modifiedMs(join(REPOSITORY, path))));
   const architecture = outputOf('dpkg', ['--print-architecture']);

@@ -2,12 +2,9 @@
  * The command lines of the pages, typed into a shell of a real cluster: all that no other test has for its share (`test/documentation/shares.ts`).
  * Each test goes on from where the one before it has ended.
  */
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
 import { isServing } from '../../tools/lab/cluster-session.ts';
-import { layOutInstalled } from '../../tools/lab/installed-form.ts';
 import { CLIENT_NAME } from '../../tools/lab/topology.ts';
 import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { Share } from '../documentation/shares.ts';
@@ -32,15 +29,7 @@ const pages = new Share('tour');
 
 // `fence add` looks at the agent, which is Debian's.
 describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
-  // As hosts have it, nyxctl starts in a third of the time that its sources need.
-  const options = { configuration, installed: '' };
-  beforeAll(async () => {
-    options.installed = await layOutInstalled();
-  });
-  afterAll(() => {
-    if (options.installed !== '') rmSync(join(options.installed, '..', '..'), { recursive: true });
-  });
-  const cluster = useCluster(options);
+  const cluster = useCluster({ configuration });
 
   async function shell(script: string, machine = PRIMARY): Promise<string> {
     const command = ['bash', '-o', 'pipefail', '-ec', `cd /srv\n${script}`];
