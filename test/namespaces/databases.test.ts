@@ -144,7 +144,8 @@ class CommitWriter {
 
   static async begin(session: ClusterSession): Promise<CommitWriter> {
     await query(session, 'CREATE TABLE told (n int PRIMARY KEY)');
-    const insert = `timeout 3 psql "${ADDRESS_OF_APPLICATION}" -qc "INSERT INTO told VALUES ($n)" && echo $n`;
+    // The timeout ends a psql that waits for a dead server. It also covers the start of psql, which takes seconds on a busy machine.
+    const insert = `timeout 15 psql "${ADDRESS_OF_APPLICATION}" -qc "INSERT INTO told VALUES ($n)" && echo $n`;
     const loop = `n=0; while :; do n=$((n + 1)); ${insert}; done`;
     const child = await session.lab.spawnIn(CLIENT_NAME, ['sh', '-c', loop], { stdio: ['ignore', 'pipe', 'ignore'] });
     const writer = new CommitWriter(() => endCommand(child));
