@@ -52,7 +52,7 @@ const projects: readonly Settings[] = [
     name: 'namespaces',
     root: 'test',
     include: ['namespaces/**/*.test.ts'],
-    globalSetup: ['namespaces/global-setup.ts'],
+    globalSetup: [join(import.meta.dirname, 'test', 'namespaces', 'global-setup.ts')],
     testTimeout: 180_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 120_000 } },

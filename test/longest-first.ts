@@ -1,21 +1,36 @@
 /**
  * Starts the longest test files first, so that a run does not end with one long file and idle workers. Vitest does that by itself only
- * where it has the times of an earlier run, and a CI machine has none.
+ * within a project, and only where it has the times of an earlier run, which a CI machine has not.
  */
-import { basename } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The files of `test/namespaces` that take longest, in descending order. */
-const LONGEST = ['console', 'host-faults', 'hosts', 'tour', 'first-hour', 'joining', 'doctor', 'adoption', 'clones'];
+/** The ends of the paths of the longest files, in the order in which they start. */
+const LONGEST = [
+  'agents/test/twins',
+  'simulator/test/seeds',
+  'simulator/test/cluster-scripts',
+  'namespaces/console',
+  'namespaces/host-faults',
+  'namespaces/hosts',
+  'namespaces/tour',
+  'namespaces/first-hour',
+  'namespaces/joining',
+  'namespaces/databases',
+  'namespaces/doctor',
+  'namespaces/adoption',
+  'namespaces/clones',
+];
 
-function rankOf({ project, moduleId }: TestSpecification): number {
-  if (project.name !== 'namespaces') return -1;
-  const rank = LONGEST.indexOf(basename(moduleId, '.test.ts'));
+function rankOf({ moduleId }: TestSpecification): number {
+  const rank = LONGEST.findIndex((path) => moduleId.endsWith(`/${path}.test.ts`));
   return rank === -1 ? LONGEST.length : rank;
 }
 
+const groupOf = ({ project }: TestSpecification): number => project.config.sequence.groupOrder;
+
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).toSorted((one, other) => rankOf(one) - rankOf(other));
+    const sorted = await super.sort(files);
+    return sorted.toSorted((one, other) => groupOf(one) - groupOf(other) || rankOf(one) - rankOf(other));
   }
 }
