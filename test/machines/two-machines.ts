@@ -1,5 +1,6 @@
-/** One run on two virtual machines: boots them, has their power at hand, and shows at the end what those that failed have logged. */
+/** One run on two virtual machines: boots them, has their power at hand, and saves their state after a failure or a stall. */
 import { once } from 'node:events';
+import { recordDiagnostics } from './diagnostics.ts';
 import { failureCount, report } from './findings.ts';
 import { buildImage, buildProductDisk, missingPackages } from './image.ts';
 import { clusterKey } from './installed-machine.ts';
@@ -43,6 +44,7 @@ export async function runOnTwoMachines(
     booted.push(machine);
     return machine;
   };
+  const stopRecording = recordDiagnostics(booted);
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   const interruption = interrupted.then(() => Promise.reject(new Error('it was interrupted')));
   try {
@@ -50,17 +52,10 @@ export async function runOnTwoMachines(
   } catch (error) {
     report('the run came to its end', false, String(error));
   }
-  if (failureCount() > 0) {
-    for (const each of booted.filter((machine) => machine.isRunning)) {
-      // One that was frozen would not answer.
-      each.thaw();
-      const { stdout } = await each.run('journalctl -b -u nyxd --no-pager | tail -n 60');
-      process.stderr.write(`--- ${each.name}\n${stdout}`);
-    }
-    if (process.argv.includes('--keep')) {
-      process.stderr.write('the machines are kept until this is interrupted\n');
-      await interrupted;
-    }
+  await stopRecording();
+  if (failureCount() > 0 && process.argv.includes('--keep')) {
+    process.stderr.write('the machines are kept until this is interrupted\n');
+    await interrupted;
   }
   await Promise.all(booted.map((each) => each.destroy()));
   power.close();

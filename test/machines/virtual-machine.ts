@@ -13,6 +13,9 @@ const USB_NETWORK = 'link1';
 /** Where a machine finds its power control, on its management network. */
 export const POWER_ADDRESS = '10.0.2.100';
 
+/** The logs of this run. They are never removed, so they also outlast a run that was killed. */
+export const LOG_DIRECTORY = join(CACHE, 'logs', `${new Date().toISOString().slice(0, 19)}-${process.pid}`);
+
 const MEMORY_MB = 768;
 const BOOT_DEADLINE_MS = 900_000;
 const COMMAND_DEADLINE_MS = 1_200_000;
@@ -75,6 +78,7 @@ export class VirtualMachine {
     this.#options = options;
     this.#directory = join(CACHE, 'run', `${options.name}-${process.pid}-${sequence++}`);
     mkdirSync(this.#directory, { recursive: true });
+    mkdirSync(LOG_DIRECTORY, { recursive: true });
     this.#overlay = join(this.#directory, 'disk.qcow2');
     execFileSync('qemu-img', ['create', '-q', '-f', 'qcow2', '-b', options.image.disk, '-F', 'raw', this.#overlay]);
     this.#boot = this.#start();
@@ -109,9 +113,9 @@ export class VirtualMachine {
     return { process: child, monitor: new MachineMonitor(child), sshArguments };
   }
 
-  /** Where what the machine prints is kept while it runs. */
+  /** The file with the kernel messages and the journal of every boot, written as they appear on the serial console. */
   get consoleLog(): string {
-    return join(this.#directory, 'console.log');
+    return join(LOG_DIRECTORY, `${this.name}.console.log`);
   }
 
   /** Whether the machine runs, as far as its host can see. */
@@ -164,11 +168,6 @@ export class VirtualMachine {
     this.#boot.process.kill('SIGSTOP');
   }
 
-  /** Lets it go on, as if no time had passed. */
-  thaw(): void {
-    this.#boot.process.kill('SIGCONT');
-  }
-
   /** Pulls the adapter of the second link out. */
   async unplugUsb(): Promise<void> {
     await this.#boot.monitor.execute('device_del', { id: USB_NETWORK });
@@ -192,7 +191,7 @@ export class VirtualMachine {
     if (!this.isRunning) this.#boot = this.#start();
   }
 
-  /** Ends the machine and removes what it wrote. */
+  /** Ends the machine and removes its root disk. */
   async destroy(): Promise<void> {
     await this.powerOff();
     rmSync(this.#directory, { recursive: true, force: true });
@@ -206,7 +205,10 @@ const usbAdapter = (index: 0 | 1): Readonly<Record<string, string>> => ({
 function qemuArguments(options: MachineOptions, overlay: string, sshPort: number, consoleLog: string): string[] {
   const { name, index, image, secondDisk, portBase } = options;
   // With random addresses QEMU translates each program anew at each start, which makes it three times as slow.
-  const kernelLine = `norandmaps console=ttyS0 net.ifnames=0 mitigations=off quiet systemd.hostname=${name}`;
+  const speed = 'norandmaps mitigations=off';
+  // The console log survives a power cut, and can be read when ssh does not answer.
+  const logging = 'console=ttyS0,115200 systemd.journald.forward_to_console=1 systemd.show_status=0';
+  const kernelLine = `${speed} ${logging} net.ifnames=0 systemd.hostname=${name}`;
   const networks = NETWORKS.flatMap((network, position) => {
     // Datagrams need no connection: either side may come, go and be replaced.
     const port = (side: number): string => `127.0.0.1:${portBase + 10 + 2 * position + side}`;

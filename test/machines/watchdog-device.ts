@@ -8,6 +8,7 @@
  * again, so that a reset cannot be overlooked.
  */
 import type { RingStatus } from '@nyx/membership/client';
+import { recordDiagnostics } from './diagnostics.ts';
 import { eventually, failureCount, report } from './findings.ts';
 import { buildImage, buildProductDisk, missingPackages } from './image.ts';
 import { clusterKey, installNyx } from './installed-machine.ts';
@@ -107,13 +108,13 @@ async function main(): Promise<number> {
     powerPort: PORT_BASE + 20,
     devices: ['-device', 'i6300esb', '-action', 'watchdog=reset'],
   });
+  const stopRecording = recordDiagnostics([machine]);
   try {
     await scenario(machine);
   } catch (error) {
     report('the run came to its end', false, String(error));
-    if (machine.isRunning)
-      process.stderr.write((await machine.run('journalctl -b -u nyxd --no-pager | tail -n 60')).stdout);
   }
+  await stopRecording();
   await machine.destroy();
   return failureCount() > 0 ? 1 : 0;
 }
