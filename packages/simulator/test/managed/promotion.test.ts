@@ -72,6 +72,30 @@ describe('a promotable resource', () => {
     ]);
   });
 
+  it('waits for a dead node that has the latest data, and is promoted there once its disk is attached again', () => {
+    const cluster = Scene.started({
+      document: onData().replace('"ocf:linbit:drbd"', '$&, parameters: { drbd_resource: r0 }'),
+    });
+    const reportDisk = (disk: string): void => {
+      const copy = { name: 'r0', disk, connection: 'WFConnection', donePercent: null, differingKib: 0 };
+      cluster.host('node-1').manager?.take({ type: 'copies', copies: [copy] });
+    };
+    cluster.ask('node-1', { type: 'claim-promotion', resource: DATA, node: 'node-1' });
+    cluster.lose('node-1');
+    expect(nodesWith(cluster, 'promoted')).toEqual([]);
+
+    const before = cluster.log.length;
+    cluster.boot('node-1');
+    cluster.runUntil(() => workSince(cluster, before).includes(`start ${DATA} node-1`));
+    reportDisk('Diskless');
+    cluster.settle();
+    expect(nodesWith(cluster, 'promoted')).toEqual([]);
+
+    reportDisk('UpToDate');
+    cluster.runUntil(() => cluster.placeOf('web') !== null);
+    cluster.expectService('node-1');
+  });
+
   it('stays promoted while the other node is lost and cannot be isolated', () => {
     let works = true;
     const cluster = started({ deviceWorks: () => works });
