@@ -9,6 +9,12 @@ import type { VirtualMachine } from './virtual-machine.ts';
 
 /** As long as the patient timing needs it. */
 const WATCHDOG_TIMEOUT = '240s';
+/**
+ * `drbdadm` kills a `drbdsetup` that takes more than 5 s, which an emulated machine can need while it boots. The agent then fails
+ * its start, which bans the resource from that node, or reports success for a disk that never connects.
+ */
+const EXTEND_DRBD_TIMEOUTS =
+  "sed -i 's/^global {/& cmd-timeout-short 600; cmd-timeout-medium 600;/' /etc/drbd.d/global_common.conf";
 const SITE = '/etc/nginx/sites-enabled/default';
 
 /**
@@ -42,6 +48,7 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
       // As Debian leaves it.
       await machine.must('systemctl enable --now nginx');
       await type(machine, 'on both hosts');
+      await machine.must(EXTEND_DRBD_TIMEOUTS);
     }),
   );
   const [invitation] = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary')) ?? [];
@@ -58,7 +65,6 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
   await bePatient(first);
   for (const machine of machines) await machine.write(SITE, documentedBlock('replicated-disk.md', SITE));
   const replicate = asHere(firstHourLines('on both hosts, one after the other').join());
-  // DRBD's programs give these slow machines up after seconds, and the command goes on where it was left.
   for (const machine of machines) await ask(machine, replicate.replace('nyxctl ', ''), '--yes');
   await bePatient(first);
 }
