@@ -271,6 +271,18 @@ async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promi
   await takesOver(holder, 'the service stayed where it was');
 }
 
+/**
+ * Powers on the node with the latest data while the service is down. Either node may get the service: if the resynchronization ends before the
+ * promotion begins, both replicas are up to date and the scheduler is free to choose. The data that is served shows that the choice was safe.
+ */
+async function latestDataReturn(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
+  await switchOn(latest, stale);
+  const [promoted, unpromoted] = await holderFirst([latest, stale]);
+  await takesOver(promoted, `the service runs again once the latest data are back, on ${promoted.name}`);
+  await eventually('both replicas are up to date', () => isComplete(unpromoted));
+  await agrees(promoted, unpromoted);
+}
+
 /** The service waits for the latest data, whoever else is there with older ones. */
 async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(other, `standby ${other.name}`);
@@ -286,9 +298,7 @@ async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Pro
   await eventually('the older copy is there', () => isDisk(other, 'ro:Secondary/Unknown'));
   await eventually('and the cluster leaves it unpromoted', async () => (await statusOf(other))?.settled === true);
   report('the older copy was not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
-  await switchOn(holder, other);
-  await takesOver(holder, 'once the latest data are back they are promoted');
-  await eventually('and the older copy catches up', () => isComplete(other));
+  await latestDataReturn(holder, other);
 }
 
 /** Link 0 is cut, and with it the replication; then the active machine dies. */
@@ -303,8 +313,7 @@ async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Pr
   report('the stale side is not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
   const why = (await other.must('nyxctl why site')).replace(/\s+/g, ' ');
   report('and says why', why.includes('latest data') && why.includes(holder.name), why);
-  await switchOn(holder, other);
-  await catchesUp(other, holder);
+  await latestDataReturn(holder, other);
 }
 
 /** Both links are cut, and it is the machine with the service that cannot reach the boards: it is switched off while its writer goes on. */
