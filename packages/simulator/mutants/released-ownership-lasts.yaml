@@ -3,6 +3,6 @@ caught-by: --systematic --scenario replanned-switchover-2
 edits:
   - file: packages/crm/src/controller/replica/ownership.ts
     find: |
-      !isReleased && online.has(node)
+      !hasStopped && online.has(node)
     replace: |
       online.has(node)

@@ -13,7 +13,7 @@ const PROCESS_STARTER = 'packages/daemon/src/kernel/light-processes.ts';
 /** These use only `/proc`, `/sys` and `/run`, which are in memory, and may do so synchronously. */
 const IN_MEMORY: ReadonlySet<string> = new Set(
   [
-    ...['kernel-files', 'control-group-root', 'resource-groups', 'systemd-units'],
+    ...['kernel-files', 'control-group-root', 'resource-groups'],
     ...['agent-process', 'pipe-pool', 'operation-records', 'mounted-devices'],
     // Its temporary directory is for `nyxctl`, not for the manager.
     'create-agents',
@@ -22,7 +22,9 @@ const IN_MEMORY: ReadonlySet<string> = new Set(
 
 /** These use only Nyx's own directories and installed programs, or limit the threads that they occupy. */
 const ASYNCHRONOUS: ReadonlySet<string> = new Set([
-  ...['host-files', 'agent-files', 'script-state', 'metadata-reader'].map((name) => `${AGENTS}io/${name}.ts`),
+  ...['host-files', 'agent-files', 'script-state', 'metadata-reader', 'systemd-units'].map(
+    (name) => `${AGENTS}io/${name}.ts`,
+  ),
   `${AGENTS}builtin/mattermost-agent.ts`,
   PROCESS_STARTER,
 ]);

@@ -217,6 +217,6 @@ export interface ApplyContext {
 /**
  * The edition of this version. 1: a migration is received without a plan, and is on record as failed where its source was isolated; failures outlast a
  * probe; what is found twice is told and restarted; tickets are answered once disks have them.
- * 2: no decision takes effect in a transitional configuration.
+ * 2: no dispatch or follow-up takes effect in a transitional configuration; a member that returns from an unnoticed partition is uncertain.
  */
 export const EDITION = 2;

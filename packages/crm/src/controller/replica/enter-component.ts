@@ -4,7 +4,7 @@
  */
 import { listed } from '@nyx/foundation';
 import type { Summary } from '../messages.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { turn } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, isRecorded, nextComponent, votersOf } from '../sync/primary-component.ts';
@@ -49,6 +49,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   if (sole) state.soleOnDisk = sole.name;
   // No number that anybody has seen, on whichever side of a cut, is given to another entry.
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
+  doubtDivergedMembers(context, agreement);
   for (const member of present) {
     if (!agreement.live || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
@@ -79,6 +80,15 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   noteFiles(state, summaries);
   determineDc(state, writer);
   decideProposals(context);
+}
+
+/**
+ * A partition can heal before this side has recorded the peer as lost. That peer may still have started resources on messages that never
+ * arrived here, and its own records of them are about to be replaced.
+ */
+function doubtDivergedMembers({ state, ringSeq, edition }: ApplyContext, { inStep }: Agreed): void {
+  if (edition < 2 || ringSeq === state.component.ringSeq) return;
+  for (const node of state.nodes) if (counts(node) && !inStep.includes(node.name)) node.uncertain = true;
 }
 
 /** Nobody was there to write down that the last member went. This entry stands for the gap, and is the cause of what the members do first. */

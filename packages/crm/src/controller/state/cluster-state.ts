@@ -184,7 +184,7 @@ export interface Ownership {
   readonly resource: string;
   readonly node: string;
   /** The current members have seen the resource stop (or be demoted) there. */
-  isReleased: boolean;
+  hasStopped: boolean;
 }
 
 export type FencingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';

@@ -58,7 +58,8 @@ export function describeBoundary(boundary: Boundary): string {
   return `${when} a frame from ${nameOfNode(boundary.from)} to ${nameOfNode(boundary.to)}`;
 }
 
-function carriesMessages({ bytes }: Packet): boolean {
+/** Whether the packet is a frame of ordered messages, rather than a token or part of the membership protocol. */
+export function carriesMessages({ bytes }: Packet): boolean {
   const frame = decodeFrame(bytes);
   return typeof frame !== 'string' && frame.type === 'message';
 }
