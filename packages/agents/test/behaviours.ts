@@ -285,6 +285,19 @@ const DISK_ROWS: readonly Behaviour[] = [
     steps: ['start', BIND_ELSEWHERE, sh('umount $BED/target'), 'restart the manager', 'monitor', 'stop', 'monitor'],
     exitCodes: [0, 1, 0, 7],
   }),
+  mount('only a bind mount is left, and the path of the device has vanished', {
+    parameters: { ...DISK, device: '$DISK.renamed' },
+    steps: [
+      sh('cp -a $DISK $DISK.renamed'),
+      'start',
+      BIND_ELSEWHERE,
+      sh('umount $BED/target; rm $DISK.renamed'),
+      'monitor',
+      'stop',
+      sh('! grep $DISK /proc/self/mountinfo'),
+    ],
+    exitCodes: [0, 1, 0],
+  }),
   mount('a process only listens on a socket on the disk', {
     parameters: DISK,
     steps: [

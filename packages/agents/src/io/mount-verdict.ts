@@ -152,9 +152,10 @@ export class MountVerdict implements ResourceAgentClass {
     if (configured === null) return null;
     const own = this.#devices.of(directoryOf(parameters));
     const device = own?.source ?? configured;
-    const number = await busyDevice(device, steps.remainingMs() / 2).catch(() =>
-      own && hasActiveFileSystem(own.fileSystem) ? own.fileSystem : null,
-    );
+    // The open says nothing if it hangs, or if the device was renamed while it was mounted (`lvrename`). The file system is then looked up by number.
+    const number =
+      (await busyDevice(device, steps.remainingMs() / 2).catch(() => null)) ??
+      (own && hasActiveFileSystem(own.fileSystem) ? own.fileSystem : null);
     if (number === null || isStackedOn(number)) return null;
     const table = mounts();
     const left = this.#devices.mountsOf(directoryOf(parameters), table);
