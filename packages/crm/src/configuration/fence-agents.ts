@@ -111,7 +111,15 @@ function sameMachineDefects(devices: readonly FenceDevice[]): readonly (readonly
   return [...Map.groupBy(uses, ({ machine }) => machine).values()].flatMap((shared) => {
     const targets = [...new Set(shared.map(({ target }): string => target))];
     if (targets.length < 2) return [];
-    return shared.map(({ device: { id, agent }, plug }) => {
+    const ids = [...new Set(shared.map(({ device }): string => device.id))];
+    return shared.map(({ device: { id, agent, targets: own }, plug }) => {
+      if (plug === '' && ids.length > 1 && own.length === 1) {
+        const defect: DeviceDefect = {
+          problem: `fence devices ${listed(ids)} have the same BMC address, so they act on the same machine for ${listed(targets)} and can fence the wrong node`,
+          remedy: "Set the parameter `ip` of each device to the address of its own target's BMC.",
+        };
+        return [id, defect] as const;
+      }
       const defect: DeviceDefect = {
         problem: `fence device ${id} (${agent}) acts on the same machine for ${listed(targets)}, so it can fence the wrong node`,
         remedy:

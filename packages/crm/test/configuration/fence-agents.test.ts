@@ -42,7 +42,7 @@ describe('a device that cannot work', () => {
     ['same machine', `openstack, ${BOTH}, plugs: { alpha: a, beta: b }, parameters: { uuid: a }`],
     ['same machine', `mpath, ${BOTH}, unfence: true, parameters: { key: a1 }`],
     [
-      'same machine',
+      'd0 and d1 have the same BMC address',
       'ipmilan, targets: [alpha], parameters: { ip: 10.0.9.1, delay: 5 }',
       'ipmilan, targets: [beta], parameters: { ipaddr: 10.0.9.1 }',
     ],
