@@ -26,6 +26,19 @@ it('writes a configuration with comments, and accounts for all that was there', 
   await expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toMatchFileSnapshot('golden/import.yaml');
 });
 
+it.each([
+  ['two_node: 1', true],
+  ['device {\nmodel: net\n}', false],
+])('reports equal placements only if nothing blocks: %j', async (quorum, isReported) => {
+  const [cib, corosync] = [join(bed.directory, 'cib.xml'), join(bed.directory, 'corosync.conf')];
+  const nodes = '<nodes><node id="1" uname="alpha"/><node id="2" uname="beta"/></nodes>';
+  writeFileSync(cib, `<cib><configuration><crm_config/>${nodes}<resources/><constraints/></configuration></cib>`);
+  writeFileSync(corosync, readFileSync(COROSYNC, 'utf8').replace('two_node: 1', quorum));
+  const { stdout } = await runHere('import', cib, '--corosync', corosync, '--out', out);
+  expect(stdout.includes('The import is blocked')).toBe(!isReported);
+  expect(stdout.includes('Nyx runs everything where Pacemaker does')).toBe(isReported);
+});
+
 it('writes passwords to files that only their owner reads, and nowhere else', async () => {
   const { stdout } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out);
   const secrets = readdirSync(join(out, 'secrets'));

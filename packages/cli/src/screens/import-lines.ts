@@ -32,7 +32,7 @@ export function importLines(
     ...(mistakes.length === 0 ? [] : ['', styles.bold('Correct these in nyx.yaml')]),
     ...mistakes.map(({ line, message, remedy }) => `  line ${line}: ${message}. ${remedy}`),
     ...findingLines('Changed', account.findings, 'changed', styles),
-    ...failureLines(failures, styles),
+    ...failureLines(failures, blocking > 0, styles),
     '',
     `Written to ${directory}: nyx.yaml, report.txt${secrets.size > 0 ? `, and ${secrets.size} ${secrets.size === 1 ? 'secret' : 'secrets'} for /etc/nyx/secrets on every node` : ''}.`,
     styles.dim(
@@ -66,11 +66,17 @@ function findingLines(
   ];
 }
 
-function failureLines(failures: ImportedCluster['failures'], { bold, good }: Styles): readonly string[] {
+function failureLines(
+  failures: ImportedCluster['failures'],
+  isBlocked: boolean,
+  { bold, good }: Styles,
+): readonly string[] {
   if (failures === null) return [];
   const { count, differences } = failures;
   const tried = `With every node there and after each loss of one node and of two (${count} cases)`;
-  if (differences.length === 0) return ['', good(`${tried}, Nyx runs everything where Pacemaker does.`)];
+  // The comparison cannot see a blocking setting such as a quorum device, so equal placements prove nothing then.
+  if (differences.length === 0)
+    return isBlocked ? [] : ['', good(`${tried}, Nyx runs everything where Pacemaker does.`)];
   return [
     '',
     bold(`${tried}, Nyx runs some things elsewhere`),

@@ -112,6 +112,13 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
   if (wantsTwoNode && !twoNode) {
     decisions.set('corosync quorum.two_node', changed('the key is left out, because it applies only to two nodes'));
   }
+  const hasDevice = corosync.entries.some(({ path }) => path.startsWith('quorum.device'));
+  if (members.length === 2 && !twoNode && !hasDevice && listed.every((node) => (node?.votes ?? 1) === 1)) {
+    const reason =
+      'two_node is not set, so the loss of either node stops the cluster: the other node loses quorum and takes over nothing. Set two_node: 1 with a working fence device for each node, or add a third node';
+    const hasSection = corosync.entries.some(({ path }) => path === 'quorum');
+    decisions.set(hasSection ? 'corosync quorum' : 'corosync nodelist', changed(reason));
+  }
   if (options.noQuorumPolicy === 'ignore' && !twoNode && members.length > 1 && corosync.entries.length > 0) {
     const reason =
       'Pacemaker takes over resources without quorum here, and Nyx never does. With two nodes, set two_node: 1 in corosync.conf; otherwise choose another policy';
@@ -150,13 +157,22 @@ function convertWatchdog(
     WATCHDOG_PER_RECOVERY * (suspicionTimeoutMs + consensusTimeoutMs),
   );
   const timeoutMs = Math.ceil(neededMs / 1000) * 1000;
-  const judgement = judgeWatchdog(conversion, selfFencing, timeoutMs);
+  const judgement = judgeWatchdog(conversion, selfFencing, timeoutMs, suspicionTimeoutMs);
   for (const source of sources) decisions.set(source, judgement);
   if (judgement.verdict === 'blocking') return null;
   return { device: device === 'off' ? WATCHDOG_DEVICE : device, timeoutMs, selfFencing };
 }
 
-function judgeWatchdog({ members, beside }: CorosyncConversion, selfFencing: boolean, timeoutMs: number): Judgement {
+/** The wait before a lost node counts as fenced, in whole seconds, as docs/membership/watchdog.md derives it. */
+const selfFencingWaitSeconds = (timeoutMs: number, suspicionTimeoutMs: number): number =>
+  Math.round((2 * suspicionTimeoutMs + 6 * timeoutMs + Math.max(1000, timeoutMs / 10)) / 1000);
+
+function judgeWatchdog(
+  { members, beside }: CorosyncConversion,
+  selfFencing: boolean,
+  timeoutMs: number,
+  suspicionTimeoutMs: number,
+): Judgement {
   if (selfFencing && members.length < 3) {
     return blocking(
       'watchdog fencing (diskless SBD) needs three or more nodes in Nyx. Add a node, or replace it with a fence device for each node',
@@ -167,9 +183,14 @@ function judgeWatchdog({ members, beside }: CorosyncConversion, selfFencing: boo
       `the token timeout needs a watchdog timeout above the limit of ${formatDuration(WATCHDOG_MAX_MS)}. Lower the token timeout`,
     );
   }
-  return beside
-    ? blocking(
-        'sbd or Corosync holds the watchdog, so Nyx cannot take over while they run. Import without --beside, and stop them before Nyx starts',
-      )
-    : changed('Nyx feeds the watchdog itself (`watchdog`). Stop and disable sbd and Corosync before Nyx starts');
+  if (beside) {
+    return blocking(
+      'sbd or Corosync holds the watchdog, so Nyx cannot take over while they run. Import without --beside, and stop them before Nyx starts',
+    );
+  }
+  const feeding = `Nyx feeds the watchdog itself (\`watchdog\`), with a timeout of ${timeoutMs / 1000}s. Stop and disable sbd and Corosync before Nyx starts`;
+  if (!selfFencing) return changed(feeding);
+  return changed(
+    `${feeding}. Failover by self-fencing takes more than six times the timeout, about ${selfFencingWaitSeconds(timeoutMs, suspicionTimeoutMs)}s. For a faster failover, add a fence device, or shorten \`timing\` and \`watchdog.timeout\` together`,
+  );
 }

@@ -32,6 +32,7 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ...keys('totem', 'token token_coefficient consensus', NUMBER),
   ...keys('totem', 'link_mode rrp_mode', oneOf(/^(passive|active|rr|none)$/)),
   ...keys('totem', 'config_version', changed('Nyx keeps its own configuration revisions')),
+  ...keys('totem', 'cluster_uuid', changed('only management tools such as pcs use this identifier, so it is left out')),
   ...keys('totem', 'nodeid clear_node_high_bit', changed('node ids are written under `nodes`')),
   ...keys('totem', 'crypto_model crypto_hash crypto_cipher secauth keyfile key', OWN_KEY),
   ...keys('totem', 'transport ip_version netmtu knet_mtu knet_pmtud_interval block_unlisted_ips', OWN_TRANSPORT),
@@ -83,7 +84,7 @@ const WHOLE: ReadonlyMap<string, Judgement> = new Map([
   [
     'quorum.device',
     blocking(
-      'Nyx has no quorum device, so it cannot decide a split the same way. Add a third node, or use two_node with a fence device for each node',
+      'Nyx has no quorum device, so it cannot decide a split the same way. Either remove quorum.device and set two_node: 1, which needs two nodes with a working fence device for each, or replace the quorum device with a node, such as a third one',
     ),
   ],
   ['nozzle', blocking('Nyx has no nozzle network device. Move its traffic to another interface')],

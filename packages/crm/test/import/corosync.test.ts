@@ -13,7 +13,7 @@ const DISKLESS = { 'stonith-watchdog-timeout': '10s', 'have-watchdog': 'true' };
 const filesystem = (fstype: string): string => primitive('files', 'ocf:heartbeat:Filesystem', { fstype });
 
 const BLOCKED: readonly (readonly [string, OldCluster])[] = [
-  ['quorum device', { quorum: DEVICE }],
+  ['remove quorum.device and set two_node: 1', { quorum: DEVICE }],
   ['quorum device', { quorum: 'device.model: net' }],
   ['tie breaker', { quorum: 'auto_tie_breaker: 1' }],
   ['last_man_standing', { nodeCount: 4, quorum: 'last_man_standing: 1' }],
@@ -68,6 +68,15 @@ describe('two-node', () => {
     expect(imported(cluster).configuration.quorum.twoNode).toBe(twoNode);
   });
 
+  it.each<readonly [OldCluster, boolean]>([
+    [{}, true],
+    [{ quorum: 'two_node: 0' }, true],
+    [{ quorum: 'two_node: 1' }, false],
+    [{ nodeCount: 3 }, false],
+  ])('is advised where the loss of either node stops the cluster: %j', (cluster, isAdvised) => {
+    expect(imported(cluster).changes.includes('the loss of either node stops the cluster')).toBe(isAdvised);
+  });
+
   it('is not assumed without corosync.conf', () => {
     const { cib } = filesOf({});
     const { isComplete, document } = importCluster({ cib, corosync: null, beside: false, nowMs: NOW_MS });
@@ -85,6 +94,31 @@ it('a long token grows with the nodes, and delays both suspicion and fencing', (
 it('watchdog fencing of three nodes becomes self-fencing', () => {
   const { isComplete, configuration } = imported({ nodeCount: 3, options: DISKLESS });
   expect([isComplete, configuration.watchdog?.selfFencing]).toEqual([true, true]);
+});
+
+it('the report states the watchdog timeout and the wait for self-fencing', () => {
+  const { changes } = imported({ nodeCount: 3, options: DISKLESS, totem: 'token: 10000' });
+  expect(changes).toMatch(/timeout of 36s.*about 241s.*add a fence device/);
+});
+
+it.each<readonly [string, OldCluster]>([
+  [
+    'pcs',
+    {
+      totem: 'transport: knet\ncrypto_cipher: aes256\ncrypto_hash: sha256\ncluster_uuid: 0123456789abcdef',
+      rest: 'logging {\nto_logfile: yes\nlogfile: /var/log/corosync/corosync.log\nto_syslog: yes\ntimestamp: on\n}',
+    },
+  ],
+  [
+    'crmsh',
+    {
+      totem: `secauth: on\nclear_node_high_bit: yes\ntoken: 5000\ntoken_retransmits_before_loss_const: 10\njoin: 60
+        consensus: 6000\nmax_messages: 20\ntransport: udpu\ninterface {\nringnumber: 0\nmcastport: 5405\nttl: 1\n}`,
+      quorum: 'expected_votes: 2\ntwo_node: 1',
+    },
+  ],
+])('the keys that %s writes for a new cluster do not block the import', (_, cluster) => {
+  expect(imported(cluster)).toMatchObject({ isComplete: true, blockers: '' });
 });
 
 it('the link mode is converted', () => {
