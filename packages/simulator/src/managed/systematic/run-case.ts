@@ -18,7 +18,7 @@ import { DATA, type DocumentTerms, documentOf, nameOfNode } from '../world/docum
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type Boundary, type BoundaryFault, BoundaryInjector, describeBoundary, faultsAt } from './boundaries.ts';
-import { type Stage, TRANSITIONS, transitionNamed } from './transitions.ts';
+import { TRANSITIONS, type TransitionSetup, transitionNamed } from './transitions.ts';
 
 /** A transition in one cluster. */
 interface Layout {
@@ -201,7 +201,7 @@ class Run {
     return document;
   }
 
-  #prepare(): Stage {
+  #prepare(): TransitionSetup {
     const { cluster } = this;
     const { hosts } = cluster;
     const dc = cluster.host(nameOfNode(this.#layout.dc));

@@ -7,7 +7,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 
 /** A settled cluster, and the means to start a transition in it. */
-export interface Stage {
+export interface TransitionSetup {
   readonly cluster: ManagedCluster;
   readonly behaviour: ScriptedBehaviour;
   readonly terms: DocumentTerms;
@@ -22,8 +22,8 @@ export interface Stage {
 export interface Transition {
   readonly resources: readonly string[];
   /** Brings the cluster into its starting position. No fault is injected until it has settled again. */
-  readonly prepare?: (stage: Stage) => void;
-  readonly begin: (stage: Stage) => void;
+  readonly prepare?: (stage: TransitionSetup) => void;
+  readonly begin: (stage: TransitionSetup) => void;
 }
 
 const GROUP = ['disk', 'address'];
@@ -35,7 +35,7 @@ const move = (resource: string, { name }: ManagedHost): ClusterCommand => ({ typ
  * Sends a request while the active host stops a resource. The request voids the follow-ups of the current plan, so the next
  * start needs a dispatch of its own, which can be lost.
  */
-function askDuringStop({ cluster, active, standby }: Stage, command: ClusterCommand): void {
+function askDuringStop({ cluster, active, standby }: TransitionSetup, command: ClusterCommand): void {
   let isAsked = false;
   cluster.addChecker({
     property: 'a second request arrives during the stop',
