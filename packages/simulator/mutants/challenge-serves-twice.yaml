@@ -1,5 +1,5 @@
 description: The challenge that a session has answered serves again.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 78
 edits:
   - file: packages/membership/src/core/protection/handshake.ts
     find: |

@@ -1,5 +1,5 @@
 description: A node promotes a resource in place although its lost peer saw the demotion.
-caught-by: --systematic --scenario promotion-2
+caught-by: --systematic --scenario promotion-2 --from 93
 edits:
   - file: packages/crm/src/controller/replica/ownership.ts
     find: |

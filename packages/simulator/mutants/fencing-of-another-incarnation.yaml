@@ -1,5 +1,5 @@
 description: A report of fencing counts for whatever incarnation.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 6
 edits:
   - file: packages/membership/src/core/ring/peer-ledger.ts
     find: |

@@ -1,5 +1,5 @@
 description: The bytes of frames that were put together count as unfinished for ever.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/links/reassembler.ts
     find: |

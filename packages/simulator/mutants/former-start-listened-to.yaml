@@ -1,5 +1,5 @@
 description: What a former start of a peer has sent counts still.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 5
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts
     find: |

@@ -1,5 +1,5 @@
 description: A heartbeat that does not echo ours proves a link.
-caught-by: --seeds 60 --from 1
+caught-by: --seeds 60 --from 2
 edits:
   - file: packages/membership/src/core/links/link-detector.ts
     find: |

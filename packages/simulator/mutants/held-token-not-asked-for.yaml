@@ -1,5 +1,5 @@
 description: A member with something to send does not ask for the token of an idle ring.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 7
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts
     find: |

@@ -1,5 +1,5 @@
 description: An answer proves a link however late it is.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 3
 edits:
   - file: packages/membership/src/core/links/link-detector.ts
     find: |

@@ -1,5 +1,5 @@
 description: When partitions merge, a node that took leave is taken for lost.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 6
 edits:
   - file: packages/membership/src/core/ring/peer-ledger.ts
     find: |

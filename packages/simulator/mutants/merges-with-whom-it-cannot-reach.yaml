@@ -1,5 +1,5 @@
 description: Rings merge although not everybody reaches everybody.
-caught-by: --seeds 150 --from 1
+caught-by: --seeds 150 --from 8
 edits:
   - file: packages/membership/src/core/ring/merge-detector.ts
     find: |

@@ -1,5 +1,5 @@
 description: A node restarts a resource in place although its lost peer saw it stop.
-caught-by: --systematic --scenario replanned-switchover-2
+caught-by: --systematic --scenario replanned-switchover-2 --from 6
 edits:
   - file: packages/crm/src/controller/replica/ownership.ts
     find: |

@@ -1,5 +1,5 @@
 description: Clients' messages are sent before the members of a ring have told each other of their groups.
-caught-by: --seeds 100 --from 1
+caught-by: --seeds 100 --from 8
 edits:
   - file: packages/membership/src/core/ordering/submission-queue.ts
     find: |

@@ -1,5 +1,5 @@
 description: A session is believed although it did not answer the challenge.
-caught-by: --seeds 60 --from 1
+caught-by: --seeds 60 --from 24
 edits:
   - file: packages/membership/src/core/protection/handshake.ts
     find: |

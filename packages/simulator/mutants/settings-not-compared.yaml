@@ -1,5 +1,5 @@
 description: Nodes with other local settings are let in.
-caught-by: --seeds 150 --from 1
+caught-by: --seeds 150 --from 49
 edits:
   - file: packages/membership/src/core/protection/handshake.ts
     find: |
