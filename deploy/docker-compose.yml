@@ -1,4 +1,4 @@
-# Two nodes and a client on one machine: docs/containers.md.
+# Two nodes and a client on one machine: docs/guides/containers.md.
 
 x-node: &node
   image: nyx

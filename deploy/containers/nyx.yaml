@@ -1,4 +1,4 @@
-# The cluster of docker-compose.yml: docs/containers.md.
+# The cluster of docker-compose.yml: docs/guides/containers.md.
 cluster: containers
 nodes:
   primary:   { id: 1, links: [172.28.1.11, 172.28.2.11] }

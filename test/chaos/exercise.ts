@@ -1,5 +1,5 @@
 /**
- * Types the exercise of `docs/containers.md` from the page. Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Types the exercise of `docs/guides/containers.md` from the page. Prints a line for each thing that must hold, and exits with 1 where one does not.
  *
  *   pnpm test:containers
  *
@@ -17,14 +17,14 @@ import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 const LOOK_EVERY_MS = 1000;
 
 process.chdir(join(import.meta.dirname, '..', '..'));
-const COMMANDS = readFileSync('docs/containers.md', 'utf8').match(/(?<=^|`)(docker|curl) [^#`\n]+/gm) ?? [];
+const COMMANDS = readFileSync('docs/guides/containers.md', 'utf8').match(/(?<=^|`)(docker|curl) [^#`\n]+/gm) ?? [];
 
 const run = (line: string) => runCommand('sh', ['-c', line]);
 
 /** The command of the page that has these words. */
 function documented(words: string): string {
   const line = COMMANDS.find((command) => command.includes(words));
-  if (line === undefined) throw new Error(`docs/containers.md has no command with "${words}"`);
+  if (line === undefined) throw new Error(`docs/guides/containers.md has no command with "${words}"`);
   return line.trim();
 }
 

@@ -407,7 +407,7 @@ async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine)
   await takesOver(holder, 'the service stayed where it was');
 }
 
-/** The end of `docs/first-hour.md`. Its `doctor` is typed on hosts in namespaces: these machines it takes for overloaded. */
+/** The end of `docs/getting-started.md`. Its `doctor` is typed on hosts in namespaces: these machines it takes for overloaded. */
 async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
   const { status, stdout, stderr } = await other.run(
     `${firstHourLines('on the host that does not run the service')} --yes`,

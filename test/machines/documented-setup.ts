@@ -16,7 +16,7 @@ export function documentedBlock(page: string, title: string): string {
   return block;
 }
 
-/** The lines of a block of `docs/first-hour.md`, each as a person types it. */
+/** The lines of a block of `docs/getting-started.md`, each as a person types it. */
 export const firstHourLines = (title: string): readonly string[] =>
   documentedBlock('first-hour.md', title).trim().split('\n');
 

@@ -1,4 +1,4 @@
-/** Takes two bare machines through `docs/first-hour.md`, to the reference deployment. Only times are longer, and a watchdog is added. */
+/** Takes two bare machines through `docs/getting-started.md`, to the reference deployment. Only times are longer, and a watchdog is added. */
 import { parseDocument } from 'yaml';
 import { ask, BOARD_PASSWORD, DISK } from './disk-checks.ts';
 import { documentedBlock, firstHourLines, typeFirstHour, withPatience } from './documented-setup.ts';

@@ -1,5 +1,5 @@
 /**
- * Tries fencing by a hypervisor, typed from `docs/first-hour.md`: the real `fence_virsh`, over ssh, to a real `libvirtd`.
+ * Tries fencing by a hypervisor, typed from `docs/getting-started.md`: the real `fence_virsh`, over ssh, to a real `libvirtd`.
  * Prints a line for each thing that must hold, and exits with 1 where one does not.
  *
  *   node test/machines/hypervisor.ts

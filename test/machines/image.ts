@@ -29,7 +29,7 @@ const DEPENDENCIES =
   /^Depends:(.*?)^\S/ms
     .exec(readFileSync(join(REPOSITORY, 'deploy/debian/control'), 'utf8'))?.[1]
     ?.match(/(?<=^ +)[a-z][^\s,]+/gm) ?? [];
-/** No more than a bare Debian has once `docs/first-hour.md` is followed, so that a missing dependency shows. The machines themselves would unpack for long. */
+/** No more than a bare Debian has once `docs/getting-started.md` is followed, so that a missing dependency shows. The machines themselves would unpack for long. */
 const PACKAGES = [
   ...['systemd-sysv', 'udev', 'dbus', 'nftables', 'procps', 'kmod', 'dmsetup', 'e2fsprogs'],
   // By which the tests look.

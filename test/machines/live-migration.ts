@@ -1,5 +1,5 @@
 /**
- * Tries live migration with the recipe of `docs/crm/recipes.md`: the agent `VirtualDomain` as it is, and a real libvirt on each of three nodes of the lab.
+ * Tries live migration with the recipe of `docs/guides/recipes.md`: the agent `VirtualDomain` as it is, and a real libvirt on each of three nodes of the lab.
  * Prints a line for each thing that must hold, and exits with 1 where one does not.
  *
  *   node test/machines/live-migration.ts [--tell] [STORY...]

@@ -1,5 +1,5 @@
 /**
- * Tries `docs/first-hour.md` and `docs/replicated-disk.md`: two virtual machines with a disk each that DRBD mirrors, the documented commands,
+ * Tries `docs/getting-started.md` and `docs/guides/drbd.md`: two virtual machines with a disk each that DRBD mirrors, the documented commands,
  * and management boards that speak IPMI. Prints a line for each thing that must hold, and exits with 1 where one does not.
  *
  *   node test/machines/replicated-disk.ts [--keep] [FAULT...]

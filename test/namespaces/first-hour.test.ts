@@ -1,4 +1,4 @@
-/** `docs/first-hour.md`, typed as it stands on two hosts that have nothing of Nyx. The replicated disk needs a kernel of its own: `pnpm test:drbd`. */
+/** `docs/getting-started.md`, typed as it stands on two hosts that have nothing of Nyx. The replicated disk needs a kernel of its own: `pnpm test:drbd`. */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';

@@ -97,7 +97,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   });
 
   it('change entries without an editor, one after the other', async () => {
-    const block = /^```\nnyxctl resource add.*?^```/ms.exec(pageAt('docs/nyxctl.md'))?.[0] ?? '';
+    const block = /^```\nnyxctl resource add.*?^```/ms.exec(pageAt('docs/reference/nyxctl.md'))?.[0] ?? '';
     for (const line of commandLinesIn(block)) {
       const before = await inForce();
       await type(line);

@@ -59,7 +59,7 @@ describe('the pages', () => {
   });
 
   test('of errors name commands and options that there are', async () => {
-    for (const [line] of pageAt('docs/errors.md').matchAll(/(?<=: )nyxctl [a-z][^.,;|]+/g)) {
+    for (const [line] of pageAt('docs/reference/errors.md').matchAll(/(?<=: )nyxctl [a-z][^.,;|]+/g)) {
       const verdict = await isComplete(line).then(() => true, String);
       expect.soft(verdict, line).toBe(true);
     }
@@ -82,7 +82,7 @@ test.each(RUNNERS)('the test %s has lines to run, and sees that none is left', (
 test.each(RUN_APART)(
   'what is left to $by, because $because, stands in the first hour, which that types',
   ({ lines, by }) => {
-    const typed = commandLinesIn(pageAt('docs/first-hour.md')).filter((line) => lines.test(line));
+    const typed = commandLinesIn(pageAt('docs/getting-started.md')).filter((line) => lines.test(line));
     expect(typed).toHaveLength(1);
     expect(LINES.filter((line) => lines.test(line) && !line.includes(' DISK '))).toEqual(typed);
     expect(JSON.parse(pageAt('package.json')).scripts).toHaveProperty([by]);

@@ -36,6 +36,6 @@ export function figuresSection(summary: Summary, processors: number): readonly s
     '',
     'Nyx and Pacemaker isolate the dead node first, by a device that answers in 20 ms (the slow one in 2 s), and then start file system, address and nginx.',
     'keepalived isolates nobody and moves only the address. `pnpm bench:failover` measures all this on your machine;',
-    '[Speed and cost](docs/speed.md) has hosts that hang, and what a node needs.',
+    '[Speed and cost](docs/reference/performance.md) has hosts that hang, and what a node needs.',
   ];
 }

@@ -48,7 +48,7 @@ const PACEMAKER: readonly Need[] = [
   { package: 'pacemaker-cli-utils', programs: ['crm_mon', 'crm_resource', 'crm_standby'] },
 ];
 
-/** What the tests run on the nodes beyond the lab's own: see docs/crm/recipes.md. */
+/** What the tests run on the nodes beyond the lab's own: see docs/guides/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
   { package: 'postgresql-15', programs: ['/usr/lib/postgresql/15/bin/postgres', 'pg_createcluster', 'psql'] },

@@ -49,7 +49,7 @@ function freeMinor(files: Readonly<Record<string, string>>): number {
   return minor;
 }
 
-/** The description that both hosts have. `docs/replicated-disk.md` says why each setting is there. */
+/** The description that both hosts have. `docs/guides/drbd.md` says why each setting is there. */
 export function resourceText(
   { name, device, addresses }: Omit<WantedCopy, 'overwrite' | 'isInUse'>,
   minor: number,

@@ -88,7 +88,7 @@ describe('help of a word that several commands begin with', () => {
 });
 
 describe('the page on nyxctl', () => {
-  const page = readFileSync(new URL('../../../docs/nyxctl.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/reference/nyxctl.md', import.meta.url), 'utf8');
 
   it.each(ENTRIES.map(({ words }) => words))('describes %s', (words) => {
     expect(page).toContain(`nyxctl ${words}`);

@@ -249,7 +249,7 @@ it('a problem of the configuration is told once for all hosts that have it', () 
 });
 
 test('the page on the doctor names every kind of finding', () => {
-  const page = readFileSync(new URL('../../../docs/doctor.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/reference/doctor.md', import.meta.url), 'utf8');
   expect(Object.keys(FINDING_KINDS).filter((kind) => !page.includes(`\`${kind}\``))).toEqual([]);
 });
 

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { ERROR_CATALOGUE } from '../src/index.ts';
 import { errorReference } from '../tools/error-reference.ts';
 
-const PAGE = join(import.meta.dirname, '../../../docs/errors.md');
+const PAGE = join(import.meta.dirname, '../../../docs/reference/errors.md');
 
-test('docs/errors.md is current: after a change of the catalogue run `pnpm gen`', () => {
+test('docs/reference/errors.md is current: after a change of the catalogue run `pnpm gen`', () => {
   expect(readFileSync(PAGE, 'utf8')).toBe(errorReference());
 });
 

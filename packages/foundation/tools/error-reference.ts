@@ -1,4 +1,4 @@
-/** The error catalogue as the page `docs/errors.md`. */
+/** The error catalogue as the page `docs/reference/errors.md`. */
 import { ERROR_CATALOGUE } from '../src/index.ts';
 
 /** The areas of the codes, in the order of the page, with what each is about. */

@@ -1,5 +1,5 @@
 /**
- * Names and the order in which things are written decide nothing, except where `docs/scheduler/tie-breaks.md` says so.
+ * Names and the order in which things are written decide nothing, except where `docs/internals/scheduler/tie-breaks.md` says so.
  *
  * Checked on generated clusters, and on the conformance cases where they are at hand; with NYX_REASONS=all on every one.
  */

@@ -1,5 +1,5 @@
 /**
- * Where order decides: one case for each line of `docs/scheduler/tie-breaks.md`.
+ * Where order decides: one case for each line of `docs/internals/scheduler/tie-breaks.md`.
  */
 import { describe, expect, it } from 'vitest';
 import {

@@ -1,6 +1,6 @@
 /**
  * The same cluster under the names, labels and values of `ha_cluster_exporter`, so that dashboards and alerts that were made for
- * Pacemaker and Corosync go on working. Its `doc/metrics.md` describes them; docs/monitoring.md says what is left out.
+ * Pacemaker and Corosync go on working. Its `doc/metrics.md` describes them; docs/guides/monitoring.md says what is left out.
  *
  * What Nyx does not know is left out, never made up: a dashboard without a value is looked into, one with a wrong value is believed.
  */

@@ -95,4 +95,7 @@ export function readOptionWords(words: readonly string[], known: OptionWords): O
 }
 
 export const unsupported = (word: string): ProgramFailure =>
-  new ProgramFailure(PROGRAM_EXIT.usage, `Nyx does not answer ${word} here; docs/agent-programs.md lists what it does`);
+  new ProgramFailure(
+    PROGRAM_EXIT.usage,
+    `Nyx does not answer ${word} here; docs/reference/agent-programs.md lists what it does`,
+  );

@@ -73,7 +73,7 @@ const EMPTY: DocumentProblem = {
   code: 'NYX_CONFIG_EMPTY',
   message: 'the document has no content',
   allowed: 'a mapping with at least the keys cluster and nodes',
-  remedy: 'Write the configuration of the cluster; `docs/configuration.md` shows one.',
+  remedy: 'Write the configuration of the cluster; `docs/reference/configuration.md` shows one.',
 };
 
 const MULTIPLE: DocumentProblem = {

@@ -34,7 +34,7 @@ const CONSENSUS_PER_TOKEN = 1.2;
 const TOKEN_MIN_MS = 1000;
 const PATIENCE_MAX_MS = 600_000;
 const WATCHDOG_MAX_MS = 255_000;
-/** A watchdog must outlast the suspicion and consensus timeouts by this factor: see docs/membership/watchdog.md. */
+/** A watchdog must outlast the suspicion and consensus timeouts by this factor: see docs/internals/membership/watchdog.md. */
 const WATCHDOG_PER_RECOVERY = 1.5;
 
 const TIMING_PATHS = ['totem.token', 'totem.token_coefficient', 'totem.consensus'];
@@ -163,7 +163,7 @@ function convertWatchdog(
   return { device: device === 'off' ? WATCHDOG_DEVICE : device, timeoutMs, selfFencing };
 }
 
-/** The wait before a lost node counts as fenced, in whole seconds, as docs/membership/watchdog.md derives it. */
+/** The wait before a lost node counts as fenced, in whole seconds, as docs/internals/membership/watchdog.md derives it. */
 const selfFencingWaitSeconds = (timeoutMs: number, suspicionTimeoutMs: number): number =>
   Math.round((2 * suspicionTimeoutMs + 6 * timeoutMs + Math.max(1000, timeoutMs / 10)) / 1000);
 

@@ -82,7 +82,7 @@ export interface ManagerEnd {
 export interface RunningManager extends ClusterService {
   /** Settles when the manager can do no more; whoever started it then ends the process. */
   readonly ended: Promise<ManagerEnd>;
-  /** Answers a program that an agent calls: `docs/agent-programs.md`. Never rejects. */
+  /** Answers a program that an agent calls: `docs/reference/agent-programs.md`. Never rejects. */
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
   /** Has the result of a test count as a check of the device, on every member. */
   noteDeviceTest(test: DeviceTest): void;

@@ -1,11 +1,11 @@
-/** `docs/configuration.md` shows a document that works, and names every key that there is; `docs/crm/recipes.md` has further ones. */
+/** `docs/reference/configuration.md` shows a document that works, and names every key that there is; `docs/guides/recipes.md` has further ones. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { editorSchema, readConfiguration } from '../../src/configuration/index.ts';
 import { LIMITS } from '../../src/configuration/limits.ts';
 
-const page = readFileSync(join(import.meta.dirname, '../../../../docs/configuration.md'), 'utf8');
+const page = readFileSync(join(import.meta.dirname, '../../../../docs/reference/configuration.md'), 'utf8');
 
 /** Every key that a mapping of the schema has. */
 function keysOf(schema: unknown): readonly string[] {
@@ -19,10 +19,10 @@ const HEAD = 'cluster: nyx\nnodes: { alpha: { id: 1, links: [10.0.0.1] }, beta: 
 const NAMED = ['web', 'database', 'report'];
 const dummy = (id: string): string => `  ${id}: { agent: ocf:heartbeat:Dummy }\n`;
 
-describe('docs/configuration.md', () => {
+describe('docs/reference/configuration.md', () => {
   test('shows a document without mistakes', () => {
     const [, document = ''] = /```yaml\n(.*?)```/s.exec(page) ?? [];
-    const result = readConfiguration(document, 'docs/configuration.md');
+    const result = readConfiguration(document, 'docs/reference/configuration.md');
     expect(result.ok ? result.warnings : result.errors.map(({ rendered }) => rendered)).toEqual([]);
   });
 
@@ -31,7 +31,7 @@ describe('docs/configuration.md', () => {
     for (const part of parts) {
       const resources = part.includes('resources:') ? '' : `resources:\n${NAMED.map(dummy).join('')}`;
       const fencing = part.includes('fencing:') ? '' : 'fencing: unfenced\n';
-      const result = readConfiguration(HEAD + fencing + resources + part, 'docs/configuration.md');
+      const result = readConfiguration(HEAD + fencing + resources + part, 'docs/reference/configuration.md');
       expect(result.ok ? [] : result.errors.map(({ rendered }) => rendered)).toEqual([]);
     }
     expect(parts.length).toBeGreaterThan(2);
@@ -49,8 +49,8 @@ describe('docs/configuration.md', () => {
   });
 });
 
-describe('docs/crm/recipes.md', () => {
-  const recipes = readFileSync(join(import.meta.dirname, '../../../../docs/crm/recipes.md'), 'utf8');
+describe('docs/guides/recipes.md', () => {
+  const recipes = readFileSync(join(import.meta.dirname, '../../../../docs/guides/recipes.md'), 'utf8');
   const nodes = `cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [12.0.1.1] }
@@ -62,7 +62,7 @@ fencing:
   test.each([...recipes.matchAll(/```yaml\n(.*?)```/gs)].map(([, document = '']) => document))(
     'shows documents without mistakes: %s',
     (document) => {
-      const result = readConfiguration(nodes + document, 'docs/crm/recipes.md');
+      const result = readConfiguration(nodes + document, 'docs/guides/recipes.md');
       expect(result.ok ? result.warnings : result.errors.map(({ rendered }) => rendered)).toEqual([]);
     },
   );

@@ -232,7 +232,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'The copies of a replicated disk are not kept the same any more: both were written while they were apart, or somebody has disconnected them.',
-    remedy: 'Decide whose changes are given up, as docs/replicated-disk.md says.',
+    remedy: 'Decide whose changes are given up, as docs/guides/drbd.md says.',
   },
   NYX_CLUSTER_DATA_DISK_LOST: {
     meaning: 'The disk below a replicated one has failed, or was detached. Its data are read from the other copy.',

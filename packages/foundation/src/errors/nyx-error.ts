@@ -14,7 +14,7 @@ export interface NyxErrorOptions {
  * The one error that Nyx reports to people and programs.
  *
  * `message` says what is wrong and where, `remedy` what to do. REST answers and `nyxctl` show the same
- * `code`, and `docs/errors.md` lists each code with its meaning.
+ * `code`, and `docs/reference/errors.md` lists each code with its meaning.
  */
 export class NyxError extends Error {
   override readonly name = 'NyxError';

@@ -16,7 +16,8 @@ export const RING_ERRORS = {
   },
   NYX_RING_CLIENT_MALFORMED: {
     meaning: 'A program sent the ring something that is no frame of its protocol.',
-    remedy: 'Use the client library of the same release, or correct the program by docs/membership/client.md.',
+    remedy:
+      'Use the client library of the same release, or correct the program by docs/internals/membership/client.md.',
   },
   NYX_RING_FORMAT_UNKNOWN: {
     meaning: 'The two sides of a connection, or a file and its reader, know no common format version.',

@@ -2,7 +2,7 @@
  * The file with the cluster's shared keys: made, read, and checked for who may read it.
  *
  * Its first line is `nyx-key 1`; each further line is one key in hexadecimal digits, the one to seal with
- * first. While keys are replaced it holds two, see docs/membership/protection.md.
+ * first. While keys are replaced it holds two, see docs/internals/membership/protection.md.
  */
 import { randomBytes } from 'node:crypto';
 import {

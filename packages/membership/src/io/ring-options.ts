@@ -92,6 +92,6 @@ export interface RunningRing {
    * Throws `NYX_RING_ADDRESS_INVALID` where links do not fit together, and `NYX_RING_QUORUM_IMPOSSIBLE`; then nothing has changed.
    */
   changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void>;
-  /** Takes other keys into use while running; see the procedure in docs/membership/protection.md. */
+  /** Takes other keys into use while running; see the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
 }

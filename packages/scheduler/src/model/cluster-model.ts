@@ -1,7 +1,7 @@
 /**
  * The scheduler's whole input: configuration, status and the present time. Nothing else influences a plan.
  *
- * `docs/scheduler/model.md` tells how to fill it. Lists keep the configured order, because it breaks ties.
+ * `docs/internals/scheduler/model.md` tells how to fill it. Lists keep the configured order, because it breaks ties.
  */
 import type { ConstraintsModel, TicketModel } from './constraint.ts';
 import type { FailCount, InFlightAction, ResourceHistory } from './history.ts';

@@ -1,7 +1,7 @@
 /**
  * Conditions as people write them: `rack = a and (pingd >= 1000 or not defined pingd)`, `hours 9-17 and weekdays 1-5`.
  *
- * `docs/configuration.md` describes the language. A name or value with spaces or signs of the language stands in double quotes, and so does an
+ * `docs/reference/configuration.md` describes the language. A name or value with spaces or signs of the language stands in double quotes, and so does an
  * attribute whose name is one of its words.
  */
 import {

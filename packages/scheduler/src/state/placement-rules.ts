@@ -1,6 +1,6 @@
 /**
  * The decisions about places that versions of Pacemaker take differently, as the newest takes them. What each one decides is told at
- * `PlacementRules`; `docs/scheduler/version-differences.md` names the published cases behind them.
+ * `PlacementRules`; `docs/internals/scheduler/version-differences.md` names the published cases behind them.
  */
 import { INFINITY } from '../model/score.ts';
 import { type Colocation, isMandatory, outermost, type PlacementRules, type Resource, ROLE } from './cluster.ts';

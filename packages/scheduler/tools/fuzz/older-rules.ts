@@ -1,5 +1,5 @@
 /**
- * The placement rules of Pacemaker 2.1.5. `docs/scheduler/version-differences.md` tells of each how the newer program decides.
+ * The placement rules of Pacemaker 2.1.5. `docs/internals/scheduler/version-differences.md` tells of each how the newer program decides.
  */
 import { compareColocations } from '../../src/constraints/colocation.ts';
 import { INFINITY } from '../../src/model/score.ts';

@@ -8,7 +8,7 @@ import type { PlacementRules } from '../../src/state/cluster.ts';
 import { PLACEMENT_RULES } from '../../src/state/placement-rules.ts';
 import { OLDER_RULES } from './older-rules.ts';
 
-/** A rule that the older program decides otherwise, with a class of `docs/scheduler/version-differences.md`. */
+/** A rule that the older program decides otherwise, with a class of `docs/internals/scheduler/version-differences.md`. */
 export type ChangedRule = keyof PlacementRules;
 
 const CHANGED_RULES = Object.keys(OLDER_RULES) as readonly ChangedRule[];

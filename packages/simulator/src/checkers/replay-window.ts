@@ -4,7 +4,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTrut
 
 /** Of fresh datagrams every so many-th is looked at. */
 const SAMPLE = 16;
-/** So many datagrams of its sender may overtake one before it may be taken for repeated (docs/membership/protection.md). */
+/** So many datagrams of its sender may overtake one before it may be taken for repeated (docs/internals/membership/protection.md). */
 const OVERTAKING_MAX = 4096;
 
 /** Of a session that is believed, a datagram that comes again is turned away, and one that comes late is not taken for repeated. */

@@ -7,7 +7,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTrut
 
 /** Of the promised time, so much must have passed: timers and clocks are read in whole milliseconds. */
 const SHARE_OF_TIME = 0.99;
-/** The margin beyond what the guarded node promises, as `docs/membership/watchdog.md` has it: a tenth of the timeout, and at least this. */
+/** The margin beyond what the guarded node promises, as `docs/internals/membership/watchdog.md` has it: a tenth of the timeout, and at least this. */
 const MARGIN_MS_MIN = 1000;
 /** Three countdowns of two timeouts each: before a stalled write, before the close at a crash, and before the reset. */
 const TIMEOUTS = 6;

@@ -1,5 +1,5 @@
 /**
- * What supervision promises (docs/membership/client.md), held against what the programs of a host truly do.
+ * What supervision promises (docs/internals/membership/client.md), held against what the programs of a host truly do.
  *
  * It hears each piece of work before it is carried out, and looks at all programs from time to time.
  */

@@ -1,6 +1,6 @@
 /**
  * Reads the files in `packages/simulator/mutants` and computes the mutated sources. The format is described in
- * `docs/protocol/simulator.md`.
+ * `docs/internals/protocol/simulator.md`.
  *
  * This module must not import a package of the workspace: `mutant-hook.ts` cannot mutate a module that is already loaded.
  */

@@ -257,7 +257,7 @@ function drawScenario(random: SeededRandom): Scenario {
   const frameBytesMax = random.pick([700, 1500, 8000]);
   const policy = random.pick(['passive', 'active', 'round-robin'] as const);
   const heartbeats = drawHeartbeats(random, nodeCount, linkCount);
-  // As the ring demands it of real ones (docs/membership/watchdog.md).
+  // As the ring demands it of real ones (docs/internals/membership/watchdog.md).
   const watchdogTimeoutMs =
     watchdogShare && watchdogShare * (heartbeats.suspicionTimeoutMs + SIMULATED_TIMING.consensusTimeoutMs);
   const ringFramesMax = random.stream('numbers').chance(0.25)

@@ -1,6 +1,6 @@
 /**
  * Translates configuration and replicated state into the scheduler's model, by the rules of
- * `docs/scheduler/model.md`. The one place where the two vocabularies meet. Decides nothing about placement.
+ * `docs/internals/scheduler/model.md`. The one place where the two vocabularies meet. Decides nothing about placement.
  */
 import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
 import {

@@ -1,7 +1,7 @@
 /**
  * What is awaited, in words: of each node and of the members together, until when, and how a person ends it.
  *
- * Every wait has a bound, or a command that is named beside it with what it risks: docs/crm/control.md lists them all.
+ * Every wait has a bound, or a command that is named beside it with what it risks: docs/internals/crm/control.md lists them all.
  */
 import { formatDuration } from '@nyx/foundation';
 import { hasSurelyStopped } from '@nyx/scheduler';

@@ -23,7 +23,7 @@ const LATE_FEEDS_MAX = 2;
  *
  * The node's last permission to feed is at most `detectionMs` after that heartbeat. No check of the clock can keep a stalled process from
  * feeding later, but the device can: a feed takes effect only before the running countdown ends. Each late feed therefore adds one
- * countdown at most, however long the stall is. The proof and its assumptions are in `docs/membership/watchdog.md`.
+ * countdown at most, however long the stall is. The proof and its assumptions are in `docs/internals/membership/watchdog.md`.
  */
 export function resetWithinMs(terms: GuardTerms): number {
   const countdownMs = TIMEOUTS_PER_COUNTDOWN * terms.watchdogTimeoutMs;

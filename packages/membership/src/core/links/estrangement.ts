@@ -3,7 +3,7 @@
  * taken out while it was off, and the cluster that it comes back to.
  *
  * Nothing is believed but a sealed answer to a fresh challenge, and no session comes of it: a node that is not listed reaches neither links
- * nor ring. What follows from the finding is for clients to decide. `docs/membership/protection.md` describes the exchange.
+ * nor ring. What follows from the finding is for clients to decide. `docs/internals/membership/protection.md` describes the exchange.
  */
 import type { NodeId, Random } from '@nyx/foundation';
 import type { EstrangedPeer } from '../../contract.ts';

@@ -3,7 +3,7 @@
  *
  * Decides which datagrams are believed, which links work, which peers have fallen silent, and on which
  * links a frame travels. Does not decide who is a member: it tells the ring whom it reaches.
- * `docs/membership/links.md` and `docs/membership/protection.md` describe what it follows.
+ * `docs/internals/membership/links.md` and `docs/internals/membership/protection.md` describe what it follows.
  */
 import { assert, assertNever, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
 import type { FrameToSend } from '../boundary.ts';

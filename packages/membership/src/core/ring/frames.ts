@@ -1,7 +1,7 @@
 /**
  * The frames of the ring protocol as the core sees them: decoded, validated, in domain types.
  *
- * Arrays of node ids are strictly ascending; every number is a safe integer. docs/protocol/ring.md says
+ * Arrays of node ids are strictly ascending; every number is a safe integer. docs/internals/protocol/ring.md says
  * what each frame is for.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
