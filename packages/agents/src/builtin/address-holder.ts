@@ -1,6 +1,7 @@
 /**
- * Finds out, before an address is taken, whether another host of the network has it: the kernel is made to look for its owner, by a datagram to
- * the address, and its table of neighbours tells who has answered. Kernels answer within a millisecond, also on busy hosts.
+ * Duplicate address detection: checks whether another host has an IP address before this node adds it. A datagram to
+ * the address triggers neighbor discovery, and the kernel's neighbor table then shows which host replied. Hosts reply
+ * within a millisecond, even under load.
  */
 import { createSocket } from 'node:dgram';
 import { gatewayOn } from '../core/route-tables.ts';
@@ -8,14 +9,14 @@ import { readKernelFile } from '../io/kernel-files.ts';
 import { type BuiltinCall, becomes } from './builtin-agent.ts';
 import { type AddressPlace, routes } from './network-place.ts';
 
-/** How long the owner may take to answer. */
+/** How long to wait for a reply from a host that has the address. */
 const ANSWER_MS = 30;
-/** The same where the address is taken whoever has it: every takeover waits so long, for the sake of a warning. */
+/** The shorter wait used when a duplicate address causes only a warning. Every failover is delayed by this time. */
 const ANSWER_FOR_WARNING_MS = 7;
-/** The port "discard": whoever has the address does nothing with what comes there. */
+/** The "discard" port, so a host that has the address ignores the datagram. */
 const DISCARD_PORT = 9;
 
-/** Makes the kernel look for the hardware address. Where it has no way there, nobody answers. */
+/** Makes the kernel resolve the MAC address of `address`. Send errors, such as a missing route, are ignored. */
 function lookFor(address: string): Promise<void> {
   const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4');
   return new Promise((resolve) => {
@@ -28,13 +29,13 @@ function lookFor(address: string): Promise<void> {
   });
 }
 
-/** The hardware address that the kernel has of a neighbour of IPv4, or `null`. */
+/** Returns the MAC address of an IPv4 neighbor from the kernel's ARP table, or `null`. */
 function neighbour(address: string, interfaceName: string): string | null {
   const entry = readKernelFile('/proc/net/arp')
     .split('\n')
     .map((line) => line.trim().split(/\s+/))
     .find(([own, , , , , on]) => own === address && on === interfaceName);
-  // Bit 1 of the flags: the entry is complete.
+  // Flag 0x2 (ATF_COM) marks a complete ARP entry.
   return entry?.[3] !== undefined && (Number(entry[2]) & 2) !== 0 ? entry[3] : null;
 }
 
@@ -43,7 +44,7 @@ async function ipv4Holder(
   { programs, signal }: BuiltinCall,
   answerMs: number,
 ): Promise<string | null> {
-  // What the kernel remembers is who had it, and that may have been the host that has just died.
+  // Delete the cached ARP entry: it may point to the host that has just failed.
   if (neighbour(address, interfaceName) !== null) {
     await programs.run('ip', 'neighbour', 'delete', address, 'dev', interfaceName);
   }
@@ -51,7 +52,7 @@ async function ipv4Holder(
   await Promise.all([lookFor(address), gateway === null ? null : lookFor(gateway)]);
   if (!(await becomes(() => neighbour(address, interfaceName) !== null, answerMs, signal))) return null;
   const holder = neighbour(address, interfaceName);
-  // A router that answers for every address of its networks has none of them.
+  // A reply from the gateway's MAC address is proxy ARP, not a duplicate address.
   return gateway !== null && neighbour(gateway, interfaceName) === holder ? null : holder;
 }
 
@@ -68,7 +69,10 @@ async function ipv6Holder(
   return holder;
 }
 
-/** The hardware address of another host that has the address now, or `null`. `isDecisive`: whether the start fails if there is one. */
+/**
+ * Returns the MAC address of another host that currently has the IP address, or `null`. `isDecisive` is true if a
+ * duplicate address fails the start.
+ */
 export const holderOf = (place: AddressPlace, call: BuiltinCall, isDecisive: boolean): Promise<string | null> =>
   place.address.includes(':')
     ? ipv6Holder(place, call)

@@ -1,80 +1,91 @@
 /**
- * What an agent that is part of Nyx provides. Built-in agents run within the manager and keep to the OCF's actions and exit codes. Those of the
- * provider `nyx` (`ocf:nyx:Mattermost`) exist nowhere else; others do what an agent of the field does, with fewer processes.
+ * The interface of built-in resource agents, which run inside the manager process and use OCF actions and exit codes.
+ * Agents of the provider `nyx` (`ocf:nyx:Mattermost`) exist only in Nyx. The others reimplement a standard OCF script
+ * and spawn fewer processes.
  */
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import type { MountedDevices } from '../io/mounted-devices.ts';
 
-/** How a program of the host ended by itself. */
+/** The result of an external program that exited on its own. */
 export interface ProgramEnd {
   readonly exitCode: number;
   readonly stdout: string;
-  /** The line of its standard error that says what is wrong; empty where there is none. */
+  /** The line of stderr that describes the error; empty if there is none. */
   readonly complaint: string;
 }
 
-/** The programs of the host, for one action. */
+/** Runs external programs on behalf of one agent action. */
 export interface HostPrograms {
-  /** Runs a program to its end. Throws where it does not end by itself, and that is then how the action ended. */
+  /**
+   * Runs a program until it exits. Throws if the program does not exit on its own; that outcome then becomes the result
+   * of the action.
+   */
   run(file: string, ...args: readonly string[]): Promise<ProgramEnd>;
-  /** The same in the control group of the resource: what the program leaves running is the resource. */
+  /** Like `run`, but in the resource's cgroup, so processes that the program leaves running belong to the resource. */
   runAsResource(file: string, ...args: readonly string[]): Promise<ProgramEnd>;
-  /** Starts a program that nobody waits for, and that is over by itself soon. */
+  /** Starts a short-lived program in the background without waiting for it. */
   leave(file: string, ...args: readonly string[]): void;
-  /** Kills the programs that earlier actions started with `leave`, and waits until they have exited. */
+  /** Kills the background programs that earlier actions started, and waits until they have exited. */
   endLeft(): Promise<void>;
-  /** The processes in the control group of the resource; none where the host has no groups. */
+  /** Returns the processes in the resource's cgroup; empty if the host has no cgroups. */
   left(): readonly { readonly pid: number }[];
 }
 
-/** One action asked of a built-in agent. */
+/** One invocation of a built-in agent. */
 export interface BuiltinCall {
   readonly action: string;
-  /** The instance's name. */
+  /** The name of the resource instance. */
   readonly resource: string;
   readonly nodeName: string;
   readonly parameters: Readonly<Record<string, string>>;
-  /** A directory for the agent's own state, which does not outlive the host's boot. */
+  /** A directory for the agent's own state. A reboot clears it. */
   readonly stateDirectory: string;
-  /** How long the action may take altogether. */
+  /** The timeout of the whole action. */
   readonly timeoutMs: number;
-  /** Aborted when the time is up or the action is cancelled. */
+  /** Aborted when the action times out or is canceled. */
   readonly signal: AbortSignal;
   readonly programs: HostPrograms;
   readonly devices: Pick<MountedDevices, 'mountsOf'>;
 }
 
 export interface BuiltinAnswer {
-  /** An exit code of the OCF. */
+  /** An OCF exit code. */
   readonly exitCode: number;
-  /** One sentence for people, of a failure or of a success that is not whole; empty where there is nothing to say. */
+  /** One sentence for the operator that explains a failure or a partial success; otherwise empty. */
   readonly exitReason: string;
 }
 
 /**
- * Thrown by a built-in agent when the host is not in the plain state that the agent handles. The OCF script then runs the operation
- * (`io/hand-over.ts`). The message says what is unusual. An `Unresponsive` error from `io/host-files.ts` has the same effect.
+ * Thrown by a built-in agent when the host is in an unusual state that the agent does not handle. The operation then
+ * falls back to the OCF script (`io/hand-over.ts`). The message says what is unusual. An `Unresponsive` error from
+ * `io/host-files.ts` has the same effect.
  */
 export class NotPlain extends Error {
   override readonly name = 'NotPlain';
 }
 
 export interface BuiltinAgent {
-  /** Does the action. May reject, which is taken as a generic error with the error's message. It ends soon once `signal` is aborted. */
+  /**
+   * Runs the action. A rejection is reported as an OCF generic error with the error's message. Must settle soon after
+   * `signal` is aborted.
+   */
   run(call: BuiltinCall): Promise<BuiltinAnswer>;
 }
 
-/** One that describes itself, because nothing else on the host does. */
+/** A built-in agent that provides its own metadata, because it has no OCF script on the host. */
 export interface DescribedAgent extends BuiltinAgent {
   readonly metadata: AgentMetadata;
 }
 
-/** The provider of agents that exist nowhere else. */
+/** The OCF provider name of agents that exist only in Nyx. */
 export const BUILTIN_PROVIDER = 'nyx';
 
 export const ocfAnswer = (exitCode: number, exitReason = ''): BuiltinAnswer => ({ exitCode, exitReason });
 
-/** Looks every few milliseconds until `isSo`, for `limitMs` at most; says whether it became so. Rejects once `signal` is aborted. */
+/**
+ * Polls the condition every few milliseconds for at most `limitMs`, and returns whether it became true. Rejects if
+ * `signal` is aborted.
+ */
 export async function becomes(
   isSo: () => boolean | Promise<boolean>,
   limitMs: number,

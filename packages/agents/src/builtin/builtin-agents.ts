@@ -4,10 +4,13 @@ import { ipaddr2Agent } from './ipaddr2-agent.ts';
 import { mattermostAgent } from './mattermost-agent.ts';
 import { nginxAgent } from './nginx-agent.ts';
 
-/** The agents that are part of Nyx alone, by their types. */
+/** The agents that exist only in Nyx, keyed by agent type. */
 export const BUILTIN_AGENTS: ReadonlyMap<string, DescribedAgent> = new Map([['Mattermost', mattermostAgent]]);
 
-/** Agents of the field that are built in too, by their whole names. Which one runs, `core/implementation.ts` decides. */
+/**
+ * Built-in versions of standard OCF agents, keyed by full agent name. `core/implementation.ts` chooses between the
+ * built-in version and the script.
+ */
 export const BUILTIN_TWINS: ReadonlyMap<string, BuiltinAgent> = new Map([
   ['ocf:heartbeat:Filesystem', filesystemAgent],
   ['ocf:heartbeat:IPaddr2', ipaddr2Agent],

@@ -1,9 +1,9 @@
 /**
- * Does what `ocf:heartbeat:Filesystem` does for file systems that need nothing but `mount`, by that agent's parameters and exit codes. Like the
- * script it goes by whether something is mounted at the directory, whoever has mounted it.
+ * Built-in version of `ocf:heartbeat:Filesystem` for file systems that need only `mount`, with the same parameters and
+ * exit codes. Like the script, it reports the resource as running if anything is mounted at the directory.
  *
- * The plain state is a single mount that nothing uses, with no mount below it and no other mount of its device. `io/mount-verdict.ts` confirms
- * the stop.
+ * It handles only the simple case: a single mount that is not busy, with no mount below it and no other mount of its
+ * device. `io/mount-verdict.ts` verifies the stop.
  */
 import { directoryOf, exclusiveDeviceOf } from '../core/filesystem-parameters.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -31,7 +31,7 @@ async function start(mountPoint: string, { parameters, programs }: BuiltinCall):
   if (isOnDevice && !(await fileStatus(device))?.isBlockDevice())
     throw new NotPlain(`there is no block device ${device}`);
   if (!(await ensureDirectory(mountPoint))) throw new NotPlain(`the directory ${mountPoint} cannot be created`);
-  // On a shared disk another host may have written since this one has last read.
+  // Flush cached blocks: on a shared disk, another host may have written since this host last read.
   if (isOnDevice) await programs.run('blockdev', '--flushbufs', device);
   const type = fstype === 'none' ? [] : ['-t', fstype];
   const { exitCode, complaint } = await programs.run(
@@ -55,7 +55,8 @@ async function stop(mountPoint: string, { parameters, programs, devices }: Built
 
 async function monitor(mountPoint: string): Promise<BuiltinAnswer> {
   if (!isMounted(mountPoint)) return ocfAnswer(OCF_EXIT.notRunning);
-  // The script touches the mount point too, so its monitor times out on a bind mount of a hung network file system.
+  // Access the mount point as the script does, so that the monitor times out on a bind mount of a hung network file
+  // system.
   await fileStatus(mountPoint);
   return SUCCESS;
 }

@@ -1,13 +1,14 @@
 /**
- * Does what `ocf:heartbeat:IPaddr2` does for a plain address, by that agent's parameters and exit codes: brings it up on an interface, tells the
- * network, and takes it away.
+ * Built-in version of `ocf:heartbeat:IPaddr2` for ordinary addresses, with the same parameters and exit codes. It adds
+ * the address to an interface, announces it to the network, and removes it.
  *
- * What there is to see of it is the kernel's own list of addresses, so it goes on with what the script has started, and the script with this. It
- * looks for a host that has the address before it takes it, and says so if there is one. Like the script it leaves an address of IPv4 to that host only
- * where `run_arping` is on: a node that was cut off from its disk, and runs on, still answers for what another has taken over.
+ * The only state is the kernel's address list, so this agent and the script can each manage an address that the other
+ * started. Before a start, the agent checks for a duplicate address and reports it. As in the script, an IPv4 duplicate
+ * fails the start only if `run_arping` is on, because a node that was fenced from its disk keeps running and still
+ * answers for the address.
  *
- * The plain state for a start is an interface that exists, is up and is not InfiniBand. A stop stays built in when the interface is down, because
- * the script then cannot find the address and leaves it.
+ * A start is handled here only if the interface exists, is up and is not InfiniBand. A stop is handled here even if the
+ * interface is down, because the script would not find the address and would leave it configured.
  */
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ensureDirectory, fileStatus } from '../io/host-files.ts';
@@ -24,14 +25,14 @@ import { type AddressPlace, addressPlace, isInfiniband, isInterface, isThere, is
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 const ANNOUNCEMENTS = { count: '5', intervalMs: '200' };
-/** Where the package of the agents has the programs that announce addresses. */
+/** The directories where the resource-agents package installs `send_arp` and `send_ua`. */
 const ANNOUNCER_DIRECTORIES = ['/usr/libexec/heartbeat', '/usr/lib/heartbeat'];
-/** The script ends announcements that are still under way by files of this directory. */
+/** The OCF script uses pid files in this directory to kill address announcements that are still running. */
 const SCRIPT_STATE = '/run/resource-agents';
 
 const isOn = (value: string | undefined): boolean => /^(?:true|yes|1|on)$/i.test(value ?? '');
 
-/** The program that announces the address, or `null` if this host has none. */
+/** Returns the path of `send_arp` (IPv4) or `send_ua` (IPv6), or `null` if it is not installed. */
 async function announcerOf(address: string): Promise<string | null> {
   for (const directory of ANNOUNCER_DIRECTORIES) {
     const program = `${directory}/${address.includes(':') ? 'send_ua' : 'send_arp'}`;
@@ -40,7 +41,10 @@ async function announcerOf(address: string): Promise<string | null> {
   return null;
 }
 
-/** Starts to tell the neighbours who has the address now, again and again for a second. */
+/**
+ * Starts announcing the address in the background (gratuitous ARP or neighbor advertisements), by default for one
+ * second.
+ */
 function announce(
   program: string,
   { address, interfaceName, prefixLength }: AddressPlace,
@@ -55,7 +59,7 @@ function announce(
   programs.leave(program, ...times, interfaceName, address, 'auto', 'not_used', 'not_used');
 }
 
-/** The words of `ip address add` behind its name. */
+/** Returns the arguments for `ip address add`. */
 function addition(
   { address, interfaceName, prefixLength }: AddressPlace,
   { parameters }: BuiltinCall,
@@ -68,13 +72,16 @@ function addition(
     ...(broadcast === '' || isIpv6 ? [] : ['broadcast', broadcast]),
     ...(iflabel === '' || isIpv6 ? [] : ['label', `${interfaceName}:${iflabel}`]),
     ...(lifetime === '' || !isIpv6 ? [] : ['preferred_lft', lifetime]),
-    // It was looked for already, and the kernel would hold the address back for a second or more to do it again.
+    // Nyx has already checked for a duplicate address. The kernel's own check would delay the address by a second or
+    // more.
     ...(isIpv6 ? ['nodad'] : []),
     ...(isOn(parameters.noprefixroute) ? ['noprefixroute'] : []),
   ];
 }
 
-/** Whether another host is looked for: by default, and not where the parameter for its family speaks against it. */
+/**
+ * True if duplicate address detection is enabled. It is on unless `nodad` (IPv6) or `run_arping` (IPv4) turns it off.
+ */
 const looksForHolder = ({ ip = '', nodad, run_arping: arping = '' }: Readonly<Record<string, string>>): boolean =>
   ip.includes(':') ? !isOn(nodad) : arping === '' || isOn(arping);
 
@@ -89,7 +96,8 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   if (!isUp(interfaceName)) throw new NotPlain(`the interface ${interfaceName} is down`);
   if (isInfiniband(interfaceName)) throw new NotPlain(`${interfaceName} is an InfiniBand interface`);
   const yields = address.includes(':') || isOn(parameters.run_arping);
-  // These calls can hand over, so they come first: the script does not announce an address that exists already.
+  // These calls can trigger a fallback to the OCF script, so they run before the address is added. The script does not
+  // announce an address that already exists.
   await ensureDirectory(SCRIPT_STATE);
   const announcer = await announcerOf(address);
   const holder = looksForHolder(parameters) ? await holderOf(place, call, yields) : null;
@@ -103,19 +111,20 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
 }
 
 async function stop({ parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
-  // Whoever still hears of the address from here would not find the host that has it next.
+  // Kill running announcements first. They would keep directing neighbors to this host after the address has moved.
   for (const { pid } of programs.left()) {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // It has just ended.
+      // The process has already exited.
     }
   }
   await programs.endLeft();
   const { ip = '' } = parameters;
   const place = addressPlace(parameters);
   if (place !== null) return (await isThere(place, programs)) ? remove(place, programs) : SUCCESS;
-  // The network is gone, as that of an interface that is down; the address would come back with it.
+  // There is no route for the address, for example because the interface is down. Remove the address anyway, or it
+  // would return when the interface comes up.
   const shown = await programs.run('ip', '-oneline', 'address', 'show', 'to', ip);
   for (const [, on = '', , cidr = ''] of shown.stdout.split('\n').map((line) => line.split(/\s+/))) {
     if (on === '' || (parameters.nic && parameters.nic !== on)) continue;

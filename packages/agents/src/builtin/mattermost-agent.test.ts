@@ -14,7 +14,7 @@ let bed: AgentBed;
 let receiver: Receiver;
 let executor: AgentExecutor;
 
-/** A real HTTP server in the place of Mattermost's. `status` is its answer; 0 lets it never answer. */
+/** Starts a real HTTP server that stands in for Mattermost. It responds with `status`, or never if `status` is 0. */
 async function openReceiver(status = 200): Promise<Receiver> {
   const posts: unknown[] = [];
   const server = createServer((incoming, answer) => {

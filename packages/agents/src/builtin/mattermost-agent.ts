@@ -1,10 +1,9 @@
 /**
- * The agent `ocf:nyx:Mattermost`: tells a Mattermost channel where a service has started.
+ * The agent `ocf:nyx:Mattermost`, which posts to a Mattermost channel when a service has started on a node.
  *
- * As the last member of a group, its start posts that the service is now on this node. It counts as running
- * while a marker lies in its state directory, which a reboot clears. A channel that cannot be reached does not
- * keep the service down: the start succeeds and says that the message was not delivered, unless the parameter
- * `undelivered` is `fail`.
+ * It is meant to be the last member of a group. The resource is running while a marker file exists in the state
+ * directory, which a reboot clears. If the message cannot be delivered, the start still succeeds and reports this in
+ * its exit reason, unless the parameter `undelivered` is `fail`.
  */
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -16,7 +15,7 @@ import { isWebhookAddress, postJson } from './post-json.ts';
 
 const DEFAULT_MESSAGE = 'The service is now on {node}.';
 const DELIVERY_MAX_MS = 5000;
-/** What is left of the action's time for the marker, after a delivery that took as long as it may. */
+/** The part of the action's timeout that is reserved for writing the marker file after a slow delivery. */
 const RESERVE_MS = 500;
 
 const SUCCESS: BuiltinAnswer = { exitCode: OCF_EXIT.success, exitReason: '' };

@@ -1,7 +1,7 @@
 /**
- * An event of the cluster as a post to a Mattermost channel.
+ * Formats a cluster event as a Mattermost post.
  *
- * Follows Mattermost's format of incoming webhooks: a JSON object sent by POST.
+ * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
 import type { AlertNews } from '../contract.ts';
 import { isForPeople } from '../core/for-people.ts';

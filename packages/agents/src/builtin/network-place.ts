@@ -1,4 +1,4 @@
-/** Where an address belongs on this host, and whether it is there now. */
+/** Finds the interface and prefix length for an IP address, and checks whether the address is configured. */
 import { networkInterfaces } from 'node:os';
 import { addressDigits, networkWith } from '../core/route-tables.ts';
 import { readKernelFile } from '../io/kernel-files.ts';
@@ -21,7 +21,10 @@ export const isInterface = (name: string): boolean => device(name, 'type') !== '
 export const isInfiniband = (name: string): boolean => device(name, 'type') === INFINIBAND;
 export const isUp = (name: string): boolean => (Number(device(name, 'flags')) & IFF_UP) !== 0;
 
-/** As the parameters say; what they leave out, the kernel's routes tell. `null` where these do not either. */
+/**
+ * Returns the interface and prefix length from the parameters, using the kernel's routing table for missing values.
+ * Returns `null` if no route matches.
+ */
 export function addressPlace(parameters: Readonly<Record<string, string>>): AddressPlace | null {
   const { ip: address = '', nic = '', cidr_netmask: prefix = '' } = parameters;
   if (nic !== '' && prefix !== '') return { address, interfaceName: nic, prefixLength: Number(prefix) };
@@ -41,18 +44,18 @@ function hasIpv6({ address, interfaceName, prefixLength }: AddressPlace): boolea
     });
 }
 
-/** Whether the interface has the address, with that prefix. */
+/** True if the interface has the address with the given prefix length. */
 export async function isThere(place: AddressPlace, programs: HostPrograms): Promise<boolean> {
   const { address, interfaceName, prefixLength } = place;
   if (address.includes(':')) return hasIpv6(place);
   const cidr = `${address}/${prefixLength}`;
-  // An address with a label is listed under the label, which need not begin with the name of its interface.
+  // Node.js lists a labeled address under its label, which need not begin with the interface name.
   const names = Object.entries(networkInterfaces()).flatMap(([name, entries]) =>
     entries?.some((entry) => entry.cidr === cidr) ? name.split(':', 1) : [],
   );
   const isListed = names.includes(interfaceName);
   if (!isListed && names.length > 0) throw new NotPlain(`${cidr} is listed under ${names.join(', ')}`);
-  // Addresses of interfaces that are down or have no carrier are left out of that list.
+  // Node.js omits the addresses of interfaces that are down or have no carrier, so those need a call to `ip`.
   if (isListed || !isInterface(interfaceName)) return isListed;
   if (isUp(interfaceName) && ['up', 'unknown'].includes(device(interfaceName, 'operstate'))) return false;
   const shown = await programs.run('ip', '-oneline', '-4', 'address', 'show', 'dev', interfaceName);

@@ -1,8 +1,8 @@
 /**
- * Does what `ocf:heartbeat:nginx` does to start nginx, to end it and to see whether it runs, by that agent's parameters and exit codes. Like the
- * script it goes by nginx's own file with its process id. What a file names that is no nginx any more does not count.
+ * Built-in version of `ocf:heartbeat:nginx` (start, stop and monitor), with the same parameters and exit codes. Like
+ * the script, it relies on nginx's pid file. A pid that no longer belongs to an nginx process is ignored.
  *
- * The plain state is a configuration of small regular files on a file system that responds.
+ * It handles only configurations that consist of small regular files on a responsive file system.
  */
 import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -21,17 +21,17 @@ import {
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 const PROGRAM = '/usr/sbin/nginx';
 const CONFIGURATION = '/etc/nginx/nginx.conf';
-/** What nginx takes where its configuration does not say, and what relative paths there begin at, as Debian builds it. */
+/** The default pid file, and the prefix for relative paths, in Debian's build of nginx. */
 const PID_FILE = '/run/nginx.pid';
 const PREFIX = '/usr/share/nginx';
-/** With its parent gone nginx writes the file in its next moment. */
+/** How long to wait for the pid file. nginx writes it shortly after its parent process exits. */
 const PID_FILE_MS = 5000;
-/** How many files are searched for the `pid` directive. */
+/** The maximum number of files to search for the `pid` directive. */
 const FILES_MAX = 200;
 
 const WILDCARD = /[*?[]/;
 
-/** The single argument of each use of `directive`. Takes time linear in the size of the text, whatever it holds. */
+/** Returns the argument of each single-argument use of `directive`. Runs in linear time on any input. */
 const argumentsOf = (directive: string, configuration: string): readonly string[] =>
   configuration
     .replaceAll(/#.*/g, '')
@@ -39,7 +39,7 @@ const argumentsOf = (directive: string, configuration: string): readonly string[
     .map((statement) => statement.trim().split(/\s+/, 3))
     .flatMap(([name, value, more]) => (name === directive && value && !more ? value.replaceAll(/["']/g, '') : []));
 
-/** The pid file that the text of one configuration file names, or `null`. */
+/** Returns the pid file set in the text of one nginx configuration file, or `null`. */
 export function pidFileIn(configuration: string): string | null {
   const [written] = argumentsOf('pid', configuration);
   if (written === undefined) return null;
@@ -54,7 +54,7 @@ async function filesMatching(pattern: string): Promise<readonly string[]> {
   return names.filter((name) => matchesGlob(name, basename(pattern))).map((name) => join(directory, name));
 }
 
-/** The pid file of the configuration `file` and of the files that it includes; `null` if `file` does not exist. */
+/** Returns the pid file set in the configuration `file` or in its includes; `null` if `file` does not exist. */
 async function pidFileOf(file: string): Promise<string | null> {
   const files = new Set([file]);
   for (const each of files) {
@@ -76,13 +76,19 @@ function isNginx(pid: number): boolean {
   return name === 'nginx' && state !== 'Z' && state !== 'X';
 }
 
-/** The process id of the nginx that the pid file names, or `null`. As for the script, a FIFO or a device names none. */
+/**
+ * Returns the pid in the pid file if it belongs to a running nginx, or `null`. As in the OCF script, a FIFO or device
+ * counts as no pid file.
+ */
 async function runningAs(pidFile: string): Promise<number | null> {
   const pid = Number((await readSmallFile(pidFile))?.text?.trim());
   return Number.isInteger(pid) && pid > 1 && isNginx(pid) ? pid : null;
 }
 
-/** The nginx whose command line names the configuration, or `null`. One in a container has files of its own under the same names. */
+/**
+ * Returns the pid of the nginx master process whose command line names the configuration file, or `null`. Processes in
+ * containers are skipped, because the same path is a different file there.
+ */
 async function startedWith(file: string): Promise<number | null> {
   const namespace = readKernelLink('/proc/self/ns/pid');
   for (const pid of processIds().filter(isNginx)) {
@@ -106,7 +112,10 @@ async function start(file: string, pidFile: string | null, call: BuiltinCall): P
   return ocfAnswer(OCF_EXIT.genericError, `nginx has started, and ${pidFile} does not name it`);
 }
 
-/** Escalates to SIGKILL itself: the script takes 13 seconds for that, more than a stop has left by then. */
+/**
+ * Sends SIGTERM, then SIGKILL. Falling back to the OCF script is not an option: it takes 13 seconds to escalate, longer
+ * than the rest of the stop timeout.
+ */
 async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promise<void> {
   for (const [name, limitMs] of [
     ['SIGTERM', timeoutMs / 2],
@@ -115,7 +124,7 @@ async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promi
     try {
       process.kill(pid, name);
     } catch {
-      // It has just ended.
+      // The process has already exited.
     }
     if (await becomes(() => !isNginx(pid), limitMs, signal)) return;
   }
@@ -126,9 +135,10 @@ async function stop(file: string, pidFile: string | null, call: BuiltinCall): Pr
   const pid = pidFile === null ? null : await runningAs(pidFile);
   const isInGroup = call.programs.left().some((each) => each.pid === pid);
   if (pid !== null) await terminate(pid, call);
-  // The rest of the control group is ended after the stop.
+  // The remaining processes in the resource's cgroup are killed after the stop.
   if (isInGroup) return SUCCESS;
-  // The pid file may be lost, or name only the new one of two masters during a binary upgrade.
+  // Also search by command line: the pid file may be missing, or may name only the newer of two master processes during
+  // a binary upgrade.
   for (let other = await startedWith(file); other !== null; other = await startedWith(file))
     await terminate(other, call);
   return SUCCESS;

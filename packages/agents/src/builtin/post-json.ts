@@ -1,11 +1,11 @@
 /**
  * Posts JSON to a webhook.
  *
- * The webhook's address is a secret, since whoever knows it can post: it appears in no message of this file.
+ * The webhook URL is a secret, because it is all that is needed to post. No message in this file includes it.
  */
 import type { Delivery } from '../contract.ts';
 
-/** Whether `webhook` can be a webhook's address. */
+/** True if `webhook` is an http or https URL. */
 export function isWebhookAddress(webhook: string): boolean {
   const url = URL.parse(webhook);
   return url !== null && (url.protocol === 'https:' || url.protocol === 'http:');
@@ -19,7 +19,10 @@ function failureReason(error: unknown): string {
   return typeof code === 'string' ? `the server cannot be reached (${code})` : 'the server cannot be reached';
 }
 
-/** Sends `body`, which has arrived once the server answers with a status of 2xx. Settles within `timeoutMs` or once `signal` aborts, and never rejects. */
+/**
+ * Posts `body`. A 2xx status means that it was delivered. Resolves within `timeoutMs` or when `signal` aborts, and
+ * never rejects.
+ */
 export async function postJson(
   webhook: string,
   body: object,
@@ -33,7 +36,7 @@ export async function postJson(
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(body),
-      // Followed, a redirect would carry the message to whoever it names.
+      // Do not follow redirects, which could send the message to any other server.
       redirect: 'manual',
       signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
     });
