@@ -82,7 +82,7 @@ export async function agrees(promoted: VirtualMachine, unpromoted: VirtualMachin
     return roles?.join() === [`${promoted.name} Promoted`, `${unpromoted.name} Unpromoted`].toSorted().join();
   });
   await eventually('the status has both copies as up to date', async () => {
-    const copies = (await statusOf(unpromoted))?.copies.map(({ disk, connection }) => `${disk} ${connection}`);
+    const copies = (await statusOf(unpromoted))?.replicas.map(({ disk, connection }) => `${disk} ${connection}`);
     return copies?.join() === 'UpToDate Connected,UpToDate Connected';
   });
   await eventually(

@@ -115,7 +115,7 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
 /** Replication alone is cut, and nothing is written meanwhile: afterwards there is nothing to catch up with. */
 async function idleCutIsForgotten(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const isClaimed = async (): Promise<boolean | undefined> =>
-    (await statusOf(other))?.holds.some(({ kind }) => kind === 'promotion');
+    (await statusOf(other))?.overrides.some(({ kind }) => kind === 'promotion');
   await cut(holder, ...REPLICATION);
   await eventually(
     'the cluster knows that the latest data are on one node alone',
@@ -225,7 +225,7 @@ async function failedDiskIsLeft(holder: VirtualMachine, other: VirtualMachine): 
   );
   await eventually(
     'and that the latest data are on the other one',
-    async () => (await statusOf(other))?.holds.some(({ node }) => node === other.name) === true,
+    async () => (await statusOf(other))?.overrides.some(({ node }) => node === other.name) === true,
   );
   await setDisk(holder, 'linear /dev/vdc 0');
   await holder.must('drbdadm attach data');
@@ -352,7 +352,7 @@ async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMa
   await holder.must(`mv ${handler} /run/handler`);
   await cut(holder, ...REPLICATION);
   await write(holder, 'though the handler had failed');
-  const claim = (await statusOf(other))?.holds.find(({ kind }) => kind === 'promotion');
+  const claim = (await statusOf(other))?.overrides.find(({ kind }) => kind === 'promotion');
   report('the disk goes on, under a claim', claim?.node === holder.name && !(await isFrozen(holder)));
   await holder.must(`mv /run/handler ${handler}`);
   await mend(holder);

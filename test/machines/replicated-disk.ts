@@ -98,7 +98,7 @@ async function equip(machine: VirtualMachine, index: 0 | 1): Promise<void> {
 async function isOver([machine]: Pair, told: number, outage: Fault['outage']): Promise<void> {
   await eventually('the other machine could take over', async () => {
     const status = await statusOf(machine);
-    return status?.settled === true && status.takeoverGaps?.length === 0 && status.holds.length === 0;
+    return status?.settled === true && status.takeoverGaps?.length === 0 && status.overrides.length === 0;
   });
   const isTold = await until(
     'the news',

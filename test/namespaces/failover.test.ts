@@ -31,7 +31,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     const blocked = await session.untilStatus('a failed fencing in the status', DEADLINE_MS, ({ fencing }) =>
       fencing.pending.some(({ target, lastError }) => target === active && lastError !== null),
     );
-    expect(blocked.nodes.find(({ name }) => name === active)?.awaiting).not.toBeNull();
+    expect(blocked.nodes.find(({ name }) => name === active)?.pending).not.toBeNull();
     expect(await outputOf(session, survivor, 'ip', '-oneline', 'address')).not.toContain(SERVICE_ADDRESS);
     await session.lab.request({ command: 'fencing', works: true });
     const mendedMs = Date.now();

@@ -155,7 +155,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
       await site().plugBoards(false);
       await holder.powerOff();
       const said = ({ nodes }: NonNullable<Awaited<ReturnType<typeof statusOn>>>) =>
-        nodes.some(({ name, awaiting }) => name === holder.name && awaiting?.includes('Connection timed out'));
+        nodes.some(({ name, pending }) => name === holder.name && pending?.includes('Connection timed out'));
       await untilStatus(other, 'what is awaited', said);
       expect(await site().page()).toBeNull();
       await recover(other, holder);

@@ -202,7 +202,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await type('nyxctl maintenance on -m "upgrade of the database"');
     await says('nyxctl status', /^[^\n]*maintenance.*upgrade\s+of\s+the\s+database/s);
     await type('nyxctl maintenance off');
-    expect((await api().status()).holds).toEqual([]);
+    expect((await api().status()).overrides).toEqual([]);
   });
 
   it('have failures forgotten', async () => {

@@ -71,7 +71,7 @@ export class ClusterSession {
   /** The status of the node that knows most: the DC's, else one with a manager in the cluster, else any; null for none. */
   async status(): Promise<StatusView | null> {
     const views = await this.statuses();
-    const rank = ['in-charge', 'member', 'joining', 'refused', 'down'];
+    const rank = ['dc', 'member', 'joining', 'refused', 'down'];
     return (
       views.toSorted((one, other) => rank.indexOf(one.manager.state) - rank.indexOf(other.manager.state))[0] ?? null
     );
@@ -163,7 +163,7 @@ export function isServing(status: StatusView): boolean {
 }
 
 function describeStatus(status: StatusView): string {
-  const nodes = status.nodes.map(({ name, state, awaiting }) => `${name} ${state}${awaiting ? ` (${awaiting})` : ''}`);
+  const nodes = status.nodes.map(({ name, state, pending }) => `${name} ${state}${pending ? ` (${pending})` : ''}`);
   const resources = status.resources.map(({ id, state, node }) => `${id} ${state}${node ? ` on ${node}` : ''}`);
   const warnings = status.warnings.map(({ message }) => message);
   const settled = status.settled ? 'settled' : 'not settled';

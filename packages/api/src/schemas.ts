@@ -53,16 +53,16 @@ export interface CommandAnswer {
 }
 
 /** What came of a rehearsal, as whoever watched it saw it. */
-export const RehearsalReport = Type.Object(
+export const FailoverTestReport = Type.Object(
   {
-    awayMs: Nullable(Type.Integer({ minimum: 0, description: 'For how long clients were without the services.' })),
+    downtimeMs: Nullable(Type.Integer({ minimum: 0, description: 'For how long clients were without the services.' })),
     slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
-    isBack: Type.Boolean({ description: 'Whether the node takes part again.' }),
+    rejoined: Type.Boolean({ description: 'Whether the node takes part again.' }),
     failure: Type.Optional(Type.String({ maxLength: 200, description: 'Why it has failed, if it has.' })),
   },
   { additionalProperties: false },
 );
-export type RehearsalReport = Static<typeof RehearsalReport>;
+export type FailoverTestReport = Static<typeof FailoverTestReport>;
 
 export const EventList = Type.Object(
   {
@@ -78,15 +78,15 @@ export interface EventList {
   readonly events: readonly Static<typeof JournalEntry>[];
 }
 
-export const ConfigurationInForce = Type.Object(
+export const CurrentConfiguration = Type.Object(
   {
     version: Type.Integer(),
     digest: Type.String(),
     document: Type.String({ description: 'The document that people write, as YAML.' }),
   },
-  { $id: 'ConfigurationInForce', additionalProperties: false },
+  { $id: 'CurrentConfiguration', additionalProperties: false },
 );
-export type ConfigurationInForce = Static<typeof ConfigurationInForce>;
+export type CurrentConfiguration = Static<typeof CurrentConfiguration>;
 
 export { TokenScope, UserName };
 

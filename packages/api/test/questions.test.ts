@@ -1,6 +1,6 @@
 /** A caller who may only read asks what never ends, too much, or what is not its business, over real sockets. */
 import { Advisor } from '@nyx/crm/advice';
-import type { Sight } from '@nyx/crm/contract';
+import type { FileAccess } from '@nyx/crm/contract';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { adviceWith } from '../../crm/src/advice/advice.ts';
 import { createApiClient } from '../src/client/index.ts';
@@ -55,8 +55,9 @@ it('a reader with endless questions does not hold up the manager', async () => {
 
 it('a reader learns nothing of the files of the host, by a check or by a plan', async () => {
   const { check } = adviceWith({ files: { inspect: () => null } });
-  bed.service.checkConfiguration = async (text, origin, _caller, sight?: Sight) => check(text, origin, null, sight);
-  bed.service.planConfiguration = async ({ document, origin }, _caller?: string, sight?: Sight) => ({
+  bed.service.checkConfiguration = async (text, origin, _caller, sight?: FileAccess) =>
+    check(text, origin, null, sight);
+  bed.service.planConfiguration = async ({ document, origin }, _caller?: string, sight?: FileAccess) => ({
     version: 1,
     check: check(document, origin, null, sight),
     refusal: null,

@@ -1,10 +1,10 @@
 /** What a node would tell before a person says that others are off, for the screens and the schemas. */
-import type { AwaitedNode, Recovery } from '@nyx/crm/contract';
+import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
 
 export const nothingAwaited = (): Recovery => ({
   seenBy: 'nyx-secondary',
   at: '2026-01-01T12:05:00.000Z',
-  awaited: null,
+  blockedBy: null,
   absent: [],
   lastRan: [],
   disks: [],
@@ -13,7 +13,7 @@ export const nothingAwaited = (): Recovery => ({
 
 const SERVICE = ['res_filesystem', 'res_ip', 'res_nginx', 'res_mattermost'];
 
-const primary = (change: Partial<AwaitedNode> = {}): AwaitedNode => ({
+const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
   name: 'nyx-primary',
   how: 'nyx-primary stopped answering; it may be dead, cut off or frozen',
   at: '2026-01-01T12:00:00.000Z',
@@ -26,7 +26,7 @@ const primary = (change: Partial<AwaitedNode> = {}): AwaitedNode => ({
 /** The active node is dead, and its BMC with it. */
 export const deadWithItsBmc = (): Recovery => ({
   ...nothingAwaited(),
-  awaited:
+  blockedBy:
     'nyx-secondary waits for nyx-primary: it must be isolated before anything of it goes on elsewhere, and that fails: no route to 10.0.9.1',
   absent: [primary()],
   lastRan: SERVICE.map((resource) => ({ resource, node: 'nyx-primary' })),
@@ -50,7 +50,7 @@ export const stillAnswering = (): Recovery => ({
 /** Two of three came back after a power cut, of which neither was in the last majority. */
 export const severalAwaited = (): Recovery => ({
   ...deadWithItsBmc(),
-  awaited:
+  blockedBy:
     'nyx-secondary waits: the managers here have begun anew, and only a majority of the nodes knows what was last agreed',
   absent: [primary({ at: null, how: 'nyx-secondary has never met it', mayRun: [] }), primary({ name: 'nyx-third' })],
   disks: [{ node: 'nyx-secondary', version: 0, decidedWith: ['nyx-secondary'], lastEventAt: null }],

@@ -81,6 +81,6 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
   realtime: { active: true, reason: 'SCHED_RR, priority 2' },
   drops: { 'not-authentic': 4 },
   refusedPeers: [{ peer: 'nyx-third', reason: 'it has another key' }],
-  estrangedPeers: [],
+  conflictingPeers: [],
   manager: { state: 'up', restarts: 0, reason: '' },
 });

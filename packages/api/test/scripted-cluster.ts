@@ -3,25 +3,25 @@
  * API is not what these tests are about. The real service is exercised with real nodes elsewhere.
  */
 import type {
-  Asker,
   ClusterCommand,
   ClusterService,
   CommandAcceptance,
   CommandOutcome,
   ConfigurationChange,
   ConfigurationCheck,
-  ConfigurationEdition,
   ConfigurationPlan,
+  ConfigurationRevision,
   Doctor,
-  EditionWithDocument,
   Examination,
   ExpectedVotesReport,
+  JoiningNode,
   JournalEntry,
   JournalKind,
   MonitoringView,
-  Newcomer,
   NodeFiles,
   Recovery,
+  Requester,
+  RevisionWithDocument,
   RingOperations,
   RingReport,
   Simulation,
@@ -66,21 +66,21 @@ export class ScriptedCluster implements ClusterService, Doctor {
   /** Every command that was given, in order. */
   readonly commands: ClusterCommand[] = [];
   /** Who gave each of them, and why. */
-  readonly askers: Asker[] = [];
+  readonly askers: Requester[] = [];
   /** What was in force, the latest first. */
-  documents: readonly EditionWithDocument[] = [
+  documents: readonly RevisionWithDocument[] = [
     { version: 4, at: AT, by: 'alice', reason: 'less noise', origin: 'nyx.yaml', document: 'cluster: nyx\n' },
     { version: 1, at: AT, by: 'nyx-primary', reason: '', origin: 'the founding file', document: 'cluster: old\n' },
   ];
   /** Who was taken in, and by whom. */
-  readonly newcomers: { readonly newcomer: Newcomer; readonly asker: Asker }[] = [];
+  readonly newcomers: { readonly newcomer: JoiningNode; readonly asker: Requester }[] = [];
   /** Refuses every command with this error, where it is set. */
   refusal: NyxError | null = null;
   outcome: CommandOutcome = { settled: true, moved: [], restarted: [], blocked: [] };
   /** What happens when a command is accepted. */
   onCommand: (command: ClusterCommand) => void = () => {};
   evidence: Recovery = nothingAwaited();
-  examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], fine: [] };
+  examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], passed: [] };
   check: ConfigurationCheck = { valid: true, problems: [] };
   /** What every document would lead to. */
   consequences: NonNullable<ConfigurationPlan['consequences']> = { changes: [], blocked: [] };
@@ -154,11 +154,11 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return { version: 4, digest: '5f2c9a', document: this.documents[0]?.document ?? '' };
   }
 
-  configurationHistory(): readonly ConfigurationEdition[] {
+  configurationHistory(): readonly ConfigurationRevision[] {
     return this.documents.map(({ document: _, ...edition }) => edition);
   }
 
-  configurationAt(version: number): EditionWithDocument {
+  configurationAt(version: number): RevisionWithDocument {
     const found = this.documents.find((edition) => edition.version <= version);
     if (found && version <= this.configurationDocument().version) return found;
     throw new NyxError('NYX_CLUSTER_UNKNOWN_VERSION', `the configuration of version ${version} is not kept`);
@@ -218,10 +218,10 @@ export class ScriptedCluster implements ClusterService, Doctor {
   async #expectVotes(votes: number): Promise<ExpectedVotesReport> {
     if (this.refusal !== null) throw this.refusal;
     this.askedOfRing.push(`expect-votes ${votes}`);
-    return { votes, inForce: this.durable };
+    return { votes, committed: this.durable };
   }
 
-  async submit(command: ClusterCommand, asker: Asker): Promise<CommandAcceptance> {
+  async submit(command: ClusterCommand, asker: Requester): Promise<CommandAcceptance> {
     if (this.refusal !== null) throw this.refusal;
     this.commands.push(command);
     this.askers.push(asker);
@@ -244,7 +244,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
     for (const listener of this.#userListeners) listener();
   }
 
-  async admit(newcomer: Newcomer, asker: Asker): Promise<NodeFiles> {
+  async admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
     if (this.refusal !== null) throw this.refusal;
     this.newcomers.push({ newcomer, asker });
     const document = this.configurationDocument().document;

@@ -21,7 +21,7 @@ const primary = (change: Partial<NodeStatus> = {}): NodeStatus => ({
   standby: false,
   dc: true,
   links: [],
-  awaiting: null,
+  pending: null,
   ...change,
 });
 
@@ -32,7 +32,7 @@ const secondary = (change: Partial<NodeStatus> = {}): NodeStatus => ({
   standby: false,
   dc: false,
   links: [link(0), link(1)],
-  awaiting: null,
+  pending: null,
   ...change,
 });
 
@@ -67,7 +67,7 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
     cluster: 'nyx',
     seenBy: 'nyx-primary',
     at: '2026-01-01T12:00:00.000Z',
-    manager: { state: 'in-charge', reason: 'It is the DC.' },
+    manager: { state: 'dc', reason: 'It is the DC.' },
     quorum: {
       quorate: true,
       votes: 2,
@@ -79,7 +79,7 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
     dc: 'nyx-primary',
     settled: true,
     configuration: { version: 4, digest: '5f2c9a', author: 'nyx-primary' },
-    holds: [],
+    overrides: [],
     fencing: {
       enabled: true,
       devices: [
@@ -97,9 +97,9 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
     },
     nodes: [primary(), secondary()],
     resources: service(),
-    copies: [],
+    replicas: [],
     takeoverGaps: [],
-    lastRehearsal: null,
+    lastFailoverTest: null,
     failures: [],
     warnings: [],
     lastEvent: 41,
@@ -141,7 +141,7 @@ export const lostUnfencedStatus = (): StatusView =>
           link(0, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
           link(1, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
         ],
-        awaiting: 'Its fencing: no fence device has it as a target.',
+        pending: 'Its fencing: no fence device has it as a target.',
       }),
     ],
     resources: service({
@@ -296,7 +296,7 @@ export const failoverStatus = (): StatusView =>
           link(0, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
           link(1, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
         ],
-        awaiting: 'Its fencing by power-primary, attempt 2.',
+        pending: 'Its fencing by power-primary, attempt 2.',
       }),
       secondary({ dc: true, links: [] }),
     ],
@@ -314,7 +314,7 @@ export const copiesDifferStatus = (): StatusView => {
     ...change,
   });
   return healthyStatus({
-    copies: [
+    replicas: [
       copy('nyx-data', 'nyx-primary', {}),
       copy('nyx-data', 'nyx-secondary', { disk: 'Inconsistent', donePercent: 43, differingKib: 51_200 }),
       copy('mails', 'nyx-primary', { connection: 'StandAlone', differingKib: 12 }),

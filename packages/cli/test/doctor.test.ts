@@ -15,7 +15,7 @@ const well: Examination = {
   seenBy: alpha,
   nodes: [alpha, beta],
   findings: [],
-  fine: [`${alpha} and ${beta} hear each other on links 0 and 1`],
+  passed: [`${alpha} and ${beta} hear each other on links 0 and 1`],
 };
 const hint = {
   kind: 'never-rehearsed',

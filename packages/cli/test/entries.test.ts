@@ -249,7 +249,7 @@ describe('the removal of a silent node', () => {
   const words = ['remove', 'gamma', '--confirm=gamma'];
   beforeEach(() => {
     bed.service.show({
-      nodes: [{ name: 'gamma', id: 3, state: 'lost', standby: false, dc: false, links: [], awaiting: null }],
+      nodes: [{ name: 'gamma', id: 3, state: 'lost', standby: false, dc: false, links: [], pending: null }],
     });
   });
 

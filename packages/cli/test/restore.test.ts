@@ -29,7 +29,7 @@ it('names what was stopped at the time of a backup, which is made although a sec
   bed.service.documents = [
     { ...asked, version: 4, origin: '', document: `${document}key: ${key}\nresources:\n  web: ${web}\n` },
   ];
-  bed.service.show({ holds: [{ ...asked, kind: 'stop', node: null, resource: 'web' }] });
+  bed.service.show({ overrides: [{ ...asked, kind: 'stop', node: null, resource: 'web' }] });
   await bed.startApi();
   expect(await bed.ask('backup', path)).toMatchObject({
     code: 0,

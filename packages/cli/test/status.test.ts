@@ -64,7 +64,7 @@ describe('the status screen', () => {
     const status = statuses.healthyStatus();
     const reason = 'a peer may know more';
     status.manager = { state: 'joining', reason };
-    status.nodes = status.nodes.map((node) => (node.name === status.seenBy ? { ...node, awaiting: reason } : node));
+    status.nodes = status.nodes.map((node) => (node.name === status.seenBy ? { ...node, pending: reason } : node));
     status.warnings = [{ code: 'NYX_CLUSTER_PEERS_AWAITED', message: `${status.seenBy} waits: ${reason}`, remedy: '' }];
     const lines = statusScreen(status, { columns: 200, styles: plainStyles });
     expect(lines.filter((line) => line.includes(reason))).toHaveLength(1);
@@ -87,7 +87,7 @@ describe('the status screen', () => {
       reason: 'upgrade',
       at: '2026-01-01T11:00:00.000Z',
     } as const;
-    bed.service.show({ holds: ['data', 'web'].map((resource) => ({ ...act, resource })) });
+    bed.service.show({ overrides: ['data', 'web'].map((resource) => ({ ...act, resource })) });
     await bed.startApi();
     const { stdout } = await bed.ask('status');
     expect(stdout.match(/^Left alone.*$/gm)).toEqual([expect.stringMatching(/ data and web, since/)]);
@@ -235,7 +235,7 @@ describe('status --watch', () => {
       await api.close();
       await expect.poll(state, { timeout: 20_000 }).toBe('down');
       await bed.startApi();
-      await expect.poll(state, { timeout: 20_000 }).toBe('in-charge');
+      await expect.poll(state, { timeout: 20_000 }).toBe('dc');
       expect(await watching.interrupt()).toBe(0);
     } finally {
       await ring.close();

@@ -40,8 +40,8 @@ it('reasons and events fit, but for commands, which stay whole to be copied', as
     cause: 1,
   });
   const screen = (paper: ScreenOptions) => [
-    ...whyLines({ ...why, advice: null }, paper, shown),
-    ...whyNotLines({ ...whyNot, advice: null }, paper, shown),
+    ...whyLines({ ...why, suggestion: null }, paper, shown),
+    ...whyNotLines({ ...whyNot, suggestion: null }, paper, shown),
     ...whatIfLines(whatIf, paper),
     ...eventLines(event, paper),
   ];

@@ -26,7 +26,7 @@ const node = (name: string, id: number): StatusView['nodes'][number] => ({
   standby: false,
   dc: id === 1,
   links: [],
-  awaiting: null,
+  pending: null,
 });
 
 export const picture = (change: Partial<StatusView> = {}): StatusView => ({
@@ -38,13 +38,13 @@ export const picture = (change: Partial<StatusView> = {}): StatusView => ({
   dc: 'alpha',
   settled: true,
   configuration: { version: 1, digest: '', author: 'alpha' },
-  holds: [],
+  overrides: [],
   fencing: { enabled: true, devices: [], delay: { ms: 0, origin: '' }, pending: [] },
   nodes: [node('alpha', 1), node('beta', 2)],
   resources: [resource('disk'), resource('web')],
-  copies: [],
+  replicas: [],
   takeoverGaps: [],
-  lastRehearsal: null,
+  lastFailoverTest: null,
   failures: [],
   warnings: [],
   lastEvent: 0,

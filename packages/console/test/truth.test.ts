@@ -7,7 +7,7 @@ import { entry, failover, picture, resource } from './pictures.ts';
 const AWAY = [resource('disk'), resource('web', { state: 'unknown' })];
 const STOPPED = [resource('disk', { state: 'stopped', node: null }), resource('web', { state: 'stopped', node: null })];
 const UNWATCHED = resource('disk', { state: 'maintenance' });
-const hold = (kind: 'stop' | 'maintenance', name: string | null): StatusView['holds'][number] => ({
+const hold = (kind: 'stop' | 'maintenance', name: string | null): StatusView['overrides'][number] => ({
   kind,
   node: null,
   resource: name,
@@ -28,9 +28,9 @@ it.each<[string, Partial<StatusView>, string, string]>([
   ['a warning', { warnings: [{ code: '', message: '', remedy: '' }] }, 'runs', 'warn'],
   ['a resource of which nothing is known', { resources: AWAY }, 'down', 'bad'],
   ['a resource that is being started', { resources: [resource('web', { state: 'starting' })] }, 'down', 'busy'],
-  ['what people have stopped', { resources: STOPPED, holds: [hold('stop', 'shop')] }, 'stopped', 'warn'],
+  ['what people have stopped', { resources: STOPPED, overrides: [hold('stop', 'shop')] }, 'stopped', 'warn'],
   ['what stopped by itself', { resources: STOPPED }, 'down', 'bad'],
-  ['maintenance of everything', { holds: [hold('maintenance', null)] }, 'left-alone', 'warn'],
+  ['maintenance of everything', { overrides: [hold('maintenance', null)] }, 'left-alone', 'warn'],
   ['a service that nobody watches', { resources: [UNWATCHED] }, 'unwatched', 'warn'],
   ['a failure beside it', { resources: [UNWATCHED, resource('web', { state: 'failed' })] }, 'down', 'bad'],
   ['a lost quorum, whatever runs', { quorum: { ...picture().quorum, quorate: false } }, 'apart', 'bad'],

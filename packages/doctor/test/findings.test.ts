@@ -85,7 +85,7 @@ function examined(change: (cluster: Cluster) => void): Examined {
     clocksMs: [1_000_000, 1_000_200],
     document: DOCUMENT,
     silent: [],
-    lastRehearsal: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', awayMs: 3400, isBack: true },
+    lastRehearsal: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
   };
   change(cluster);
   const { alpha, beta, clocksMs, document, silent, lastRehearsal } = cluster;
@@ -182,7 +182,13 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'rehearsal-failed': (cluster) => {
     const failure = 'alpha could not be switched off: insufficient privilege level';
-    cluster.lastRehearsal = { node: 'alpha', at: '2026-11-21T12:00:00.000Z', awayMs: null, isBack: false, failure };
+    cluster.lastRehearsal = {
+      node: 'alpha',
+      at: '2026-11-21T12:00:00.000Z',
+      downtimeMs: null,
+      rejoined: false,
+      failure,
+    };
   },
   'name-unknown': ({ alpha }) => {
     of(alpha.names).addresses = [];

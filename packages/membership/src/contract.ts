@@ -269,7 +269,7 @@ export interface RingStatus {
   readonly drops: DropCounters;
   /** Peers refused for a reason that people must settle (another key, another cluster, other local settings), in words. */
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
-  readonly estrangedPeers: readonly EstrangedPeer[];
+  readonly conflictingPeers: readonly EstrangedPeer[];
   readonly manager: {
     readonly state: 'up' | 'restarting' | 'down';
     readonly restarts: number;

@@ -8,18 +8,18 @@ import type {
   AgentManual,
   ConfigurationChange,
   ConfigurationCheck,
-  ConfigurationEdition,
   ConfigurationPlan,
-  EditionWithDocument,
+  ConfigurationRevision,
   Examination,
   ExpectedVotesReport,
   InstalledAgents,
+  JoiningNode,
   JournalEntry,
-  Newcomer,
   NodeFiles,
   NodeStatus,
   Recovery,
   ResourceStatus,
+  RevisionWithDocument,
   RingOperations,
   RingReport,
   Simulation,
@@ -35,13 +35,13 @@ import type {
 import type {
   CertificateView,
   CommandAnswer,
-  ConfigurationInForce,
   CreatedInvitation,
   CreatedSession,
   CreatedToken,
+  CurrentConfiguration,
   EventList,
+  FailoverTestReport,
   NotedAttribute,
-  RehearsalReport,
   SessionView,
   SignInCode,
   TokenScope,
@@ -69,7 +69,7 @@ export interface ApiClient {
   events(after: number): Promise<EventList>;
   /** Entries after `after`, then each new one, until `signal` aborts; throws when the connection ends. */
   followEvents(after: number, signal?: AbortSignal): AsyncIterable<FollowedEvent>;
-  configuration(): Promise<ConfigurationInForce>;
+  configuration(): Promise<CurrentConfiguration>;
   checkConfiguration(document: string, origin: string): Promise<ConfigurationCheck>;
   /** What would happen if; changes nothing. */
   simulate(request: SimulationRequest): Promise<Simulation>;
@@ -80,9 +80,9 @@ export interface ApiClient {
   /** What would follow if the assumptions held. */
   whatIf(assume: readonly string[]): Promise<WhatIfAnswer>;
   /** The documents that were in force, the latest first. */
-  configurationHistory(): Promise<ConfigurationEdition[]>;
+  configurationHistory(): Promise<ConfigurationRevision[]>;
   /** The document that was in force at a version. */
-  configurationAt(version: number): Promise<EditionWithDocument>;
+  configurationAt(version: number): Promise<RevisionWithDocument>;
   /** `base`: the version from which the document was made, where that is known. */
   configure(change: ConfigurationChange, wait: Wait | null): Promise<CommandAnswer>;
   /** What would follow from the change; it is not made. */
@@ -91,8 +91,8 @@ export interface ApiClient {
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
   /** Switches the node off and on again, to see that others take over. */
-  rehearse(node: string, wait: Wait | null): Promise<CommandAnswer>;
-  reportRehearsal(node: string, report: RehearsalReport): Promise<CommandAnswer>;
+  startFailoverTest(node: string, wait: Wait | null): Promise<CommandAnswer>;
+  reportFailoverTest(node: string, report: FailoverTestReport): Promise<CommandAnswer>;
   /** What to know before {@link recover}; absent nodes are looked for on the network. */
   recovery(): Promise<Recovery>;
   /** Has every host of the cluster looked at. */
@@ -132,7 +132,7 @@ export interface ApiClient {
   /** An invitation for `nyxctl join` on another host, valid for an hour. */
   invite(): Promise<CreatedInvitation>;
   /** Has the cluster take this host in. The token of the endpoint is the secret of an invitation. */
-  join(newcomer: Newcomer): Promise<NodeFiles>;
+  join(newcomer: JoiningNode): Promise<NodeFiles>;
   certificate(): Promise<CertificateView>;
   tokens(): Promise<TokenSummary[]>;
   createToken(name: string, scope: TokenScope): Promise<CreatedToken>;
@@ -250,8 +250,9 @@ function userCalls(transport: Transport, change: Change): UserCalls {
 type Change = (path: string, body: unknown, wait: Wait | null, method?: string) => Promise<CommandAnswer>;
 
 const rehearsalCalls = (change: Change): Pick<ApiClient, 'rehearse' | 'reportRehearsal'> => ({
-  rehearse: (node, wait) => change(`/api/v1/nodes/${segment(node)}/rehearse`, undefined, wait),
-  reportRehearsal: (node, report) => change(`/api/v1/nodes/${segment(node)}/rehearsal`, report, null, 'PUT'),
+  startFailoverTest: (node, wait) => change(`/api/v1/nodes/${segment(node)}/failover-test`, undefined, wait),
+  reportFailoverTest: (node, report) =>
+    change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
 });
 
 /** A client of one node's API; `reason` is why it changes what it changes, for the journal. Nothing is connected until the first call; there is nothing to close. */

@@ -1,5 +1,5 @@
 /** `configuration`: the document in force, a dry run of another, and putting another in force. */
-import type { ClusterService, ConfigurationChange, Sight } from '@nyx/crm/contract';
+import type { ClusterService, ConfigurationChange, FileAccess } from '@nyx/crm/contract';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../proxy/messages.ts';
@@ -35,7 +35,7 @@ function showRoute(app: App, service: ClusterService): void {
         summary: 'The configuration in force',
         description: `With \`Accept: ${YAML}\`: the document alone.`,
         tags: ['configuration'],
-        response: { 200: Type.Ref('ConfigurationInForce') },
+        response: { 200: Type.Ref('CurrentConfiguration') },
       },
     },
     async (request, reply) => {
@@ -83,7 +83,7 @@ function applyRoute(app: App, service: ClusterService): void {
 }
 
 /** Which files the host has, how large and how well protected, is not the business of those who may only read. */
-const sightOf = (request: FastifyRequest): Sight =>
+const sightOf = (request: FastifyRequest): FileAccess =>
   sessionOf(request).scope === 'admin' ? 'with-files' : 'without-files';
 
 function checkRoute(app: App, service: ClusterService): void {
@@ -141,7 +141,7 @@ function historyRoutes(app: App, service: ClusterService): void {
         summary: 'The documents that were in force, who brought them, and why',
         description: 'The latest first. A limited number is kept.',
         tags: ['configuration'],
-        response: { 200: Type.Array(Type.Ref('ConfigurationEdition')) },
+        response: { 200: Type.Array(Type.Ref('ConfigurationRevision')) },
       },
     },
     async () => [...service.configurationHistory()],
@@ -155,7 +155,7 @@ function historyRoutes(app: App, service: ClusterService): void {
         summary: 'The document that was in force at a version',
         tags: ['configuration'],
         params: Type.Object({ version: Type.Integer({ minimum: 1 }) }),
-        response: { 200: Type.Ref('EditionWithDocument') },
+        response: { 200: Type.Ref('RevisionWithDocument') },
       },
     },
     async ({ params }) => service.configurationAt(params.version),

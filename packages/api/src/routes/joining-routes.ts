@@ -1,5 +1,5 @@
 /** `invitations` and `join`: how another host becomes a node. */
-import { Newcomer, type NodeFiles } from '@nyx/crm/contract';
+import { JoiningNode, type NodeFiles } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
@@ -16,7 +16,7 @@ const NO_VERSION = -1;
 async function admitInvited(
   { service, invitations }: Pick<RouteOptions, 'service' | 'invitations'>,
   invitation: string,
-  newcomer: Newcomer,
+  newcomer: JoiningNode,
 ): Promise<NodeFiles> {
   const inForce = (): number => service.configurationHistory()[0]?.version ?? 0;
   const { by, given } = await invitations.use(invitation, newcomer.name);
@@ -68,7 +68,7 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
           'The secret of an invitation takes the place of a token. The configuration with the new node is in force when the answer ' +
           'comes. The same host may ask again until the cluster has met it, or has another configuration.',
         tags: ['joining'],
-        body: Newcomer,
+        body: JoiningNode,
         response: { 200: Type.Ref('NodeFiles') },
       },
     },

@@ -1,15 +1,15 @@
 /** Rehearsals of a failover: one begins, and whoever watched it says what came of it. */
-import { RehearsalReport } from '../schemas.ts';
+import { FailoverTestReport } from '../schemas.ts';
 import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 import { NodeParams } from './node-routes.ts';
 
-export const rehearsalRoutes: RoutePlugin = async (app, { service }) => {
+export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
   app.post(
-    '/nodes/:name/rehearse',
+    '/nodes/:name/failover-test',
     {
       schema: {
-        operationId: 'rehearse',
+        operationId: 'startFailoverTest',
         summary: 'Switch a node off and on again, to see that others take over',
         description:
           'What runs there ends without warning. Refused where anything would run nowhere, and by the node itself.',
@@ -26,21 +26,24 @@ export const rehearsalRoutes: RoutePlugin = async (app, { service }) => {
   );
 
   app.put(
-    '/nodes/:name/rehearsal',
+    '/nodes/:name/failover-test/result',
     {
       schema: {
-        operationId: 'reportRehearsal',
+        operationId: 'reportFailoverTest',
         summary: 'Remember what came of a rehearsal',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,
-        body: RehearsalReport,
+        body: FailoverTestReport,
         response: COMMAND_RESPONSES,
       },
     },
     async ({ params, body, query }, reply) => {
       requireKnownNode(service, params.name);
-      return carryOutCommand(service, { type: 'report-rehearsal', node: params.name, ...body }, query, reply);
+      // The command is replicated to nodes that may run an older version, so it keeps its original field names.
+      const { downtimeMs, rejoined, ...rest } = body;
+      const result = { ...rest, node: params.name, awayMs: downtimeMs, isBack: rejoined };
+      return carryOutCommand(service, { type: 'report-rehearsal', ...result }, query, reply);
     },
   );
 };

@@ -61,7 +61,7 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ body }, reply) => {
       const answer = await service.ring.expectVotes(body.votes);
-      reply.code(answer.inForce ? 200 : 202);
+      reply.code(answer.committed ? 200 : 202);
       return answer;
     },
   );

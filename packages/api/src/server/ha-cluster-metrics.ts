@@ -19,9 +19,11 @@ const statuses = (labels: Readonly<Record<string, string>>, flags: Readonly<Reco
 
 const isPresent = ({ state }: NodeStatus): boolean => state === 'online' || state === 'standby';
 
-function nodeSamples({ nodes, holds }: StatusView, { nodes: monitored }: MonitoringView): Sample[] {
+function nodeSamples({ nodes, overrides }: StatusView, { nodes: monitored }: MonitoringView): Sample[] {
   const inMaintenance = (name: string): boolean =>
-    holds.some(({ kind, node, resource }) => kind === 'maintenance' && resource === null && (node ?? name) === name);
+    overrides.some(
+      ({ kind, node, resource }) => kind === 'maintenance' && resource === null && (node ?? name) === name,
+    );
   return nodes.flatMap((node) => {
     const isUnclean = node.state === 'lost' || node.state === 'fencing';
     return statuses(

@@ -39,14 +39,14 @@ interface Backup {
   readonly held: readonly string[];
 }
 
-function holdWords({ kind, node, resource }: StatusView['holds'][number]): string {
+function holdWords({ kind, node, resource }: StatusView['overrides'][number]): string {
   if (kind === 'stop') return `${resource} is stopped`;
   if (kind === 'promotion') return `the latest data of ${resource} are on ${node} alone`;
   return `${node ?? resource ?? 'the cluster'} is in maintenance`;
 }
 
-const heldWords = ({ holds, nodes }: StatusView): readonly string[] => [
-  ...holds.map(holdWords),
+const heldWords = ({ overrides, nodes }: StatusView): readonly string[] => [
+  ...overrides.map(holdWords),
   ...nodes.filter(({ standby }) => standby).map(({ name }) => `${name} is in standby`),
 ];
 

@@ -16,7 +16,7 @@ type Operations = Pick<RingOperations, 'rotateKey' | 'reload' | 'expectVotes'>;
 const operationsOf = (ring: RingClient): Operations => ({
   rotateKey: async () => ({ done: [...(await ring.rotateKey())] }),
   reload: async () => ({ done: [...(await ring.reloadFiles())] }),
-  expectVotes: async (votes) => ({ votes, inForce: await ring.expectVotes(votes) }),
+  expectVotes: async (votes) => ({ votes, committed: await ring.expectVotes(votes) }),
 });
 
 async function askOfRing<Answer>(
@@ -80,13 +80,13 @@ export const votesExpect: Command = {
     }
     const answer = await askOfRing(context, (operations) => operations.expectVotes(Number(given)));
     tellVotes(context, options.has('json'), answer);
-    return answer.inForce ? EXIT.done : EXIT.timedOut;
+    return answer.committed ? EXIT.done : EXIT.timedOut;
   },
 };
 
 function tellVotes({ terminal }: CommandContext, asJson: boolean, answer: ExpectedVotesReport): void {
   if (asJson) terminal.print(JSON.stringify(answer, null, 2));
-  else if (answer.inForce)
+  else if (answer.committed)
     terminal.print(`The expected votes are ${answer.votes}, on the disk of every present member.`);
   else terminal.note('Not effective yet: a member has not written it to its disk. See: nyxctl quorum');
 }

@@ -115,10 +115,11 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
 
 async function agree(context: CommandContext, { node, services, url }: Plan, options: GivenOptions): Promise<boolean> {
   const { terminal } = context;
-  const { seenBy, lastRehearsal } = await context.api().status();
+  const { seenBy, lastFailoverTest } = await context.api().status();
   terminal.note(`${node} loses its power now, without warning, and is switched on again once that is certain.`);
   terminal.note(`What runs there is taken over: ${listed(services)}. Clients are without it meanwhile.`);
-  if (lastRehearsal?.awayMs != null) terminal.note(`Last time that took ${spokenDuration(lastRehearsal.awayMs)}.`);
+  if (lastFailoverTest?.downtimeMs != null)
+    terminal.note(`Last time that took ${spokenDuration(lastFailoverTest.downtimeMs)}.`);
   const from = context.isRemote ? 'from here' : `from ${seenBy}`;
   terminal.note(
     url === null
@@ -167,7 +168,7 @@ const REPORTED_CHARACTERS_MAX = 200;
 /** Has the cluster remember why a rehearsal has failed, and returns that error: also where the cluster takes no report, since it matters more. */
 async function remembered(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
   const report = { awayMs: null, slowest: '', isBack: false, failure: error.message.slice(0, REPORTED_CHARACTERS_MAX) };
-  await api.reportRehearsal(node, report).catch(() => {});
+  await api.reportFailoverTest(node, report).catch(() => {});
   return error;
 }
 
@@ -181,10 +182,10 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
   const api = context.api();
   const deadlineMs = performance.now() + timeoutMs;
   const watch: ServiceWatch | null = url === null ? null : watchService(url, ASK_EVERY_MS);
-  let awayMs: number | null = null;
+  let downtimeMs: number | null = null;
   let slowest = '';
   try {
-    const { acceptance, outcome } = await api.rehearse(node, { timeoutMs });
+    const { acceptance, outcome } = await api.startFailoverTest(node, { timeoutMs });
     if (outcome?.settled !== true)
       throw await remembered(
         api,
@@ -205,11 +206,11 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
       throw await remembered(api, node, failure(`${url} does not answer since ${node} was switched off`));
     slowest = slowestPart(events);
   } finally {
-    awayMs = watch?.end() ?? null;
+    downtimeMs = watch?.end() ?? null;
   }
-  const isBack = await awaitReturn(context, node, deadlineMs);
-  await api.reportRehearsal(node, { awayMs, slowest, isBack });
-  return { node, awayMs, isMeasured: watch !== null, slowest, isBack };
+  const rejoined = await awaitReturn(context, node, deadlineMs);
+  await api.reportFailoverTest(node, { downtimeMs, slowest, rejoined });
+  return { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined };
 }
 
 function tell({ terminal, program }: CommandContext, findings: RehearsalFindings): void {
@@ -229,7 +230,7 @@ function tell({ terminal, program }: CommandContext, findings: RehearsalFindings
   terminal.print(
     dim(
       isBack
-        ? `The other way round was not tried. For that, while another node serves, on ${node}: nyxctl rehearse`
+        ? `The other way round was not tried. For that, while another node serves, on ${node}: nyxctl failover test`
         : `Next: ${program} status`,
     ),
   );
@@ -252,7 +253,7 @@ export const rehearseFailover: Command = {
     'A node that dies by itself is also noticed first, and in a cluster of two its isolation may be held back: `status` says for how long.',
     'The service is asked ten times a second from where the command runs. Without --ask that is what the configuration has under `clients`, or a floating address, if one answers.',
   ],
-  examples: ['nyxctl rehearse', 'nyxctl rehearse --yes --ask http://192.168.2.235/'],
+  examples: ['nyxctl failover test', 'nyxctl failover test --yes --ask http://192.168.2.235/'],
   async run(context, [given], options): Promise<ExitCode> {
     const api = context.api();
     const status = await api.status();

@@ -26,7 +26,7 @@ function findingLines({ severity, message, remedy, commands }: HostFinding, { co
 }
 
 export function examinationLines(examination: Examination, screen: Screen): readonly string[] {
-  const { findings, fine, nodes } = examination;
+  const { findings, passed, nodes } = examination;
   const { styles, columns } = screen;
   const count = (severity: HostFinding['severity']): string[] => {
     const number = findings.filter((finding) => finding.severity === severity).length;
@@ -34,7 +34,7 @@ export function examinationLines(examination: Examination, screen: Screen): read
   };
   const counts = [...count('fault'), ...count('warning'), ...count('hint')];
   const what = counts.length === 0 ? 'Nothing is amiss' : listed(counts);
-  const well = fine.flatMap((text) => {
+  const well = passed.flatMap((text) => {
     const [first = '', ...more] = hangingText('  ', printable(text), columns);
     return [`${styles.good('✓')} ${first.slice(2)}`, ...more];
   });

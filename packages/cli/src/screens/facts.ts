@@ -68,7 +68,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
 
 function managerFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { state, reason } = status.manager;
-  if (state === 'in-charge' || state === 'member') return [];
+  if (state === 'dc' || state === 'member') return [];
   if (isStarting(status)) return fact('Manager', reason, columns, styles, styles.warn);
   const isWarnedOf = status.warnings.some(({ message }) => message.endsWith(`waits: ${reason}`));
   return fact(
@@ -91,13 +91,13 @@ function quorumText(status: StatusView): string {
 }
 
 /** What was held by one act stands together: each has the time of its own. A stop is of one resource. */
-function holdActs(holds: StatusView['holds']): readonly StatusView['holds'][] {
+function holdActs(holds: StatusView['overrides']): readonly StatusView['overrides'][] {
   const acts = Map.groupBy(holds, ({ kind, by, reason, at }) => JSON.stringify([kind, by, reason, at]));
   return [...acts.values()].flatMap((act) => (act[0]?.kind === 'maintenance' ? [act] : act.map((hold) => [hold])));
 }
 
 /** Who wants something to be left alone or stopped, why, and how that ends. */
-function holdFact(act: StatusView['holds'], now: string, columns: number, styles: Styles): string[] {
+function holdFact(act: StatusView['overrides'], now: string, columns: number, styles: Styles): string[] {
   const [first] = act;
   if (first === undefined) return [];
   const { kind, node, resource, by, reason, at } = first;
@@ -126,7 +126,7 @@ function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styl
 
 /** Where the latest data are, while the others have older ones. */
 function claimFact(
-  { node, resource, at }: Pick<StatusView['holds'][number], 'node' | 'resource' | 'at'>,
+  { node, resource, at }: Pick<StatusView['overrides'][number], 'node' | 'resource' | 'at'>,
   now: string,
   columns: number,
   styles: Styles,
@@ -138,15 +138,15 @@ function claimFact(
 }
 
 /** Of disks that are replicated: where all data are, and who has yet to catch up. */
-function copyFacts({ copies }: StatusView, columns: number, styles: Styles): string[] {
-  return [...Map.groupBy(copies, ({ resource }) => resource)].flatMap(([resource, all]) => {
+function copyFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
+  return [...Map.groupBy(replicas, ({ resource }) => resource)].flatMap(([resource, all]) => {
     const kinds = [...Map.groupBy(all, copyPhrase)].map(([phrase, of]) => `${phrase} ${listed(of.map(nodeAndShare))}`);
     const isWhole = all.every((copy) => copyPhrase(copy) === UP_TO_DATE);
     return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);
   });
 }
 
-type Copy = StatusView['copies'][number];
+type Copy = StatusView['replicas'][number];
 const UP_TO_DATE = 'up to date on';
 
 /** In words that a node's name goes on. */
@@ -187,7 +187,7 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...lines,
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
-    ...holdActs(status.holds).flatMap((act) => holdFact(act, status.at, columns, styles)),
+    ...holdActs(status.overrides).flatMap((act) => holdFact(act, status.at, columns, styles)),
     ...ticketFacts(status, columns, styles),
     ...copyFacts(status, columns, styles),
     ...fencingFacts(status, columns, styles),

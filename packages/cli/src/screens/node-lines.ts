@@ -55,9 +55,9 @@ function nodeLines(
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;
   // Why this node itself waits stands with its manager.
   const awaited =
-    node.awaiting === null || node.awaiting === status.manager.reason
+    node.pending === null || node.pending === status.manager.reason
       ? []
-      : hangingText('      awaited: ', printable(node.awaiting), columns);
+      : hangingText('      awaited: ', printable(node.pending), columns);
   return [
     head.trimEnd(),
     ...(short === null ? node.links.map((link) => linkLine(link, styles)) : []),

@@ -120,12 +120,12 @@ function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): 
 }
 
 function adviceLines(
-  { advice }: WhyAnswer | WhyNotAnswer,
+  { suggestion }: WhyAnswer | WhyNotAnswer,
   { program, files }: Place,
   { styles, columns }: Paper,
 ): readonly string[] {
-  if (!advice) return [];
-  const { words, command, assumption } = advice;
+  if (!suggestion) return [];
+  const { instructions, command, assumption } = suggestion;
   const isQuestion = command?.startsWith('why') ?? false;
   const next = command !== null && (files === '' || isQuestion) ? `Next: ${program} ${command}${files}` : null;
   // It mends nothing, so it must not read like what does.
@@ -133,7 +133,7 @@ function adviceLines(
     assumption && `To see what would follow: ${program} what-if ${JSON.stringify(printable(assumption))}${files}`;
   const line = next ?? tried;
   return [
-    ...(words === null ? [] : hangingText('To do: ', statement(words), columns)),
+    ...(instructions === null ? [] : hangingText('To do: ', statement(instructions), columns)),
     ...(line === null ? [] : [styles.dim(line)]),
   ];
 }
@@ -143,7 +143,7 @@ function explanationLines(answer: WhyAnswer | WhyNotAnswer, paper: Paper, shown:
     ...answerLines(answer, paper),
     ...restsOnLines(answer.because, paper),
     ...answer.remarks.flatMap((remark) => hangingText('Note: ', statement(remark), paper.columns)),
-    ...(answer.isWeighed || shown.scores ? scoreLines(answer, paper) : []),
+    ...(answer.isDecidedByScore || shown.scores ? scoreLines(answer, paper) : []),
   ];
 }
 

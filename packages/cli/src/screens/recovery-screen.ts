@@ -2,7 +2,7 @@
  * What `recover` shows before it does anything. What is known comes first, the risk next, and the command last: whoever copies it has
  * passed the rest.
  */
-import type { AwaitedNode, Recovery } from '@nyx/crm/contract';
+import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { hangingText, momentNear, widest, wrapText } from './text.ts';
@@ -18,7 +18,7 @@ function facts(entries: readonly (readonly [label: string, text: string])[], col
   return entries.flatMap(([label, text]) => hangingText(`  ${label.padEnd(width)}  `, printable(text), columns));
 }
 
-function nodeLines(node: AwaitedNode, now: string, { columns, styles }: RecoveryScreenOptions): string[] {
+function nodeLines(node: UnconfirmedNode, now: string, { columns, styles }: RecoveryScreenOptions): string[] {
   const { name, how, at, addresses, answers, mayRun } = node;
   const silent = addresses.length === 0 ? 'no' : `no, on none of ${listed(addresses)}`;
   const lines = facts(
@@ -74,9 +74,9 @@ function endLines(recovery: Recovery, program: string, { columns, styles }: Reco
 
 /** The lines of the screen, without line ends. `program`: how `nyxctl` was called, for the command to copy. */
 export function recoveryLines(recovery: Recovery, program: string, options: RecoveryScreenOptions): string[] {
-  const { seenBy, at, awaited, absent } = recovery;
+  const { seenBy, at, blockedBy, absent } = recovery;
   const { columns, styles } = options;
-  const head = awaited === null ? `${seenBy} waits for no absent node.` : printable(awaited);
+  const head = blockedBy === null ? `${seenBy} waits for no absent node.` : printable(blockedBy);
   if (absent.length === 0) return [...wrapText(head, columns), styles.dim(`Next: ${program} status`)];
   return [
     ...wrapText(head, columns),

@@ -42,7 +42,7 @@ describe('the verdict', () => {
     [withResource({ state: 'failed' }), 'bad', 'res_ip has failed'],
     [withResource({ state: 'blocked' }), 'bad', 'res_ip is blocked'],
     [withResource({ activeOn: ['nyx-primary', 'nyx-secondary'] }), 'bad', 'res_ip is active on more than one node'],
-    [healthyStatus({ holds: [claim] }), 'warn', 'the latest data of nyx-data are on nyx-primary alone'],
+    [healthyStatus({ overrides: [claim] }), 'warn', 'the latest data of nyx-data are on nyx-primary alone'],
     [healthyStatus({ settled: false }), 'warn', 'changes are under way'],
     [healthyStatus({ quorum: noQuorum }), 'bad', 'not quorate: nothing is started here'],
     [healthyStatus({ quorum: noQuorum, manager: { state: 'down', reason: '' } }), 'bad', 'the manager is down'],

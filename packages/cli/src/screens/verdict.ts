@@ -32,7 +32,7 @@ function membershipTrouble(status: StatusView): Verdict | null {
   if (!status.quorum.quorate) return bad('not quorate: nothing is started here');
   const twice = status.resources.filter(isActiveTwice).map((resource) => resource.id);
   if (twice.length > 0) return bad(`${listed(twice)} ${isAre(twice)} active on more than one node`);
-  const frozen = status.copies.find((copy) => copy.frozen);
+  const frozen = status.replicas.find((copy) => copy.frozen);
   if (frozen) return bad(`${frozen.resource} is frozen: what uses it waits`);
   return null;
 }
@@ -101,7 +101,7 @@ function smallerTrouble(status: StatusView): Verdict | null {
   const [first] = absent;
   if (absent.length === 1 && first) return warn(`${first.name} ${ABSENCE[first.state] ?? 'is absent'}`);
   if (absent.length > 1) return warn(`${counted(absent.length, 'node')} absent`);
-  const claim = status.holds.find(({ kind }) => kind === 'promotion');
+  const claim = status.overrides.find(({ kind }) => kind === 'promotion');
   if (claim) return warn(`the latest data of ${claim.resource} are on ${claim.node} alone`);
   const down = status.nodes.flatMap((node) => node.links).filter((link) => link.state === 'down');
   const [link] = down;
@@ -130,8 +130,8 @@ function wellText(status: StatusView): string {
 }
 
 /** What is left alone, whatever else there is to say: whoever forgets it has a cluster that repairs nothing. */
-function maintenanceWords({ holds }: StatusView): string | null {
-  const names = holds.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
+function maintenanceWords({ overrides }: StatusView): string | null {
+  const names = overrides.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
   if (names.length === 0) return null;
   const named = names.filter((name) => name !== null);
   return named.length < names.length ? 'in maintenance' : `${listed(named)} ${isAre(named)} in maintenance`;

@@ -13,11 +13,12 @@ export interface Service {
   readonly since: string | null;
 }
 
-const isStopped = ({ holds }: StatusView, { id, group }: ResourceStatus): boolean =>
-  holds.some(({ kind, resource }) => kind === 'stop' && (resource === id || resource === group));
+const isStopped = ({ overrides }: StatusView, { id, group }: ResourceStatus): boolean =>
+  overrides.some(({ kind, resource }) => kind === 'stop' && (resource === id || resource === group));
 
 function stateOf(status: StatusView, members: readonly ResourceStatus[]): Service['state'] {
-  if (status.copies.some(({ frozen, resource }) => frozen && members.some(({ id }) => id === resource))) return 'down';
+  if (status.replicas.some(({ frozen, resource }) => frozen && members.some(({ id }) => id === resource)))
+    return 'down';
   if (members.every(({ state }) => state === 'started')) return 'running';
   const missing = members.filter(({ state }) => state !== 'started' && state !== 'maintenance');
   if (missing.every((member) => isStopped(status, member) && member.state === 'stopped'))

@@ -39,8 +39,8 @@ export function awaySinceMs(journal: readonly JournalEntry[], services: readonly
   return Date.parse(cause.at) - (typeof silentMs === 'number' ? silentMs : 0);
 }
 
-export const isClusterLeftAlone = ({ holds }: StatusView): boolean =>
-  holds.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null);
+export const isClusterLeftAlone = ({ overrides }: StatusView): boolean =>
+  overrides.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null);
 
 const mayRun = ({ members }: Service): boolean =>
   members.some(({ state }) => state === 'unknown') &&

@@ -1,5 +1,5 @@
 /** Fence devices, receivers of alerts and hosts, each with a way to try it before it is needed. */
-import type { Examination, ReceiverSummary, StatusView, TestReport } from '@nyx/crm/contract';
+import type { AlertRecipientSummary, Examination, StatusView, TestReport } from '@nyx/crm/contract';
 import { useState } from 'preact/hooks';
 import { post, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
@@ -74,7 +74,7 @@ export function AlertCard() {
   const t = texts().health;
   return (
     <Card title={t.alerts} command="nyxctl alert test" empty={t.noAlerts}>
-      {useLatest<readonly ReceiverSummary[]>('alerts')?.map(({ id, to, events }) => (
+      {useLatest<readonly AlertRecipientSummary[]>('alerts')?.map(({ id, to, events }) => (
         <CardRow key={id} name={id} detail={`${to} · ${events.join(', ')}`}>
           <TestNow path={`alerts/${encodeURIComponent(id)}/test`} words={t.sendTest} />
         </CardRow>

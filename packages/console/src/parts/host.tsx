@@ -35,7 +35,7 @@ function remarkOf(status: StatusView, resource: ResourceStatus, node: string): s
   const t = texts();
   const instance = resource.instances?.find((each) => each.node === node);
   if (instance?.role === 'Promoted') return t.resource.promoted;
-  const copy = status.copies.find((each) => each.resource === resource.id && each.node === node);
+  const copy = status.replicas.find((each) => each.resource === resource.id && each.node === node);
   if (copy && copy.disk !== 'UpToDate') {
     return copy.donePercent === null ? copy.disk : `${copy.disk}, ${Math.floor(copy.donePercent)} %`;
   }
@@ -167,6 +167,6 @@ export const Host = ({ status, node, children }: HostProperties) => (
       <Power status={status} node={node.name} />
       {children}
     </footer>
-    {node.awaiting === null ? null : <p class="awaiting">{node.awaiting}</p>}
+    {node.pending === null ? null : <p class="awaiting">{node.pending}</p>}
   </article>
 );

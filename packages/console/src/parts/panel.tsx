@@ -75,7 +75,7 @@ interface ResourceProperties {
 function ResourceFacts({ status, resource }: ResourceProperties) {
   const t = texts();
   const failures = status.failures.filter((failure) => failure.resource === resource.id);
-  const copies = status.copies.filter((copy) => copy.resource === resource.id);
+  const copies = status.replicas.filter((copy) => copy.resource === resource.id);
   return (
     <>
       {failures.length === 0 ? null : (
@@ -121,7 +121,7 @@ function ResourceActs({ status, resource }: ResourceProperties) {
   const { id, group, state, node } = resource;
   const service = group ?? id;
   const holdOf = (kind: 'stop' | 'maintenance') =>
-    status.holds.find((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
+    status.overrides.find((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
   // A maintenance is ended by the name that it was begun with.
   const leftAlone = holdOf('maintenance')?.resource ?? null;
   const elsewhere = status.nodes.filter((each) => each.state === 'online' && each.name !== node);
@@ -168,12 +168,12 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
   if (!node) return null;
   const isPresent = ['online', 'standby', 'joining'].includes(node.state);
   const endsService = status.takeoverGaps?.some((gap) => gap.node === name) ?? false;
-  const isAlone = status.holds.some((hold) => hold.kind === 'maintenance' && hold.node === name);
+  const isAlone = status.overrides.some((hold) => hold.kind === 'maintenance' && hold.node === name);
   const isAwaited = node.state === 'lost' || node.state === 'fencing';
   return (
     <>
       <p class="muted">{t.nodeStates[node.state]}</p>
-      {node.awaiting === null ? null : <p>{node.awaiting}</p>}
+      {node.pending === null ? null : <p>{node.pending}</p>}
       <ul>
         {node.links.map(({ link, localAddress, peerAddress, state }) => (
           <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>

@@ -87,7 +87,7 @@ function Detail({ status, truth }: { readonly status: StatusView; readonly truth
   const t = texts().truth;
   if (truth.type === 'apart') return <p>{truth.reason}</p>;
   if (truth.type === 'down') {
-    const awaited = status.nodes.flatMap(({ name, awaiting }) => (awaiting === null ? [] : [`${name}: ${awaiting}`]));
+    const awaited = status.nodes.flatMap(({ name, pending }) => (pending === null ? [] : [`${name}: ${pending}`]));
     const missing = truth.services.flatMap(({ members }) => members.filter(({ state }) => state !== 'started'));
     const reasons = new Set(
       missing.map(({ id, operation, why }) => (operation === null ? why : `${id}: ${operation}`)),

@@ -2,8 +2,8 @@
  * The document in force, and a draft of the next one: mistakes where they are, what it changes, and what the cluster would do. Nothing happens
  * before it is put in force.
  */
-import type { ConfigurationInForce } from '@nyx/api/client';
-import type { ConfigurationEdition, ConfigurationPlan, EditionWithDocument, StatusView } from '@nyx/crm/contract';
+import type { CurrentConfiguration } from '@nyx/api/client';
+import type { ConfigurationPlan, ConfigurationRevision, RevisionWithDocument, StatusView } from '@nyx/crm/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
@@ -29,7 +29,7 @@ interface Draft {
 const kept = signal<Draft | null>(null);
 const ownDraft = (): Draft | null => (kept.value?.by === session.value?.name ? kept.value : null);
 
-function keep(text: string, { document, version }: ConfigurationInForce): void {
+function keep(text: string, { document, version }: CurrentConfiguration): void {
   kept.value = text === document ? null : { text, base: ownDraft()?.base ?? version, by: session.value?.name };
 }
 
@@ -81,9 +81,9 @@ function Consequences({ plan }: { readonly plan: ConfigurationPlan }) {
 
 function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
   const t = texts().configuration;
-  const [editions, setEditions] = useState<readonly ConfigurationEdition[]>();
+  const [editions, setEditions] = useState<readonly ConfigurationRevision[]>();
   useEffect(() => {
-    get<readonly ConfigurationEdition[]>('configuration/versions').then(setEditions, () => {});
+    get<readonly ConfigurationRevision[]>('configuration/versions').then(setEditions, () => {});
   }, [current]);
   return (
     <Card title={t.versions} command="nyxctl config history" empty="">
@@ -95,7 +95,7 @@ function Versions({ current, take }: { readonly current: number; readonly take: 
         >
           <button
             type="button"
-            onClick={async () => take((await get<EditionWithDocument>(`configuration/versions/${version}`)).document)}
+            onClick={async () => take((await get<RevisionWithDocument>(`configuration/versions/${version}`)).document)}
           >
             {t.take}
           </button>
@@ -195,12 +195,12 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   const t = texts().configuration;
   const place = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | null>(null);
-  const [inForce, setInForce] = useState<ConfigurationInForce | null>(null);
+  const [inForce, setInForce] = useState<CurrentConfiguration | null>(null);
   const draft = ownDraft();
   const { version, author } = status.configuration;
   const plan = usePlan(draft?.text, status);
   useEffect(() => {
-    get<ConfigurationInForce>('configuration').then(setInForce, () => {});
+    get<CurrentConfiguration>('configuration').then(setInForce, () => {});
   }, [version]);
   useEffect(() => {
     if (!inForce || !place.current) return;

@@ -14,7 +14,7 @@ import {
   type Surroundings,
   secretsNamed,
 } from '../configuration/index.ts';
-import type { Sight } from '../contract/cluster-service.ts';
+import type { FileAccess } from '../contract/cluster-service.ts';
 import type { ConfigurationChange, PlannedCommand } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
@@ -44,7 +44,12 @@ function planCommand(basis: RehearsalBasis, command: PlannedCommand, by: string)
 /** Every question by its name, with `surroundings` as what is known of this host beside its agents. */
 export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
   const { files: _, ...withoutFiles } = surroundings;
-  const check = (document: string, origin: string, agents: KnownAgents | null, sight?: Sight): ConfigurationCheck => {
+  const check = (
+    document: string,
+    origin: string,
+    agents: KnownAgents | null,
+    sight?: FileAccess,
+  ): ConfigurationCheck => {
     const seen = sight === 'without-files' ? withoutFiles : surroundings;
     return checkDocument(document, origin, agents === null ? seen : { ...seen, agents });
   };
@@ -63,7 +68,7 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
     },
-    plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null, sight?: Sight) =>
+    plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null, sight?: FileAccess) =>
       planOf(basis, change, check(change.document, change.origin, agents, sight)),
     planCommand,
     simulate: (model: ClusterModel, { at, ...request }: SimulationRequest) =>

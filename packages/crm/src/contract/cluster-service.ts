@@ -3,18 +3,18 @@
  * nothing else of the resource manager.
  */
 import type {
-  Asker,
   ClusterCommand,
   CommandAcceptance,
   CommandOutcome,
   ConfigurationChange,
   PlannedCommand,
+  Requester,
 } from './commands.ts';
 import type { ConfigurationCheck } from './configuration-check.ts';
-import type { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
+import type { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
-import type { Newcomer, NodeFiles } from './joining.ts';
+import type { JoiningNode, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
 import type { MonitoringView } from './monitoring-view.ts';
 import type { Recovery } from './recovery.ts';
@@ -24,7 +24,7 @@ import type { StatusView } from './status-view.ts';
 import type { UserDirectory } from './users.ts';
 
 /** Whether a check looks at the files that a document names, as it does by default. A document can name any file of the host. */
-export type Sight = 'with-files' | 'without-files';
+export type FileAccess = 'with-files' | 'without-files';
 
 export interface ClusterQueries {
   status(): StatusView;
@@ -39,9 +39,9 @@ export interface ClusterQueries {
   /** The configuration in force, as the document that people write. */
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string };
   /** The documents that were in force and are still kept, the latest first. */
-  configurationHistory(): readonly ConfigurationEdition[];
+  configurationHistory(): readonly ConfigurationRevision[];
   /** The document that was in force at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION` where it is not kept. */
-  configurationAt(version: number): EditionWithDocument;
+  configurationAt(version: number): RevisionWithDocument;
   /**
    * What would be said of a configuration document if it were applied here: its form, its meaning, and this
    * host's agents and files. Changes nothing and rejects for no mistake of the document.
@@ -50,12 +50,12 @@ export interface ClusterQueries {
    * Callers take turns, and `caller` tells them apart. Each may reject with `NYX_CLUSTER_ADVISOR_BUSY` and
    * `NYX_CLUSTER_ADVICE_TOO_COSTLY`.
    */
-  checkConfiguration(document: string, origin: string, caller: string, sight?: Sight): Promise<ConfigurationCheck>;
+  checkConfiguration(document: string, origin: string, caller: string, sight?: FileAccess): Promise<ConfigurationCheck>;
   /**
    * What would follow if the document were put in force now. Changes nothing. Rejects for no mistake of the document, and with
    * `NYX_CLUSTER_NOT_READY` where this node does not know the cluster yet.
    */
-  planConfiguration(change: ConfigurationChange, caller: string, sight?: Sight): Promise<ConfigurationPlan>;
+  planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan>;
   /**
    * What would follow from the command now. Changes nothing, and looks for nobody on the network. Rejects with what the members would
    * refuse it for, and with `NYX_CLUSTER_NOT_READY` where this node cannot know.
@@ -88,7 +88,7 @@ export interface ClusterCommands {
    * Resolves once the command is durable on every present member; rejects with a `NyxError` where it is refused.
    * `asker` is by default this node itself. A configuration is checked first, as by {@link ClusterQueries.checkConfiguration} for whoever asks.
    */
-  submit(command: ClusterCommand, asker?: Asker): Promise<CommandAcceptance>;
+  submit(command: ClusterCommand, asker?: Requester): Promise<CommandAcceptance>;
   /** Resolves once what follows from the command is done or blocked, or `timeoutMs` have passed. */
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
 }
@@ -99,7 +99,7 @@ export interface ClusterMembers {
    * for again until the node was there. Rejects with `NYX_CLUSTER_NODE_EXISTS`, `NYX_CLUSTER_NO_COMMON_NETWORK` and whatever
    * keeps the configuration from being changed.
    */
-  admit(newcomer: Newcomer, asker: Asker): Promise<NodeFiles>;
+  admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles>;
 }
 
 export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {

@@ -14,14 +14,14 @@ export const RESTART_WITHIN_MIN_MS = 1000;
 export const RESTART_WITHIN_MAX_MS = 600_000;
 
 /** Who asks for something, and why. */
-export const Asker = Type.Object({
+export const Requester = Type.Object({
   by: Type.String({
     maxLength: 256,
     description: 'The name of a token, of a user of the node, or of the node itself.',
   }),
   reason: Type.String({ maxLength: 1000, description: 'In their own words; may be empty.' }),
 });
-export type Asker = Static<typeof Asker>;
+export type Requester = Static<typeof Requester>;
 
 /** What can be said of a ticket. In standby it is kept, and what it allows is stopped all the same. */
 export const TicketState = Type.Union([

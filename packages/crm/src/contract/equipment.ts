@@ -26,15 +26,15 @@ export const AgentManual = Type.Object(
 );
 export type AgentManual = Static<typeof AgentManual>;
 
-export const ReceiverSummary = Type.Object(
+export const AlertRecipientSummary = Type.Object(
   {
     id: Type.String(),
     to: Type.String({ description: '`mattermost`, `webhook`, `mail` or `ocf`.' }),
     events: Type.Array(Type.String()),
   },
-  { $id: 'ReceiverSummary', additionalProperties: false },
+  { $id: 'AlertRecipientSummary', additionalProperties: false },
 );
-export type ReceiverSummary = Static<typeof ReceiverSummary>;
+export type AlertRecipientSummary = Static<typeof AlertRecipientSummary>;
 
 export const TestReport = Type.Object(
   {
@@ -54,7 +54,7 @@ export interface Equipment {
    * with `NYX_CLUSTER_UNKNOWN_DEVICE`.
    */
   testDevice(device: string): Promise<TestReport>;
-  receivers(): ReceiverSummary[];
+  receivers(): AlertRecipientSummary[];
   /** Sends one message from this node that says that it is a test, and who asked for it. Rejects with `NYX_CLUSTER_UNKNOWN_ALERT`. */
   testAlert(alert: string, by: string): Promise<TestReport>;
 }

@@ -26,7 +26,7 @@ export const Examination = Type.Object(
     seenBy: Type.String({ description: 'The node that was asked.' }),
     nodes: Type.Array(Type.String(), { description: 'The nodes that have looked.' }),
     findings: Type.Array(Type.Ref('HostFinding'), { description: 'The worst first.' }),
-    fine: Type.Array(Type.String(), { description: 'What was tried and works, in sentences.' }),
+    passed: Type.Array(Type.String(), { description: 'What was tried and works, in sentences.' }),
   },
   { $id: 'Examination', additionalProperties: false },
 );

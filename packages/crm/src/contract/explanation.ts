@@ -79,7 +79,7 @@ const EXPLANATION = {
     description: 'What planning without one thing after the other has found, where no reason can be named.',
   }),
   remarks: Type.Array(Type.String(), { description: 'Constraints on the resource that have no effect, and why.' }),
-  advice: Nullable(
+  suggestion: Nullable(
     Type.Object(
       {
         words: Nullable(text('What has to be done where no command does it all.')),
@@ -89,7 +89,7 @@ const EXPLANATION = {
       { ...CLOSED, description: 'What can be done next.' },
     ),
   ),
-  isWeighed: Type.Boolean({ description: 'Whether scores decide, so that they are worth a look.' }),
+  isDecidedByScore: Type.Boolean({ description: 'Whether scores decide, so that they are worth a look.' }),
   members: Type.Array(
     Type.Object(
       {
@@ -137,7 +137,7 @@ export const WhyNotAnswerSchema = Type.Object(
     ...EXPLANATION,
     node: Type.String(),
     role: Nullable(Type.String()),
-    isThere: Type.Boolean({ description: 'Whether it is to be there after all.' }),
+    isAssigned: Type.Boolean({ description: 'Whether it is to be there after all.' }),
   },
   { $id: 'WhyNotAnswer', ...CLOSED },
 );

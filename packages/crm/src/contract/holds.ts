@@ -1,10 +1,10 @@
 /** What people want to be left alone or kept stopped, and what replication wants to be promoted on one node alone, until somebody says otherwise. */
 import { type Static, Type } from 'typebox';
-import { Asker } from './commands.ts';
+import { Requester } from './commands.ts';
 
 const Name = Type.Union([Type.String(), Type.Null()]);
 
-export const Hold = Type.Object(
+export const Override = Type.Object(
   {
     kind: Type.Union([
       Type.Literal('maintenance', { description: 'Nothing of it is started, stopped, watched or repaired.' }),
@@ -18,8 +18,8 @@ export const Hold = Type.Object(
       description: 'Where no node is named either: the whole cluster.',
     }),
     at: Type.String({ format: 'date-time', description: 'Since when.' }),
-    ...Asker.properties,
+    ...Requester.properties,
   },
-  { $id: 'Hold', additionalProperties: false },
+  { $id: 'Override', additionalProperties: false },
 );
-export type Hold = Static<typeof Hold>;
+export type Override = Static<typeof Override>;

@@ -1,6 +1,5 @@
-export type { ClusterCommands, ClusterQueries, ClusterService, Sight } from './cluster-service.ts';
+export type { ClusterCommands, ClusterQueries, ClusterService, FileAccess } from './cluster-service.ts';
 export {
-  Asker,
   ClusterCommand,
   CommandAcceptance,
   CommandOutcome,
@@ -8,17 +7,18 @@ export {
   PlannedCommand,
   RESTART_WITHIN_MAX_MS,
   RESTART_WITHIN_MIN_MS,
+  Requester,
   TicketState,
 } from './commands.ts';
 export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.ts';
-export { ConfigurationEdition, EditionWithDocument } from './configuration-history.ts';
+export { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 export { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 export {
   AgentManual,
+  AlertRecipientSummary,
   type DeviceTest,
   type Equipment,
   InstalledAgents,
-  ReceiverSummary,
   TestReport,
 } from './equipment.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
@@ -32,24 +32,24 @@ export {
   type WhyNotAnswer,
   WhyNotAnswerSchema,
 } from './explanation.ts';
-export { Hold } from './holds.ts';
-export { Newcomer, NodeFiles } from './joining.ts';
+export { Override } from './holds.ts';
+export { JoiningNode, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKind } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
-export { AwaitedNode, Recovery } from './recovery.ts';
+export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
 export { RingView } from './ring-view.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';
 export {
-  CopyStatus,
+  FailoverTestResult,
   FailureStatus,
   FencingStatus,
   InstanceStatus,
   LinkStatus,
   NodeState,
   NodeStatus,
-  RehearsalResult,
+  ReplicaStatus,
   ResourceState,
   ResourceStatus,
   StatusView,

@@ -5,7 +5,7 @@ import { type Static, Type } from 'typebox';
 const ADDRESSES_MAX = 64;
 const LINKS_MAX = 8;
 
-export const Newcomer = Type.Object(
+export const JoiningNode = Type.Object(
   {
     name: Type.String({ maxLength: 64, description: 'Its host name, which is the name of the node.' }),
     addresses: Type.Array(Type.String({ maxLength: 64 }), {
@@ -23,7 +23,7 @@ export const Newcomer = Type.Object(
   },
   { additionalProperties: false },
 );
-export type Newcomer = Static<typeof Newcomer>;
+export type JoiningNode = Static<typeof JoiningNode>;
 
 export const NodeFiles = Type.Object(
   {

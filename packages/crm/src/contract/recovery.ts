@@ -7,7 +7,7 @@ const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schem
   Type.Union([schema, Type.Null()]);
 
 /** A node whose absence keeps something from going on, as the node that answers knows it. */
-export const AwaitedNode = Type.Object(
+export const UnconfirmedNode = Type.Object(
   {
     name: Type.String(),
     how: Type.String({ description: 'How it went, in one sentence.' }),
@@ -20,16 +20,16 @@ export const AwaitedNode = Type.Object(
     ),
     mayRun: Type.Array(Type.String(), { description: 'The resources that it may be running.' }),
   },
-  { $id: 'AwaitedNode', additionalProperties: false },
+  { $id: 'UnconfirmedNode', additionalProperties: false },
 );
-export type AwaitedNode = Static<typeof AwaitedNode>;
+export type UnconfirmedNode = Static<typeof UnconfirmedNode>;
 
 export const Recovery = Type.Object(
   {
     seenBy: Type.String({ description: 'The node that answers.' }),
     at: Type.String({ format: 'date-time' }),
-    awaited: Nullable(Type.String({ description: 'What keeps it from going on, in one sentence.' })),
-    absent: Type.Array(Type.Ref('AwaitedNode'), {
+    blockedBy: Nullable(Type.String({ description: 'What keeps it from going on, in one sentence.' })),
+    absent: Type.Array(Type.Ref('UnconfirmedNode'), {
       description: 'The nodes that a person must have seen to be off; empty where no word of a person would help.',
     }),
     lastRan: Type.Array(Type.Object({ resource: Type.String(), node: Type.String() }), {
@@ -51,5 +51,5 @@ export const Recovery = Type.Object(
   { $id: 'Recovery', additionalProperties: false },
 );
 export interface Recovery extends Omit<Static<typeof Recovery>, 'absent'> {
-  absent: AwaitedNode[];
+  absent: UnconfirmedNode[];
 }

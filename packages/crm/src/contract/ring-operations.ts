@@ -18,7 +18,7 @@ export type RingReport = Static<typeof RingReport>;
 export const ExpectedVotesReport = Type.Object(
   {
     votes: Type.Integer(),
-    inForce: Type.Boolean({
+    committed: Type.Boolean({
       description: 'Whether they are on the disk of every present member; else that is still under way.',
     }),
   },

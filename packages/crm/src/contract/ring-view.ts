@@ -151,7 +151,7 @@ export const RingView = Type.Object(
     realtime: Type.Object({ active: Type.Boolean(), reason: Type.String() }, closed),
     drops: Type.Record(Type.String(), Type.Integer(), { description: 'Datagrams turned away, by reason.' }),
     refusedPeers: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String() }, closed)),
-    estrangedPeers: Type.Array(
+    conflictingPeers: Type.Array(
       Type.Object({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }, closed),
       {
         description:

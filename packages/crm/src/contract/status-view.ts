@@ -5,7 +5,7 @@
  * scripts read. Names are the configuration's own; absent values are `null`, never left out.
  */
 import { type Static, Type } from 'typebox';
-import type { Hold } from './holds.ts';
+import type { Override } from './holds.ts';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);
@@ -51,7 +51,7 @@ export const NodeStatus = Type.Object(
     links: Type.Array(Type.Ref('LinkStatus'), {
       description: "This node's links to that peer; empty for the node itself.",
     }),
-    awaiting: Nullable(Type.String({ description: 'What is awaited from or for this node, in one sentence.' })),
+    pending: Nullable(Type.String({ description: 'What is awaited from or for this node, in one sentence.' })),
   },
   { $id: 'NodeStatus', additionalProperties: false },
 );
@@ -195,7 +195,7 @@ export const FencingStatus = Type.Object(
 );
 export type FencingStatus = Static<typeof FencingStatus>;
 
-export const CopyStatus = Type.Object(
+export const ReplicaStatus = Type.Object(
   {
     resource: Type.String(),
     node: Type.String(),
@@ -207,9 +207,9 @@ export const CopyStatus = Type.Object(
       Type.Boolean({ description: 'It has lost its peer, and programs wait until the cluster lets it go on alone.' }),
     ),
   },
-  { $id: 'CopyStatus', additionalProperties: false },
+  { $id: 'ReplicaStatus', additionalProperties: false },
 );
-export type CopyStatus = Static<typeof CopyStatus>;
+export type ReplicaStatus = Static<typeof ReplicaStatus>;
 /** What would run nowhere if a node died now. */
 export const TakeoverGap = Type.Object(
   {
@@ -222,17 +222,17 @@ export const TakeoverGap = Type.Object(
 export type TakeoverGap = Static<typeof TakeoverGap>;
 
 /** What came of the latest rehearsal of a failover. */
-export const RehearsalResult = Type.Object(
+export const FailoverTestResult = Type.Object(
   {
     node: Type.String({ description: 'The node that was switched off.' }),
     at: Type.String({ format: 'date-time' }),
-    awayMs: Nullable(Type.Integer({ description: 'For how long clients were without the services.' })),
-    isBack: Type.Boolean({ description: 'Whether the node came back by itself.' }),
+    downtimeMs: Nullable(Type.Integer({ description: 'For how long clients were without the services.' })),
+    rejoined: Type.Boolean({ description: 'Whether the node came back by itself.' }),
     failure: Type.Optional(Type.String({ description: 'Why it has failed, if it has.' })),
   },
-  { $id: 'RehearsalResult', additionalProperties: false },
+  { $id: 'FailoverTestResult', additionalProperties: false },
 );
-export type RehearsalResult = Static<typeof RehearsalResult>;
+export type FailoverTestResult = Static<typeof FailoverTestResult>;
 
 export const StatusView = Type.Object(
   {
@@ -241,7 +241,7 @@ export const StatusView = Type.Object(
     at: Type.String({ format: 'date-time' }),
     manager: Type.Object({
       state: Type.Union([
-        Type.Literal('in-charge', { description: 'It is the DC.' }),
+        Type.Literal('dc', { description: 'It is the DC.' }),
         Type.Literal('member'),
         Type.Literal('joining', { description: 'It is catching up.' }),
         Type.Literal('refused', { description: 'It may not take part; a warning says why.' }),
@@ -264,7 +264,7 @@ export const StatusView = Type.Object(
       digest: Type.String(),
       author: Type.String({ description: 'Who asked for it: a user, a token or a node.' }),
     }),
-    holds: Type.Array(Type.Ref('Hold'), { description: 'What people want to be left alone or kept stopped.' }),
+    overrides: Type.Array(Type.Ref('Override'), { description: 'What people want to be left alone or kept stopped.' }),
     tickets: Type.Optional(
       Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
         description: 'The tickets that constraints are about; absent where there is none.',
@@ -273,14 +273,14 @@ export const StatusView = Type.Object(
     fencing: Type.Ref('FencingStatus'),
     nodes: Type.Array(Type.Ref('NodeStatus')),
     resources: Type.Array(Type.Ref('ResourceStatus')),
-    copies: Type.Array(Type.Ref('CopyStatus'), { description: 'What present nodes have of replicated disks.' }),
+    replicas: Type.Array(Type.Ref('ReplicaStatus'), { description: 'What present nodes have of replicated disks.' }),
     takeoverGaps: Nullable(
       Type.Array(Type.Ref('TakeoverGap'), {
         description:
           'The nodes whose death would end a service now. Empty: another node could take over. Null: nothing runs, or it is not known yet.',
       }),
     ),
-    lastRehearsal: Nullable(Type.Ref('RehearsalResult')),
+    lastFailoverTest: Nullable(Type.Ref('FailoverTestResult')),
     failures: Type.Array(Type.Ref('FailureStatus')),
     warnings: Type.Array(Type.Ref('Warning')),
     lastEvent: Type.Integer({ description: 'The seq of the newest journal entry, to follow the events from.' }),
@@ -292,13 +292,13 @@ export interface StatusView
     Static<typeof StatusView>,
     'holds' | 'fencing' | 'nodes' | 'resources' | 'copies' | 'takeoverGaps' | 'lastRehearsal' | 'failures' | 'warnings'
   > {
-  holds: Hold[];
+  overrides: Override[];
   fencing: FencingStatus;
   nodes: NodeStatus[];
   resources: ResourceStatus[];
-  copies: CopyStatus[];
+  replicas: ReplicaStatus[];
   takeoverGaps: TakeoverGap[] | null;
-  lastRehearsal: RehearsalResult | null;
+  lastFailoverTest: FailoverTestResult | null;
   failures: FailureStatus[];
   warnings: Warning[];
 }

@@ -12,7 +12,7 @@ import type {
   RingStatus,
 } from '@nyx/membership/client';
 import type { DeviceUse } from '../configuration/index.ts';
-import type { Asker, ClusterCommand } from '../contract/commands.ts';
+import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentAdvice, KernelAnswer, NetworkTrouble, ReplicatedCopy } from '../ports.ts';
@@ -50,7 +50,7 @@ export type InputBody =
       readonly type: 'submit';
       readonly commandId: string;
       readonly command: ClusterCommand;
-      readonly asker: Asker;
+      readonly asker: Requester;
     }
   | ({ readonly type: 'operation-ended'; readonly operationId: string; readonly detection: string | null } & Ending)
   | ({
@@ -101,7 +101,7 @@ export type InputBody =
       readonly links: readonly LinkView[];
       /** Peers that the ring does not let in: another key, other settings. */
       readonly refusedPeers: RingStatus['refusedPeers'];
-      readonly estrangedPeers: RingStatus['estrangedPeers'];
+      readonly estrangedPeers: RingStatus['conflictingPeers'];
       /** By how much two nodes may differ in noticing that they lost each other. */
       readonly detectionSkewMs: number;
     }

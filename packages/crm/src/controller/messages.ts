@@ -6,7 +6,7 @@
  * and reported, and a core never sees it.
  */
 import { type Static, Type } from 'typebox';
-import { Asker, ClusterCommand } from '../contract/commands.ts';
+import { ClusterCommand, Requester } from '../contract/commands.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { AlertsDelivered, News } from './news/news-messages.ts';
@@ -139,7 +139,7 @@ const Command = Type.Object({
   type: Type.Literal('command'),
   commandId: Name,
   command: ClusterCommand,
-  asker: Asker,
+  asker: Requester,
 });
 
 /** The first version of a new cluster. */

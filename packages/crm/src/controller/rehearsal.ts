@@ -3,7 +3,7 @@
  * asked before and after. So what is refused is refused here too, with the same words.
  */
 import { type ClusterModel, type Consequences, consequences } from '@nyx/scheduler';
-import type { Asker, ClusterCommand } from '../contract/commands.ts';
+import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { applyMessage } from './replica/apply.ts';
 import { adoptConfiguration, commitProposals } from './replica/changes.ts';
@@ -39,7 +39,7 @@ export function rehearse(
   { state, epochMs, quorate, ...rest }: RehearsalBasis,
   environment: Environment,
   command: ClusterCommand,
-  asker: Asker,
+  asker: Requester,
 ): Rehearsal {
   // Such members first agree on a state, which may be another one than this node has.
   if (command.type === 'recover' && (rest.standing === 'apart' || !quorate)) {

@@ -4,8 +4,8 @@ import { type Log, NyxError } from '@nyx/foundation';
 import type { Advisor } from '../advice/index.ts';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
-import type { Asker } from '../contract/commands.ts';
-import type { Newcomer, NodeFiles } from '../contract/joining.ts';
+import type { Requester } from '../contract/commands.ts';
+import type { JoiningNode, NodeFiles } from '../contract/joining.ts';
 import { type ClusterState, counts } from '../controller/state/cluster-state.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 import type { ResolveSecret } from '../ports.ts';
@@ -35,7 +35,7 @@ function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterSt
   });
 }
 
-function refuseKnown({ name }: Newcomer, { nodes }: Readonly<ClusterState>): void {
+function refuseKnown({ name }: JoiningNode, { nodes }: Readonly<ClusterState>): void {
   const known = nodes.find((node) => node.name === name);
   if (!known || known.condition === 'never-seen') return;
   throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} is a node of this cluster already, and has been there`);
@@ -55,7 +55,7 @@ async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promi
 }
 
 /** See `ClusterMembers.admit`. */
-export async function admitNode(host: HostOfNewcomers, newcomer: Newcomer, asker: Asker): Promise<NodeFiles> {
+export async function admitNode(host: HostOfNewcomers, newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
   const { name } = newcomer;
   refuseKnown(newcomer, host.state());
   refuseChangedFiles(host.state());

@@ -12,21 +12,21 @@ import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { Advisor, refuseMistakes } from '../advice/index.ts';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { KnownAgents } from '../configuration/index.ts';
-import type { ClusterService, Sight } from '../contract/cluster-service.ts';
+import type { ClusterService, FileAccess } from '../contract/cluster-service.ts';
 import type {
-  Asker,
   ClusterCommand,
   CommandAcceptance,
   CommandOutcome,
   ConfigurationChange,
   PlannedCommand,
+  Requester,
 } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
-import type { ConfigurationEdition, EditionWithDocument } from '../contract/configuration-history.ts';
+import type { ConfigurationRevision, RevisionWithDocument } from '../contract/configuration-history.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanation.ts';
-import type { JournalEntry, Newcomer, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
+import type { JoiningNode, JournalEntry, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
 import type { MonitoringView } from '../contract/monitoring-view.ts';
 import type { Simulation, SimulationRequest } from '../contract/simulation.ts';
 import type { Effects, InputBody, Reply } from '../controller/effects.ts';
@@ -123,7 +123,7 @@ class Manager implements RunningManager {
   #commandCount = 0;
   #search: Promise<Recovery> | null = null;
   readonly #startId: string;
-  readonly #self: Asker;
+  readonly #self: Requester;
   readonly #coolDown: () => void;
   #planQueued = false;
   #statusQueued = false;
@@ -353,11 +353,11 @@ class Manager implements RunningManager {
     return [...editions(this.#core.state)];
   }
 
-  configurationHistory(): readonly ConfigurationEdition[] {
+  configurationHistory(): readonly ConfigurationRevision[] {
     return this.#editions().map(({ edition }) => edition);
   }
 
-  configurationAt(version: number): EditionWithDocument {
+  configurationAt(version: number): RevisionWithDocument {
     const known = this.#editions();
     const found = known.find(({ edition }) => edition.version <= version);
     if (found && version <= this.configurationDocument().version) return { ...found.edition, document: found.document };
@@ -372,13 +372,13 @@ class Manager implements RunningManager {
     document: string,
     origin: string,
     caller: string,
-    sight?: Sight,
+    sight?: FileAccess,
   ): Promise<ConfigurationCheck> {
     const agents = await this.#agentsNamed(document, caller);
     return this.#advisor.ask(caller, 'check', () => [document, origin, agents, sight]);
   }
 
-  async planConfiguration(change: ConfigurationChange, caller: string, sight?: Sight): Promise<ConfigurationPlan> {
+  async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
     const agents = await this.#agentsNamed(change.document, caller);
     return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight]);
   }
@@ -426,7 +426,7 @@ class Manager implements RunningManager {
     return model;
   }
 
-  async submit(command: ClusterCommand, asker: Asker = this.#self): Promise<CommandAcceptance> {
+  async submit(command: ClusterCommand, asker: Requester = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, asker.by);
       await refuseMistakes(this.#advisor, asker.by, command, check);
@@ -438,7 +438,7 @@ class Manager implements RunningManager {
     return this.#send(command, asker);
   }
 
-  admit(newcomer: Newcomer, asker: Asker): Promise<NodeFiles> {
+  admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
     return admitNode(
       {
         service: this,
@@ -455,7 +455,7 @@ class Manager implements RunningManager {
     );
   }
 
-  #send(command: ClusterCommand, asker: Asker): Promise<CommandAcceptance> {
+  #send(command: ClusterCommand, asker: Requester): Promise<CommandAcceptance> {
     this.#commandCount += 1;
     const commandId = `${this.#startId}-${this.#commandCount}`;
     const waiting = Promise.withResolvers<CommandAcceptance>();

@@ -3,14 +3,14 @@
  * networks are, still answers by its kernel: such a one may run the service.
  */
 import { NyxError } from '@nyx/foundation';
-import type { AwaitedNode, Recovery } from '../contract/recovery.ts';
+import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
 import type { NetworkEvidencePort } from '../ports.ts';
 
 type Network = Pick<NetworkEvidencePort, 'answersOf'>;
 
 /** The same with how each absent node answers now; what the ring hears of one needs no further look. */
 export async function withAnswers(recovery: Recovery, network: Network): Promise<Recovery> {
-  const look = async (node: AwaitedNode): Promise<AwaitedNode> => ({
+  const look = async (node: UnconfirmedNode): Promise<UnconfirmedNode> => ({
     ...node,
     answers: node.answers ?? (await network.answersOf(node.addresses)),
   });
@@ -21,10 +21,10 @@ export async function withAnswers(recovery: Recovery, network: Network): Promise
  * Throws unless each node that is said to be off was looked for and showed itself nowhere: `NYX_CLUSTER_PEER_ANSWERS`, or
  * `NYX_CLUSTER_NOTHING_TO_RECOVER` for one that nothing waited for when the search began.
  */
-export function refuseUnlessSilent({ absent, awaited }: Recovery, off: readonly string[]): void {
+export function refuseUnlessSilent({ absent, blockedBy }: Recovery, off: readonly string[]): void {
   const other = off.find((name) => !absent.some((node) => node.name === name));
   if (other !== undefined) {
-    const what = awaited === null ? '' : `; ${awaited}`;
+    const what = blockedBy === null ? '' : `; ${blockedBy}`;
     throw new NyxError('NYX_CLUSTER_NOTHING_TO_RECOVER', `nothing waits for the word that ${other} is off${what}`);
   }
   const answering = absent.filter(({ name, answers }) => off.includes(name) && answers !== null);

@@ -8,6 +8,6 @@ export function ringOperations(ring: RingClient): RingOperations {
     status: () => ring.status(),
     rotateKey: async () => ({ done: [...(await ring.rotateKey())] }),
     reload: async () => ({ done: [...(await ring.reloadFiles())] }),
-    expectVotes: async (votes) => ({ votes, inForce: await ring.expectVotes(votes) }),
+    expectVotes: async (votes) => ({ votes, committed: await ring.expectVotes(votes) }),
   };
 }

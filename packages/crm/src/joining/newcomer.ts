@@ -7,7 +7,7 @@
 import { isNodeName, NODE_ID_MAX, NyxError } from '@nyx/foundation';
 import { type DocumentEdit, editDocument, readValue } from '../configuration/edit-document.ts';
 import { isInNetwork, parseAddress } from '../configuration/ip-address.ts';
-import type { Newcomer } from '../contract/joining.ts';
+import type { JoiningNode } from '../contract/joining.ts';
 
 interface WrittenNode {
   readonly id?: unknown;
@@ -42,7 +42,7 @@ function freshId(documents: readonly string[]): number {
 }
 
 /** The newcomer's address in the network of link `link`, which it shares with all `others`. */
-function addressOn(link: number, others: readonly (readonly string[])[], { addresses }: Newcomer): string | null {
+function addressOn(link: number, others: readonly (readonly string[])[], { addresses }: JoiningNode): string | null {
   const found = addresses.find((text) => {
     const [address = '', bits = ''] = text.split('/');
     const prefix = Number(bits);
@@ -60,7 +60,7 @@ const listText = (addresses: readonly string[]): string =>
 /** The links of the newcomer, and the numbers of those that stay. */
 function commonLinks(
   others: readonly (readonly [name: string, links: readonly string[]])[],
-  newcomer: Newcomer,
+  newcomer: JoiningNode,
 ): { readonly own: readonly string[]; readonly staying: readonly number[] } {
   const [first] = others;
   const all = [...(first?.[1] ?? []).keys()];
@@ -92,7 +92,7 @@ function commonLinks(
  * The document with the newcomer among its nodes. `documents`: the one in force, then the earlier ones. A newcomer that is among them
  * already has not been there yet, and is given its place anew. Throws `NYX_CLUSTER_NO_COMMON_NETWORK`.
  */
-export function withNewcomer(documents: readonly string[], newcomer: Newcomer): string {
+export function withNewcomer(documents: readonly string[], newcomer: JoiningNode): string {
   const [document = ''] = documents;
   const { name } = newcomer;
   if (!isNodeName(name)) {

@@ -65,9 +65,9 @@ describe('a command that holds something', () => {
     (_, command, reason, end) => {
       const model = modelAfter(command);
       for (const resource of ['service', 'web', 'site']) {
-        const { reasons, advice } = why(model, resource);
+        const { reasons, suggestion } = why(model, resource);
         expect(reasons.at(-1)?.sentence, resource).toBe(reason);
-        expect(advice?.command, resource).toBe(end);
+        expect(suggestion?.command, resource).toBe(end);
       }
     },
   );
@@ -150,13 +150,13 @@ constraints:
   });
 
   it('is on two nodes until a person chooses, and stopped on none', () => {
-    const { sentence, reasons, advice } = why(
+    const { sentence, reasons, suggestion } = why(
       modelOf(`  one: { ${AGENT}, multiple-active: block }\n`, { one: BOTH }),
       'one',
     );
     expect(sentence).toBe('one runs on alpha and beta, and is left alone');
     expect(reasons[0]?.sentence).toContain('multiple-active is block');
-    expect(advice?.command).toBe('cleanup one');
+    expect(suggestion?.command).toBe('cleanup one');
   });
 
   const CLONE = `{ clone: {}, primitive: { ${AGENT} } }`;

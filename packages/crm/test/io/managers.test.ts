@@ -91,8 +91,8 @@ describe('managers on real rings', () => {
       () => bed.describe(),
     );
     const before = bed.manager('beta').status().lastEvent;
-    const { reasons, isThere } = await bed.manager('beta').whyNot(resource, 'alpha', null, 'a test');
-    expect(isThere).toBe(false);
+    const { reasons, isAssigned } = await bed.manager('beta').whyNot(resource, 'alpha', null, 'a test');
+    expect(isAssigned).toBe(false);
     expect(reasons.map(({ sentence }) => sentence)).toEqual(['alpha is in standby']);
     expect((await bed.manager('alpha').why(resource, 'a test')).sentence).toBe(
       `${resource} runs on beta, and no other node could take it over`,

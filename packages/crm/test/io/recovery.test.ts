@@ -1,9 +1,9 @@
 /** Nobody who shows himself on a network is called off. */
 import { describe, expect, it } from 'vitest';
-import type { AwaitedNode, Recovery } from '../../src/contract/recovery.ts';
+import type { Recovery, UnconfirmedNode } from '../../src/contract/recovery.ts';
 import { refuseUnlessSilent, withAnswers } from '../../src/io/recovery.ts';
 
-const node = (name: string, answers: string | null = null): AwaitedNode => ({
+const node = (name: string, answers: string | null = null): UnconfirmedNode => ({
   name,
   how: 'it stopped answering',
   at: null,
@@ -12,10 +12,10 @@ const node = (name: string, answers: string | null = null): AwaitedNode => ({
   mayRun: [],
 });
 
-const recovery = (...absent: AwaitedNode[]): Recovery => ({
+const recovery = (...absent: UnconfirmedNode[]): Recovery => ({
   seenBy: 'beta',
   at: '2026-01-01T12:00:00.000Z',
-  awaited: absent.length === 0 ? null : 'beta waits',
+  blockedBy: absent.length === 0 ? null : 'beta waits',
   absent,
   lastRan: [],
   disks: [],

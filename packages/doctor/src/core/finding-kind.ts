@@ -1,6 +1,6 @@
 /** What a kind of finding is: how it shows in the facts, what it says, and what to type. */
 import type { ClusterConfiguration } from '@nyx/crm/configuration';
-import type { HostFinding, RehearsalResult } from '@nyx/crm/contract';
+import type { FailoverTestResult, HostFinding } from '@nyx/crm/contract';
 import type { HostFacts } from './facts.ts';
 
 /** A host that has looked. */
@@ -24,7 +24,7 @@ export interface Examined {
   readonly hosts: readonly ExaminedHost[];
   readonly silent: readonly SilentNode[];
   /** Null where there was none, and undefined where nobody knows. */
-  readonly lastRehearsal: RehearsalResult | null | undefined;
+  readonly lastRehearsal: FailoverTestResult | null | undefined;
 }
 
 export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'commands'>;

@@ -4,7 +4,7 @@
  * A pure function: who looks, and how, is in `io/`.
  */
 
-import type { Examination, RehearsalResult } from '@nyx/crm/contract';
+import type { Examination, FailoverTestResult } from '@nyx/crm/contract';
 import { listed } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
@@ -32,7 +32,7 @@ export function judge(examined: Examined): Pick<Examination, 'findings' | 'fine'
     ...configurationFindings(examined),
   ];
   const rank = ({ severity }: (typeof findings)[number]): number => SEVERITIES.indexOf(severity);
-  return { findings: findings.toSorted((one, other) => rank(one) - rank(other)), fine: [...fine(examined)] };
+  return { findings: findings.toSorted((one, other) => rank(one) - rank(other)), passed: [...fine(examined)] };
 }
 
 function fine(examined: Examined): readonly string[] {
@@ -53,7 +53,7 @@ function fine(examined: Examined): readonly string[] {
   return [...links, ...devices, ...(lastRehearsal && !lastRehearsal.failure ? [rehearsalWords(lastRehearsal)] : [])];
 }
 
-function rehearsalWords({ node, at, awayMs }: RehearsalResult): string {
-  const gap = awayMs === null ? '' : `, and clients were without the services for ${seconds(awayMs)}`;
+function rehearsalWords({ node, at, downtimeMs }: FailoverTestResult): string {
+  const gap = downtimeMs === null ? '' : `, and clients were without the services for ${seconds(downtimeMs)}`;
   return `the last rehearsed failover was on ${at.slice(0, 10)}: ${node} was switched off${gap}`;
 }

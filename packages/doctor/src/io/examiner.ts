@@ -8,7 +8,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { type ClusterConfiguration, readConfiguration } from '@nyx/crm/configuration';
-import type { DeviceTest, Doctor, Examination, RehearsalResult, TestReport } from '@nyx/crm/contract';
+import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport } from '@nyx/crm/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupHandle, GroupMember, RingClient } from '@nyx/membership/client';
@@ -51,7 +51,7 @@ export interface ExaminerOptions {
   readonly look: Omit<HostLook, 'ringStatus'>;
   /** The document in force, or the one that the cluster is to be founded with. */
   readonly document: () => string;
-  readonly lastRehearsal: () => RehearsalResult | null;
+  readonly lastRehearsal: () => FailoverTestResult | null;
   readonly wallClock: WallClock;
   readonly log: Log;
 }

@@ -246,7 +246,7 @@ class Ring implements RunningRing {
       realtime: options.realtime,
       drops: { ...drops, ...links.drops },
       refusedPeers: links.refusedPeers,
-      estrangedPeers: links.estrangedPeers,
+      conflictingPeers: links.estrangedPeers,
       manager: options.manager(),
     };
   }

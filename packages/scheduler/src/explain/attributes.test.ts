@@ -55,12 +55,12 @@ describe('an attribute that a rule reads', () => {
       reason: '',
     } as const;
     const resources = [gateway({ 'target-role': 'Stopped' }), ...twoNodes().resources];
-    const { reasons, advice } = why(connected([null, null], [], { resources, holds: [hold] }), 'nyx-service');
+    const { reasons, suggestion } = why(connected([null, null], [], { resources, holds: [hold] }), 'nyx-service');
     expect(reasons.map(({ sentence }) => sentence).slice(1)).toEqual([
       `pingd comes from gateway, which does not run on ${HERE} and ${THERE}`,
       'gateway was stopped by root at 2026-12-21 12:00 UTC',
     ]);
-    expect(advice?.command).toBe('start gateway');
+    expect(suggestion?.command).toBe('start gateway');
   });
 
   it('is no news on a node whose trouble stops the agent too', () => {
@@ -71,9 +71,12 @@ describe('an attribute that a rule reads', () => {
   });
 
   it('that nothing sets any more is said to be so', () => {
-    const { reasons, advice } = why(connected([null, null], [], { resources: twoNodes().resources }), 'nyx-service');
+    const { reasons, suggestion } = why(
+      connected([null, null], [], { resources: twoNodes().resources }),
+      'nyx-service',
+    );
     expect(reasons.at(-1)?.sentence).toBe('no resource of the configuration sets pingd, and no node has it');
-    expect(advice?.words).toContain('add a resource that sets pingd');
+    expect(suggestion?.instructions).toContain('add a resource that sets pingd');
   });
 });
 

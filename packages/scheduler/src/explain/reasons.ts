@@ -80,7 +80,7 @@ export interface Reason {
 /** What a person can do next. */
 export interface Remedy {
   /** What has to be done where no command does it all, or `null`. */
-  readonly words: string | null;
+  readonly instructions: string | null;
   /** The arguments of `nyxctl` that do it in a live cluster, or `null`. */
   readonly command: string | null;
   /** The assumption with which `what-if` shows what would follow, or `null`. */
@@ -97,9 +97,9 @@ interface Explanation {
   readonly because: Because | null;
   /** What else one should know: constraints on the resource that have no effect. */
   readonly remarks: readonly string[];
-  readonly advice: Remedy | null;
+  readonly suggestion: Remedy | null;
   /** Whether scores decide, so that they are worth a look. */
-  readonly isWeighed: boolean;
+  readonly isDecidedByScore: boolean;
   readonly members: readonly MemberReasons[];
   /** What the promotion of each instance of a promotable clone is decided by, the best first; empty for all else. */
   readonly promotions: readonly CandidateReasons[];
@@ -118,7 +118,7 @@ export interface WhyNotAnswer extends Explanation {
   readonly node: string;
   /** The role asked about; `null`: any in which it is active. */
   readonly role: 'Promoted' | null;
-  readonly isThere: boolean;
+  readonly isAssigned: boolean;
 }
 
 /** What would follow if something were different. */

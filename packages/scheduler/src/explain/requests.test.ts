@@ -83,7 +83,7 @@ describe('what somebody has asked for', () => {
   ])('is named with who, when, why and its end: %s', (_, model, resource, reason, command) => {
     const answer = why(model, resource);
     expect(answer.reasons.at(-1)?.sentence).toBe(reason);
-    expect(answer.advice?.command).toBe(command);
+    expect(answer.suggestion?.command).toBe(command);
   });
 
   it('leaves open what runs on a node that does not answer', () => {
@@ -101,8 +101,8 @@ describe('what somebody has asked for', () => {
   it('is told apart from what the configuration says, which has another end', () => {
     const answer = why(withData({ 'target-role': 'Stopped' }, { history: RESTING }), 'nyx-service');
     expect(answer.reasons.at(-1)?.sentence).toBe('target-role of data is Stopped');
-    expect(answer.advice?.command).toBe('resource unset data target-role');
-    expect(why(withData({ 'is-managed': 'false' }), 'data').advice?.command).toBe('resource unset data is-managed');
+    expect(answer.suggestion?.command).toBe('resource unset data target-role');
+    expect(why(withData({ 'is-managed': 'false' }), 'data').suggestion?.command).toBe('resource unset data is-managed');
   });
 
   it('is a restart for as long as that takes', () => {
@@ -129,9 +129,9 @@ describe('what somebody has asked for', () => {
     const { constraints } = twoNodes();
     const ban = { id: 'ban of nyx-service', resource: 'nyx-service', node: THERE, score: -INFINITY };
     const model = withData({}, { constraints: { ...constraints, locations: [ban] } });
-    const { reasons, advice } = whyNot(model, 'nyx-service', THERE);
+    const { reasons, suggestion } = whyNot(model, 'nyx-service', THERE);
     expect(reasons[0]?.sentence).toContain(`nyx-service was banned from ${THERE} with crm_resource --ban`);
-    expect(advice?.command).toBe('cleanup nyx-service');
+    expect(suggestion?.command).toBe('cleanup nyx-service');
   });
 });
 

@@ -34,7 +34,7 @@ describe('why', () => {
     const answer = why(twoNodes(failing(1)), 'res_nginx');
     expect(answer.sentence).toBe('res_nginx is to be recovered on nyx-primary');
     expect(reasons(answer)).toEqual(['res_nginx failed on nyx-primary (monitor: not running)']);
-    expect(answer.advice).toMatchObject({ command: 'cleanup res_nginx', assumption: 'cleanup res_nginx' });
+    expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx', assumption: 'cleanup res_nginx' });
   });
 
   it('names a failure of one member as the reason for the move of the whole group', () => {
@@ -87,7 +87,7 @@ describe('why', () => {
     expect(reasons(answer)).toEqual([
       'res_nginx cannot run on nyx-secondary: something that it needs is not installed there (probe: exit code 5, "nginx binary not found")',
     ]);
-    expect(answer.advice).toMatchObject({ command: 'cleanup res_nginx' });
+    expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx' });
   });
 
   it('names the fencing that a takeover waits for', () => {

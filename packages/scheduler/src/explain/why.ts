@@ -61,19 +61,19 @@ export function* askWhyNot(
   requireNode(model, node);
   const explainer = new Explainer(model);
   const members = requireResource(explainer, resource);
-  const isThere = members.some(
+  const isAssigned = members.some(
     ({ nextNode, nextRole }) => nextNode === node && nextRole !== 'Stopped' && (role === null || nextRole === role),
   );
   const { survey } = explainer;
-  const diagnosis = isThere ? diagnose(survey, resource) : diagnoseAbsence(survey, resource, node, role);
+  const diagnosis = isAssigned ? diagnose(survey, resource) : diagnoseAbsence(survey, resource, node, role);
   const question = { about: 'presence', resource, node, ...(role === null ? {} : { role }) } as const;
-  return { ...(yield* explained(explainer, resource, diagnosis, question)), node, role, isThere };
+  return { ...(yield* explained(explainer, resource, diagnosis, question)), node, role, isAssigned };
 }
 
 function* explained(
   explainer: Explainer,
   resource: string,
-  { sentence, causes, isWell, isWeighed }: Diagnosis,
+  { sentence, causes, isWell, isDecidedByScore }: Diagnosis,
   question: Question,
 ): Paused<Omit<WhyAnswer, 'actions' | 'orders'>> {
   const { survey } = explainer;
@@ -86,8 +86,8 @@ function* explained(
     remarks: vainConstraints(survey)
       .filter(({ resources }) => resources.some((id) => members.some((member) => survey.isMeant(id, member.resource))))
       .map((vain) => vain.sentence),
-    advice: remedyOf(causes),
-    isWeighed,
+    suggestion: remedyOf(causes),
+    isDecidedByScore,
     members: members.map(memberReasons),
     promotions: promotionReasons(survey, members),
   };

@@ -47,7 +47,7 @@ describe('fencing', () => {
     expect(cluster.placeOf('disk')).toBeNull();
     const status = cluster.core('node-2').status();
     expect(status.fencing.pending[0]?.state).toBe('no-device');
-    expect(status.nodes[0]?.awaiting).toContain('no fence device');
+    expect(status.nodes[0]?.pending).toContain('no fence device');
     expect(cluster.warnings('node-2')).toContain('NYX_CLUSTER_NO_FENCE_DEVICE');
   });
 
@@ -104,7 +104,7 @@ describe('fencing', () => {
     expect(cluster.core('node-3').mayRunSomething()).toBe(true);
     expect(cluster.core('node-1').mayRunSomething()).toBe(false);
     cluster.kill('node-3');
-    const awaited = (): string => cluster.core('node-1').status().nodes[2]?.awaiting ?? '';
+    const awaited = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
     cluster.runUntil(() => awaited().includes('once its watchdog has reset it'), 5000, 'what is awaited');
     expect(cluster.placeOf('web')).toBeNull();
     cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the service on another node');

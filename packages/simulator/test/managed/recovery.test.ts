@@ -46,8 +46,8 @@ describe('a lost node that cannot be isolated', () => {
   it('is taken over from once a person has seen that it is off, and the way there is shown', () => {
     const cluster = deadWithItsDevice();
     expect(remedies(cluster, 'node-2')).toContain('If you have seen that node-1 is off: nyxctl recover.');
-    const { absent, awaited, lastRan, risk } = cluster.core('node-2').recovery();
-    expect(awaited).toMatch(/^node-2 waits for node-1: it must be isolated .* that fails: /);
+    const { absent, blockedBy, lastRan, risk } = cluster.core('node-2').recovery();
+    expect(blockedBy).toMatch(/^node-2 waits for node-1: it must be isolated .* that fails: /);
     expect(absent).toMatchObject([
       {
         name: 'node-1',
@@ -95,13 +95,13 @@ describe('one of two nodes that comes back alone', () => {
   it('says what it waits for, what it risks to go on, and how', () => {
     const cluster = backAlone();
     const { warnings } = cluster.core('node-2').status();
-    const { awaited, absent, disks, risk } = cluster.core('node-2').recovery();
+    const { blockedBy, absent, disks, risk } = cluster.core('node-2').recovery();
     expect(warnings).toContainEqual({
       code: 'NYX_CLUSTER_PEERS_AWAITED',
-      message: awaited,
+      message: blockedBy,
       remedy: `Start node-1. If you have seen that node-1 is off: nyxctl recover. ${risk}`,
     });
-    expect(awaited).toContain('node-1 may have gone on alone');
+    expect(blockedBy).toContain('node-1 may have gone on alone');
     expect(risk).toContain('what was changed there since is set aside');
     expect(absent).toMatchObject([{ name: 'node-1', how: 'it was there when node-2 last wrote to its disk' }]);
     expect(disks).toMatchObject([{ node: 'node-2', version: 1, decidedWith: ['node-1', 'node-2'] }]);
@@ -125,7 +125,7 @@ describe('a minority', () => {
     cluster.kill('node-1');
     cluster.kill('node-2');
     cluster.runUntil(() => cluster.core('node-3').recovery().absent.length === 2);
-    expect(cluster.core('node-3').recovery().awaited).toContain('only node-3 of 3 nodes is here');
+    expect(cluster.core('node-3').recovery().blockedBy).toContain('only node-3 of 3 nodes is here');
     expect(remedies(cluster, 'node-3')).toContain('If you have seen that node-1 and node-2 are off: nyxctl recover.');
     expect(refusalOf(cluster, 'node-3', 'node-1')).toBe('NYX_CLUSTER_CONFIRMATION');
     expect(refusalOf(cluster, 'node-3', 'node-1', 'node-2')).toBeUndefined();

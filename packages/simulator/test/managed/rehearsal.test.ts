@@ -16,7 +16,11 @@ describe('a rehearsal', () => {
     cluster.settle();
     cluster.expectService('node-2');
     cluster.ask('node-2', { type: 'report-rehearsal', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
-    expect(cluster.core('node-1').status().lastRehearsal).toMatchObject({ node: 'node-1', awayMs: 1200, isBack: true });
+    expect(cluster.core('node-1').status().lastFailoverTest).toMatchObject({
+      node: 'node-1',
+      awayMs: 1200,
+      isBack: true,
+    });
   });
 
   it('does not enable a switch port again behind which the node still runs', () => {
@@ -92,7 +96,7 @@ describe('a device that passes its checks and does not switch', () => {
     cluster.ask('node-2', rehearse);
     cluster.settle();
     expect(afterCheck(cluster)).toBe('failing');
-    expect(cluster.core('node-1').status().lastRehearsal?.failure).toContain('could not be switched off');
+    expect(cluster.core('node-1').status().lastFailoverTest?.failure).toContain('could not be switched off');
     cluster.ask('node-2', { type: 'cleanup', resource: null, node: null });
     expect(afterCheck(cluster)).toBe('working');
   });

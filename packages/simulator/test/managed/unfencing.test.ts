@@ -99,12 +99,12 @@ it('what an agent says who could not unfence a node is told, and the service goe
   const cluster = started({ deviceWorks: (target) => works || target !== 'node-1' });
   cluster.expectService('node-2');
   const { nodes, warnings } = cluster.core('node-2').status();
-  expect(nodes[0]?.awaiting).toContain('reservation conflict');
+  expect(nodes[0]?.pending).toContain('reservation conflict');
   expect(warnings.map(({ code }) => code)).toContain('NYX_CLUSTER_UNFENCING_FAILS');
   works = true;
   cluster.runUntil(() => unfencings(cluster).includes('unfenced node-1'), 60_000, 'node-1 unfenced');
   cluster.settle();
-  expect(cluster.core('node-2').status().nodes[0]?.awaiting).toBeNull();
+  expect(cluster.core('node-2').status().nodes[0]?.pending).toBeNull();
   expect(cluster.warnings('node-2')).not.toContain('NYX_CLUSTER_UNFENCING_FAILS');
 });
 
@@ -131,7 +131,7 @@ it('a node that was cut off and cannot stop what it ran waits for a reboot, and 
   cluster.cut('node-3');
   cluster.runUntil(() => runsOn(cluster, 'web', 'node-1'), 30_000, 'the service on node-1');
   cluster.heal();
-  const awaited = (): string => cluster.core('node-1').status().nodes[2]?.awaiting ?? '';
+  const awaited = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
   cluster.runUntil(() => awaited().includes('reboot node-3'), 120_000, 'the word that only a reboot helps');
   expect(unfencings(cluster)).toHaveLength(3);
   expect(cluster.warnings('node-1')).toContain('NYX_CLUSTER_UNFENCING_FAILS');
@@ -151,7 +151,7 @@ it('a node that was cut off by a device that is gone since takes part once it ha
   cluster.ask('node-1', { type: 'configure', document: document('', 3), origin: 'test' });
   cluster.heal();
   const node = () => cluster.core('node-1').status().nodes[2];
-  cluster.runUntil(() => node()?.state === 'online' && node()?.awaiting === null, 60_000, 'node-3 taking part');
+  cluster.runUntil(() => node()?.state === 'online' && node()?.pending === null, 60_000, 'node-3 taking part');
   cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
   cluster.settle();
   cluster.expectService('node-3');

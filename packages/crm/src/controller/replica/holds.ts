@@ -3,8 +3,8 @@
  * `release-promotion`: what replication wants to be promoted on one node alone.
  */
 import { type ClusterConfiguration, isPromotable, type PlacedPrimitive } from '../../configuration/index.ts';
-import type { Asker, ClusterCommand } from '../../contract/commands.ts';
-import type { Hold } from '../../contract/holds.ts';
+import type { ClusterCommand, Requester } from '../../contract/commands.ts';
+import type { Override } from '../../contract/holds.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { isOfCluster, maintenanceOf, stopOf } from '../state/holds.ts';
 import type { Refusal } from './context.ts';
@@ -23,7 +23,7 @@ export function heldAfter(
   configuration: ClusterConfiguration,
   holds: Holds,
   command: HoldingCommand,
-  asked: Asker & Pick<Hold, 'at'>,
+  asked: Requester & Pick<Override, 'at'>,
 ): Held {
   if (command.type === 'maintenance') return maintenance(configuration, holds, command, asked);
   if (command.type === 'claim-promotion') return claimPromotion(configuration, holds, command, asked);
@@ -49,7 +49,7 @@ function claimPromotion(
   configuration: ClusterConfiguration,
   holds: Holds,
   { resource, node }: Extract<ClusterCommand, { type: 'claim-promotion' }>,
-  asked: Asker & Pick<Hold, 'at'>,
+  asked: Requester & Pick<Override, 'at'>,
 ): Held {
   if (!isPromotable(configuration, resource)) return unknownResource(configuration, resource);
   const known = configuration.nodes.map(({ name }) => name as string);
@@ -109,7 +109,7 @@ function maintenance(
   configuration: ClusterConfiguration,
   holds: Holds,
   { begins, nodes, resources }: Extract<ClusterCommand, { type: 'maintenance' }>,
-  asked: Asker & Pick<Hold, 'at'>,
+  asked: Requester & Pick<Override, 'at'>,
 ): Held {
   const known = configuration.nodes.map(({ name }) => name as string);
   const stranger = nodes.find((name) => !known.includes(name));
@@ -117,7 +117,7 @@ function maintenance(
   const unknown = resources.find((name) => primitivesNamed(configuration, name).length === 0);
   if (unknown !== undefined) return unknownResource(configuration, unknown);
   const isWhole = nodes.length + resources.length === 0;
-  const isNamed = (hold: Hold): boolean =>
+  const isNamed = (hold: Override): boolean =>
     (hold.node !== null && nodes.includes(hold.node)) || (hold.resource !== null && resources.includes(hold.resource));
   const named = [...nodes, ...resources].join(', ');
   if (begins) {
@@ -129,7 +129,7 @@ function maintenance(
     const others = holds.filter(
       (hold) => hold.kind !== 'maintenance' || !(isWhole ? isOfCluster(hold) : isNamed(hold)),
     );
-    const begun = scopes.map((scope): Hold => ({ kind: 'maintenance', ...scope, ...asked }));
+    const begun = scopes.map((scope): Override => ({ kind: 'maintenance', ...scope, ...asked }));
     const what = isWhole ? 'the cluster is' : `${named} ${scopes.length === 1 ? 'is' : 'are'}`;
     return {
       holds: [...others, ...begun],
@@ -142,7 +142,7 @@ function maintenance(
   return { holds: left, summary: `the maintenance of ${isWhole ? 'everything' : named} is over${others}` };
 }
 
-const nameOf = ({ node, resource }: Hold): string => node ?? resource ?? 'the cluster';
+const nameOf = ({ node, resource }: Override): string => node ?? resource ?? 'the cluster';
 
 /** Those whose nodes and resources the configuration still has. */
 export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds =>

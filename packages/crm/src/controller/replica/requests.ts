@@ -5,7 +5,7 @@
 
 import { formatDuration } from '@nyx/foundation';
 import { type ClusterConfiguration, namesOnRecord, placedPrimitives } from '../../configuration/index.ts';
-import type { Asker, TicketState } from '../../contract/commands.ts';
+import type { Requester, TicketState } from '../../contract/commands.ts';
 import type { MessageOf } from '../messages.ts';
 import { activityOf } from '../planning/activity.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
@@ -64,7 +64,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
 }
 
 /** Nodes ask for much by themselves, and nobody need be told that it was they. */
-const isSelfAsked = ({ by, reason }: Asker, sender: string): boolean => by === sender && reason === '';
+const isSelfAsked = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
 
 function decide(context: ApplyContext, { command }: CommandMessage): RequestOutcome {
   const { configuration } = context;

@@ -6,10 +6,10 @@
  * take charge at once. It is plain data: it is sent as a snapshot and written to disk as it stands.
  */
 import type { FailCount, ResourceHistory } from '@nyx/scheduler';
-import type { Asker } from '../../contract/commands.ts';
-import type { Hold } from '../../contract/holds.ts';
+import type { Requester } from '../../contract/commands.ts';
+import type { Override } from '../../contract/holds.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
-import type { RehearsalResult, TakeoverGap } from '../../contract/status-view.ts';
+import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentAdvice, ReplicatedCopy } from '../../ports.ts';
 import type { DispatchedOperation, FollowUp, Notice } from '../messages.ts';
@@ -72,7 +72,7 @@ export type AttributesByNode = Record<string, NodeAttributes>;
 export interface Proposal {
   readonly commandId: string;
   readonly author: string;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly at: string;
   readonly ring: string;
   readonly kind: 'founding' | 'configuration' | 'attributes';
@@ -82,7 +82,7 @@ export interface Proposal {
   readonly document: string;
   readonly documentDigest: string;
   readonly attributes: AttributesByNode;
-  readonly holds: readonly Readonly<Hold>[];
+  readonly holds: readonly Readonly<Override>[];
   /** Absent: they are those before it, as with every change that members of earlier versions know. */
   readonly users?: readonly UserCredentials[];
   /** It ends what has everything left alone, and was made while a lost node may be deciding too: that one is isolated for it. */
@@ -307,7 +307,7 @@ export interface ClusterState {
   earlier: readonly EarlierEdition[];
   attributes: AttributesByNode;
   /** What people want to be left alone or kept stopped. Part of each version, as the attributes are. */
-  holds: readonly Readonly<Hold>[];
+  holds: readonly Readonly<Override>[];
   /** Who may sign in. Part of each version too, and replaced as a whole by each change. */
   users: readonly UserCredentials[];
   /** What agents have written down. Replaced as a whole by each change. */
@@ -386,7 +386,13 @@ export interface ClusterState {
   ranBefore: readonly string[];
   /** The nodes without which something would run nowhere now; `null` before that was looked at. */
   takeoverGaps: readonly TakeoverGap[] | null;
-  lastRehearsal: Readonly<RehearsalResult> | null;
+  lastRehearsal: Readonly<{
+    node: string;
+    at: string;
+    awayMs: number | null;
+    isBack: boolean;
+    failure?: string;
+  }> | null;
   /** In the order of the journal. */
   owedAlerts: readonly OwedAlert[];
   /** Up to which entry it was asked who is to be told. */

@@ -4,10 +4,10 @@
  * They are part of the state, because whoever is asked must know them, also a node that was away. The state travels to each node that joins
  * and is written often, so an earlier document is kept as what differs from its successor, and there is a limit to all of them together.
  */
-import type { ConfigurationEdition } from '../../contract/configuration-history.ts';
+import type { ConfigurationRevision } from '../../contract/configuration-history.ts';
 
 /** How a document came into force. */
-export type Edition = Readonly<ConfigurationEdition>;
+export type Edition = Readonly<ConfigurationRevision>;
 
 /** An earlier document: the first `start` and the last `end` characters of its successor, with `text` between them. */
 export interface EarlierEdition extends Edition {

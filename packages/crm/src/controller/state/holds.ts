@@ -1,9 +1,9 @@
 /** Which resources are held, and by what: by their own name, that of their group or clone, their node's, or with the whole cluster. */
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
-import type { Hold } from '../../contract/holds.ts';
+import type { Override } from '../../contract/holds.ts';
 import type { ClusterState } from './cluster-state.ts';
 
-type Holds = readonly Readonly<Hold>[];
+type Holds = readonly Readonly<Override>[];
 
 /** The names by which people mean a primitive. */
 const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string | null | undefined)[] => [
@@ -17,7 +17,7 @@ export function effectiveHolds(
   { holds, edition }: Pick<ClusterState, 'holds' | 'edition'>,
   configuration: ClusterConfiguration,
 ): Holds {
-  const written = (node: string | null, resource: string | null): Hold => ({
+  const written = (node: string | null, resource: string | null): Override => ({
     kind: 'maintenance',
     node,
     resource,
@@ -47,10 +47,10 @@ export function mayTakeOver(state: ClusterState, configuration: ClusterConfigura
   return all.length === 0 || all.some((placed) => placed.meta.isManaged && !maintenanceOf(holds, placed, null));
 }
 
-export const isOfCluster = ({ node, resource }: Readonly<Hold>): boolean => node === null && resource === null;
+export const isOfCluster = ({ node, resource }: Readonly<Override>): boolean => node === null && resource === null;
 
 /** What keeps the resource stopped, if anything. */
-export const stopOf = (holds: Holds, placed: PlacedPrimitive): Readonly<Hold> | undefined =>
+export const stopOf = (holds: Holds, placed: PlacedPrimitive): Readonly<Override> | undefined =>
   holds.find(({ kind, resource }) => kind === 'stop' && namesOf(placed).includes(resource));
 
 /** Whether people want the resource to run nowhere. */
@@ -58,7 +58,11 @@ export const isKeptStopped = ({ holds }: Pick<ClusterState, 'holds'>, placed: Pl
   placed.meta.targetRole === 'Stopped' || stopOf(holds, placed) !== undefined;
 
 /** What has the resource left alone on the node, if anything; without a node: everywhere. */
-export const maintenanceOf = (holds: Holds, placed: PlacedPrimitive, node: string | null): Readonly<Hold> | undefined =>
+export const maintenanceOf = (
+  holds: Holds,
+  placed: PlacedPrimitive,
+  node: string | null,
+): Readonly<Override> | undefined =>
   holds.find(
     (hold) =>
       hold.kind === 'maintenance' &&

@@ -1,7 +1,7 @@
 /**
  * Writing the journal. Entries are made while a message is applied, so every member gives an entry the same number.
  */
-import type { Asker } from '../../contract/commands.ts';
+import type { Requester } from '../../contract/commands.ts';
 import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 import { turn } from './follow-ups.ts';
@@ -67,7 +67,7 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
 }
 
 /** Who asked for something, and why: `alice: more memory`. */
-export const askerWords = ({ by, reason }: Asker): string => (reason === '' ? by : `${by}: ${reason}`);
+export const askerWords = ({ by, reason }: Requester): string => (reason === '' ? by : `${by}: ${reason}`);
 
 /** Notes that `seq` is why the next plan is made, and that work may follow. */
 export function trigger(state: ClusterState, seq: number): void {

@@ -1,13 +1,13 @@
 /** What the status says of disks that are replicated: how good each copy is, and what a person has to settle. */
 import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
-import type { CopyStatus, Warning } from '../../contract/status-view.ts';
+import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
 import { frozenCopy } from '../planning/unfit-copies.ts';
 import { hasLostDisk } from '../replica/observations.ts';
 import { counts } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 
-const copiesOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): CopyStatus[] =>
+const copiesOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): ReplicaStatus[] =>
   state.nodes
     .filter(counts)
     .flatMap(({ name: node }) =>
@@ -19,7 +19,7 @@ const copiesOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): C
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
   configuration === null ? [] : replicatedDisks(configuration);
 
-export const copyStatuses = (input: StatusInput): CopyStatus[] =>
+export const copyStatuses = (input: StatusInput): ReplicaStatus[] =>
   disksOf(input).flatMap((disk) => copiesOf(input, disk));
 
 export const copyWarnings = (input: StatusInput): Warning[] =>
@@ -38,7 +38,7 @@ function frozenWarnings({ state, configuration }: StatusInput, { resource }: Rep
 }
 
 /** The copies do not find together by themselves, because that would throw away what one of them has. */
-function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly CopyStatus[]): Warning[] {
+function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
   if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
   const changes = copies.map(({ node, differingKib }) => `${node} has changed ${differingKib} KiB alone`);
   return [
@@ -50,7 +50,7 @@ function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly Cop
   ];
 }
 
-function lostDiskWarnings({ name }: ReplicatedDisk, copy: CopyStatus): Warning[] {
+function lostDiskWarnings({ name }: ReplicatedDisk, copy: ReplicaStatus): Warning[] {
   if (!hasLostDisk(copy)) return [];
   const { resource, node } = copy;
   return [

@@ -6,7 +6,7 @@
  */
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { placedPrimitives } from '../../configuration/index.ts';
-import type { AwaitedNode, Recovery } from '../../contract/recovery.ts';
+import type { Recovery, UnconfirmedNode } from '../../contract/recovery.ts';
 import type { Summary } from '../messages.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import { mayRun, recordsOf } from '../replica/records.ts';
@@ -24,7 +24,7 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
   return {
     seenBy: self.name,
     at: isoTime(input.epochMs),
-    awaited: awaitedWords(input),
+    blockedBy: awaitedWords(input),
     absent: absent.map((node) => awaitedNode(input, node)),
     lastRan: (configuration ? placedPrimitives(configuration) : []).flatMap(({ primitive }) => {
       const node = state.lastNode[primitive.id];
@@ -35,7 +35,7 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
   };
 }
 
-function awaitedNode(input: StatusInput, node: NodeRecord): AwaitedNode {
+function awaitedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
   const { name } = node;
   return {
     name,
@@ -48,7 +48,10 @@ function awaitedNode(input: StatusInput, node: NodeRecord): AwaitedNode {
 
 const DEPARTURES: readonly string[] = ['node-lost', 'node-left', 'fencing-succeeded', 'node-joined'];
 
-function departureOf({ state, self }: StatusInput, { name, condition }: NodeRecord): Pick<AwaitedNode, 'how' | 'at'> {
+function departureOf(
+  { state, self }: StatusInput,
+  { name, condition }: NodeRecord,
+): Pick<UnconfirmedNode, 'how' | 'at'> {
   const last = state.journal.findLast((entry) => entry.node === name && DEPARTURES.includes(entry.kind));
   if (condition === 'never-seen' || !last) return { how: `${self.name} has never met it`, at: null };
   if (last.kind !== 'node-joined') return { how: last.message, at: last.at };

@@ -15,7 +15,7 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
 } from '../../configuration/index.ts';
-import type { Hold } from '../../contract/holds.ts';
+import type { Override } from '../../contract/holds.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
@@ -35,9 +35,9 @@ interface Subject {
   /** Where it was last seen and is watched. */
   readonly watchedOn: readonly string[];
   /** What has it left alone wherever it may be. */
-  readonly maintenance: Readonly<Hold> | undefined;
+  readonly maintenance: Readonly<Override> | undefined;
   /** What keeps it stopped. */
-  readonly stop: Readonly<Hold> | undefined;
+  readonly stop: Readonly<Override> | undefined;
   readonly awaited: string | null;
   /** What is being done with it, other than watching and telling it something. */
   readonly operation: OperationInFlight | undefined;
@@ -177,7 +177,7 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   return failure ? `${failureWords(failure)}; ${placement}` : placement;
 }
 
-function maintenanceWords(hold: Readonly<Hold>, activity: PrimitiveActivity | undefined): string {
+function maintenanceWords(hold: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
   const { activeOn = [], promotedOn = [] } = activity ?? {};
   const promoted = promotedOn.length === 0 ? '' : `, promoted on ${listed(promotedOn)}`;
   const seen = activeOn.length === 0 ? 'it did not run' : `it ran on ${listed(activeOn)}${promoted}`;

@@ -21,7 +21,7 @@ const MANAGER_STATES = {
   soleLast: 'joining',
   catchingUp: 'joining',
   member: 'member',
-  inCharge: 'in-charge',
+  inCharge: 'dc',
   refused: 'refused',
 } as const;
 
@@ -48,22 +48,29 @@ export function statusView(input: StatusInput): StatusView {
       digest: state.version?.digest ?? '',
       author: state.version?.by ?? '',
     },
-    holds: (input.configuration ? effectiveHolds(state, input.configuration) : state.holds).map((hold) => ({
+    overrides: (input.configuration ? effectiveHolds(state, input.configuration) : state.holds).map((hold) => ({
       ...hold,
     })),
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
     nodes: nodeStatuses(input),
     resources,
-    copies: copyStatuses(input),
+    replicas: copyStatuses(input),
     takeoverGaps: input.isCurrent
       ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources] })) ?? null)
       : null,
-    lastRehearsal: state.lastRehearsal && { ...state.lastRehearsal },
+    lastFailoverTest: lastFailoverTest(input),
     failures: state.failures.map(({ intervalMs: _, ...failure }) => failure),
     warnings: warningsOf(input, resources),
     lastEvent: state.lastSeq,
   };
+}
+
+/** The replicated state keeps the field names that are on disk; the API has its own. */
+function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'] {
+  if (!state.lastRehearsal) return null;
+  const { awayMs, isBack, ...rest } = state.lastRehearsal;
+  return { ...rest, downtimeMs: awayMs, rejoined: isBack };
 }
 
 function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView, 'tickets'> {

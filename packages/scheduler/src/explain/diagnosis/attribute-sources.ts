@@ -99,7 +99,7 @@ function unset(attribute: string): Cause {
   const types = Object.keys(MEASURES).filter((type) => DEFAULT_NAMES[type] === attribute);
   const such = types.length === 0 ? '' : `, as one of the agent ${types.join(' or ')} does`;
   return plainCause(`no resource of the configuration sets ${attribute}, and no node has it`, {
-    remedy: remedy({ words: `add a resource that sets ${attribute}${such}, or take the constraint out` }),
+    remedy: remedy({ instructions: `add a resource that sets ${attribute}${such}, or take the constraint out` }),
   });
 }
 

@@ -22,8 +22,8 @@ export interface Cause {
   readonly isWeighed?: boolean;
 }
 
-export const remedy = ({ words = null, command = null, assumption = null }: Partial<Remedy>): Remedy => ({
-  words,
+export const remedy = ({ instructions = null, command = null, assumption = null }: Partial<Remedy>): Remedy => ({
+  instructions,
   command,
   assumption,
 });

@@ -70,7 +70,7 @@ function activeTwice(survey: Survey, { resource, currentNodes }: ResourceAssignm
     `${base} is active on ${listed(currentNodes)}, and may be on one node only (multiple-active is ${policy})`,
     {
       remedy: remedy({
-        words: `find out who started ${base} beside the cluster: a service that systemd starts at boot is the usual reason`,
+        instructions: `find out who started ${base} beside the cluster: a service that systemd starts at boot is the usual reason`,
       }),
     },
   );
@@ -189,7 +189,7 @@ function withoutQuorum(survey: Survey): Cause {
     `this partition has no quorum${absent} (${survey.nameOf('no-quorum-policy')} is ${noQuorumPolicy})`,
     {
       remedy: remedy({
-        words: away.length === 0 ? null : `bring ${away.length === 1 ? away[0] : 'enough of them'} back`,
+        instructions: away.length === 0 ? null : `bring ${away.length === 1 ? away[0] : 'enough of them'} back`,
         command: 'recover',
         assumption: 'quorum gained',
       }),

@@ -19,16 +19,16 @@ export interface Diagnosis {
   /** Whether there is nothing to be explained. */
   readonly isWell: boolean;
   /** Whether nodes were weighed against each other, so that scores are worth a look. */
-  readonly isWeighed: boolean;
+  readonly isDecidedByScore: boolean;
 }
 
 const amiss = (sentence: string, causes: readonly Cause[]): Diagnosis => ({
   sentence,
   causes: together(causes),
   isWell: false,
-  isWeighed: anyWeighed(causes),
+  isDecidedByScore: anyWeighed(causes),
 });
-const well = (sentence: string): Diagnosis => ({ sentence, causes: [], isWell: true, isWeighed: false });
+const well = (sentence: string): Diagnosis => ({ sentence, causes: [], isWell: true, isDecidedByScore: false });
 
 /** What is to be said of the resource as a whole. */
 export function diagnose(survey: Survey, resource: string): Diagnosis {
@@ -136,7 +136,7 @@ export function diagnoseAbsence(survey: Survey, resource: string, node: string, 
     kept.every(({ isCompany }) => isCompany)
   ) {
     const ofGroup = diagnoseAbsence(survey, group.id, node, null);
-    return { ...ofGroup, sentence: `${resource} goes with its group; ${ofGroup.sentence}`, isWeighed: false };
+    return { ...ofGroup, sentence: `${resource} goes with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
   }
   if (kept.length > 0) {
     const isFree = hard(kept).length === 0 && plannedNodes(survey, resource).length > 0;

@@ -56,7 +56,7 @@ const MINUTE_MS = 60_000;
 export const failureCause = (failure: NodeFailure): Cause =>
   plainCause(failureWords(failure), {
     remedy: remedy({
-      words: `mend what made ${failure.resource} fail${logOf(failure)}, then have the failure forgotten`,
+      instructions: `mend what made ${failure.resource} fail${logOf(failure)}, then have the failure forgotten`,
       command: `cleanup ${failure.resource}`,
       assumption: `cleanup ${failure.resource}`,
     }),

@@ -68,7 +68,7 @@ function ignoredFailure(survey: Survey, members: readonly ResourceAssignment[]):
       sentence: `${found.resource} has failed on ${failure.node} and is left as it is`,
       causes: [
         plainCause(onFail(survey, found) || 'on-fail is ignore for it', {
-          remedy: remedy({ words: `set another on-fail for it if ${found.resource} is to be recovered` }),
+          remedy: remedy({ instructions: `set another on-fail for it if ${found.resource} is to be recovered` }),
         }),
         failureCause(found),
       ],
@@ -115,7 +115,7 @@ function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null 
     `${base} was found running on ${listed(twice.currentNodes.toSorted())}, and multiple-active is block`,
     {
       remedy: remedy({
-        words: `stop ${base} by hand on all nodes but one, then have it looked at anew`,
+        instructions: `stop ${base} by hand on all nodes but one, then have it looked at anew`,
         command: `cleanup ${base}`,
       }),
     },
@@ -124,5 +124,5 @@ function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null 
 
 const withoutFencing = (): Cause =>
   plainCause('fencing is on and no fence device is configured, and without one nothing is started or stopped', {
-    remedy: remedy({ words: 'configure a fence device' }),
+    remedy: remedy({ instructions: 'configure a fence device' }),
   });

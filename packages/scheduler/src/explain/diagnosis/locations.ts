@@ -19,7 +19,7 @@ const LEFT_BEHIND = /^cli-(?:ban|prefer|standby)-/;
 /** How such a constraint is undone; `null` for what somebody has configured on purpose. */
 const undoing = (id: string): Remedy | null =>
   LEFT_BEHIND.test(id)
-    ? remedy({ words: `remove ${id} unless it is still wanted`, assumption: `remove constraint ${id}` })
+    ? remedy({ instructions: `remove ${id} unless it is still wanted`, assumption: `remove constraint ${id}` })
     : null;
 const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; a move or a ban has left it behind' : '');
 
@@ -66,7 +66,7 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, unti
   if (id === `ban of ${resource}`) {
     return plainCause(`${resource} was banned from ${node} with crm_resource --ban, by a person or by its agent`, {
       remedy: remedy({
-        words: `if it was the agent, mend first what it complains of in the log of ${node}`,
+        instructions: `if it was the agent, mend first what it complains of in the log of ${node}`,
         command: `cleanup ${resource}`,
         assumption: `remove constraint ${id}`,
       }),

@@ -13,7 +13,7 @@ interface Trouble {
 }
 
 const back = (node: string): Remedy =>
-  remedy({ words: `bring ${node} back`, command: 'status', assumption: `node ${node} up` });
+  remedy({ instructions: `bring ${node} back`, command: 'status', assumption: `node ${node} up` });
 const wait = (): Remedy => remedy({ command: 'status' });
 
 function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string): Trouble | null {
@@ -31,7 +31,7 @@ function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string
   if (node?.shutdownRequested) return { words: 'is leaving the cluster', remedy: wait };
   if (verdict?.standby && !node?.standby) {
     const forget = (): Remedy =>
-      remedy({ words: 'mend what has failed there, then have the failure forgotten', command: 'cleanup' });
+      remedy({ instructions: 'mend what has failed there, then have the failure forgotten', command: 'cleanup' });
     return { words: 'is treated as in standby after a failure', remedy: forget };
   }
   if (verdict?.standby) {

@@ -135,7 +135,7 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
     case 'shutdown-lock':
       return [
         plainCause(`${base} is locked to ${source}, which was shut down in good order, until ${source} is back`, {
-          remedy: remedy({ words: `bring ${source} back`, command: 'status', assumption: `node ${source} up` }),
+          remedy: remedy({ instructions: `bring ${source} back`, command: 'status', assumption: `node ${source} up` }),
         }),
       ];
     case 'other':
@@ -354,7 +354,7 @@ function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
   const ask = remedy({
-    words: `find out in the log of ${base} why it calls no node fit`,
+    instructions: `find out in the log of ${base} why it calls no node fit`,
     assumption: `set ${node} master-${base}=100`,
   });
   const attribute = `master-${base}`;

@@ -46,7 +46,7 @@ export function belowZero(
     {
       behind,
       isWeighed: true,
-      remedy: remedy({ words: `to keep ${node} as a last resort, prefer the other nodes instead` }),
+      remedy: remedy({ instructions: `to keep ${node} as a last resort, prefer the other nodes instead` }),
     },
   );
 }
@@ -75,7 +75,7 @@ export function ticketNotHeld({ model }: Survey, ticket: string, resource: strin
   const named = constraint === undefined ? '' : ` (constraint ${constraint.id})`;
   return plainCause(`${resource} needs the ticket ${ticket}${named}, which ${words}`, {
     remedy: remedy({
-      words: state?.granted ? null : `have ${ticket} granted here, once the other site has given it up`,
+      instructions: state?.granted ? null : `have ${ticket} granted here, once the other site has given it up`,
       command: `ticket ${state?.granted ? 'activate' : 'grant'} ${ticket}`,
       assumption: `ticket ${ticket} ${state?.granted ? 'active' : 'granted'}`,
     }),
@@ -95,7 +95,9 @@ export function tooLittleRoom(survey: Survey, { resource }: ResourceAssignment, 
   });
   const words = short.length === 0 ? 'more room than there is' : listed(short);
   return plainCause(`${stripInstance(resource)} needs ${words}`, {
-    remedy: remedy({ words: `make room: move something else away, or lower what ${stripInstance(resource)} needs` }),
+    remedy: remedy({
+      instructions: `make room: move something else away, or lower what ${stripInstance(resource)} needs`,
+    }),
   });
 }
 
@@ -108,7 +110,7 @@ function neededBy(survey: Survey, resource: string): Readonly<Record<string, num
 export const cutOff = (node: string, reason: string): Cause =>
   plainCause(`${node} is cut off: ${reason}`, {
     remedy: remedy({
-      words: `mend what keeps ${node} from being unfenced; that is tried again by itself`,
+      instructions: `mend what keeps ${node} from being unfenced; that is tried again by itself`,
       command: 'status',
     }),
   });
@@ -121,7 +123,7 @@ export function sick(survey: Survey, node: string, strategy: string): Cause {
   const words = bad.map(([name, value]) => `${name} of ${node} is ${value}`);
   return plainCause(`${listed(words)}, and node-health-strategy is ${strategy}`, {
     remedy: remedy({
-      words: `mend what makes ${node} unhealthy`,
+      instructions: `mend what makes ${node} unhealthy`,
       assumption: bad[0] ? `set ${node} ${bad[0][0]}=green` : null,
     }),
   });

@@ -78,10 +78,10 @@ export function clusterMaintenance({ model }: Survey): Cause {
   }
   return model.holds
     ? plainCause('the configuration has the whole cluster in maintenance (maintenance is true)', {
-        remedy: remedy({ words: 'take maintenance out of the configuration', command: 'edit', assumption }),
+        remedy: remedy({ instructions: 'take maintenance out of the configuration', command: 'edit', assumption }),
       })
     : plainCause('the whole cluster is in maintenance (maintenance-mode is true)', {
-        remedy: remedy({ words: 'end the maintenance', assumption }),
+        remedy: remedy({ instructions: 'end the maintenance', assumption }),
       });
 }
 
@@ -98,7 +98,7 @@ export function nodeMaintenance({ model }: Pick<Survey, 'model'>, node: string) 
   const words = 'is in maintenance';
   return model.holds
     ? { words, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
-    : { words, remedy: remedy({ words: `end the maintenance of ${node}`, assumption }) };
+    : { words, remedy: remedy({ instructions: `end the maintenance of ${node}`, assumption }) };
 }
 
 /**
@@ -112,6 +112,6 @@ export function latestData(survey: Survey, resource: string, away: readonly Caus
   const lost = `bring ${node} back. Only if it is lost for good, use older data: /run/nyx/programs/drbd-unfence-peer ${hold.resource}`;
   return plainCause(
     `${node} alone has the latest data of ${hold.resource} since ${writtenMomentWords(at)}, and the others have not caught up`,
-    { behind: away, remedy: remedy({ words: away.length === 0 ? null : lost, command: 'status' }) },
+    { behind: away, remedy: remedy({ instructions: away.length === 0 ? null : lost, command: 'status' }) },
   );
 }
