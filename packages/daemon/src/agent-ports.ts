@@ -1,12 +1,12 @@
-/**
- * Joins the agents of this node to what the resource manager asks of them: the two packages do not
- * know each other, and their shapes meet here.
- */
+/** Adapts the agents package to the interfaces that the resource manager expects. Neither package imports the other. */
 import type { AgentCatalogue as NodeCatalogue } from '@nyx/agents';
 import type { DescribeAgent } from '@nyx/crm';
 import { isNyxError } from '@nyx/foundation';
 
-/** What an agent advises for its actions; null where it is missing or its metadata cannot be read. */
+/**
+ * Returns a function that looks up the action defaults (timeouts, intervals) in an agent's metadata. That function
+ * returns null if the agent is missing or its metadata is unreadable.
+ */
 export function describeAgentBy(catalogue: NodeCatalogue): DescribeAgent {
   return async (agent) => {
     const metadata = await catalogue.metadata(agent);

@@ -1,4 +1,4 @@
-/** The real clocks and the real randomness, for the ports of the cores. */
+/** System clocks and random source, injected into the state machines in production. */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { MonotonicClock, Random, WallClock } from '@nyx/foundation';
 
@@ -7,7 +7,7 @@ export const monotonicClock: MonotonicClock = { nowMs: () => performance.now() }
 
 export const wallClock: WallClock = { epochMs: () => Date.now() };
 
-/** Cryptographic randomness: incarnations and salts must not be guessable. */
+/** Cryptographically secure random source: incarnation IDs and salts must not be guessable. */
 export const cryptographicRandom: Random = {
   bytes: (count) => new Uint8Array(randomBytes(count)),
   below: (bound) => randomInt(bound),

@@ -1,6 +1,6 @@
 /**
- * The directory in which agents find the programs that they know from Pacemaker: links, under all their names, to the one that calls the manager.
- * The host's own programs of these names stay as they are.
+ * Creates the directory in which resource agents find Pacemaker's command-line tools. Each tool is a symlink to
+ * `call-manager`, which forwards the call to the manager. Pacemaker tools installed on the host are not touched.
  */
 import { mkdir, rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,10 +9,10 @@ import { PROGRAM_NAMES } from '@nyx/crm';
 
 const CALL_MANAGER = fileURLToPath(new URL('../programs/call-manager', import.meta.url));
 
-/** What some agents look for in the same directory, because Pacemaker's programs are in that of the system. */
+/** System programs that some agents expect next to Pacemaker's tools, because both are normally in /usr/sbin. */
 const SYSTEM_PROGRAMS = ['clvmd', 'cmirrord', 'lvmconf', 'sm-notify'];
 
-/** Lays the directory out anew, so that agents that run meanwhile miss nothing. */
+/** Creates the symlinks. Each link is replaced atomically, so a running agent never finds one missing. */
 export async function layOutPrograms(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true, mode: 0o755 });
   const targets = [

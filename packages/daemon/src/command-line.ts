@@ -1,13 +1,13 @@
-/** The command line that nyxd and nyx-manager share: nyxd hands its own on to the manager. */
+/** Command-line options shared by nyxd and nyx-manager. nyxd passes its own arguments on to the manager. */
 import { parseArgs } from 'node:util';
 import { type LogLevel, NyxError, nearestWord } from '@nyx/foundation';
 import type { LogFormat } from './logging.ts';
 
 export interface DaemonOptions {
   readonly configurationFile: string;
-  /** What must outlive a reboot. */
+  /** Directory for state that must survive a reboot. */
   readonly stateDirectory: string;
-  /** What must not: sockets, and what is remembered within one boot. */
+  /** Directory for sockets and state that must not survive a reboot. */
   readonly runDirectory: string;
   readonly secretsDirectory: string;
   readonly logFormat: LogFormat;
@@ -46,7 +46,7 @@ const oneOf = <Word extends string>(option: string, value: string, allowed: read
   throw new NyxError('NYX_HOST_WRONG_OPTION', `--${option} is one of ${allowed.join(', ')}, not "${value}"`);
 };
 
-/** Reads the options of the command line. Throws `NYX_HOST_WRONG_OPTION`. */
+/** Parses the command-line options. Throws `NYX_HOST_WRONG_OPTION`. */
 export function readCommandLine(words: readonly string[]): DaemonOptions {
   const unknown = words.find((word) => word.startsWith('--') && !((word.slice(2).split('=')[0] ?? '') in OPTIONS));
   if (unknown !== undefined) {

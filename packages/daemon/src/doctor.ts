@@ -1,4 +1,4 @@
-/** Lets this node be examined, and have the others examined: see `packages/doctor`. */
+/** Connects this node to the cluster-wide checks of `nyxctl doctor`. See `packages/doctor`. */
 import { hostname } from 'node:os';
 import type { Agents } from '@nyx/agents';
 import { VERSION } from '@nyx/api';
@@ -19,9 +19,9 @@ export interface DoctorParts {
   readonly agents: Pick<Agents, 'catalogue' | 'fencing'>;
 }
 
-/** From then on this node answers others. */
+/** Starts the doctor service, which from then on answers check requests from other nodes. */
 export function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
-  // Before the founding the file is all that there is.
+  // Until the cluster is bootstrapped there is no committed configuration, so use the local file.
   const document = (): string => manager.configurationDocument().document || local.document;
   return Examiner.begin({
     ring,

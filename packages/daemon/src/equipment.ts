@@ -1,4 +1,4 @@
-/** Joins the agents, the examiner and the sender of alerts of this node to what the API offers of them. */
+/** Exposes this node's agent catalog, fence device tests and alert tests to the REST API. */
 import { type Agents, type AlertNews, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
 import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
 import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
@@ -69,7 +69,7 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
 
 export function equipmentOf(parts: EquipmentParts): Equipment {
   const { agents, examiner } = parts;
-  // Asking about agents starts programs. Callers take turns, so that nobody who may only read can fill the host with them.
+  // Agent queries spawn processes. Serialize them so that a read-only user cannot overload the host.
   let last: Promise<unknown> = Promise.resolve();
   const inTurn = <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
     const answer = last.then(ask);

@@ -1,6 +1,6 @@
 /**
- * Holds the file that is to found the cluster to the same rules as `nyxctl config apply`: what the agents of the host that
- * brings it in refuse, founds no cluster either.
+ * Validates the bootstrap configuration file with the same rules as `nyxctl config apply`, including the checks against
+ * the agents installed on this host.
  */
 import { hostname } from 'node:os';
 import { MANAGER_GROUP } from '@nyx/crm';
@@ -11,8 +11,9 @@ import type { DaemonOptions } from './command-line.ts';
 import { isFounded, type LocalConfiguration, timingProblem, unusableConfiguration } from './local-configuration.ts';
 
 /**
- * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` for a mistake, where the file may become the first configuration. A node without
- * a state of its own that finds other managers takes theirs over, whatever its file says of resources.
+ * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` if the file is invalid and could become the cluster's first configuration.
+ * The check is skipped if this node has stored state or other managers are running, because the node then uses the
+ * cluster's configuration.
  */
 export async function checkFoundingFile(
   { configurationFile: path, stateDirectory }: Pick<DaemonOptions, 'configurationFile' | 'stateDirectory'>,

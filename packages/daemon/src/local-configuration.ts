@@ -1,6 +1,6 @@
 /**
- * Reads the configuration file at start: all of it founds a cluster, but only its local part is used by
- * the ring process, at every start.
+ * Reads the configuration file at startup. The whole file is used to bootstrap a cluster. The ring process uses only
+ * the node-local settings, and reads them at every start.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -19,25 +19,25 @@ import { isNyxError, type Log, NyxError } from '@nyx/foundation';
 import { checkTiming, TIMING_PROFILES, type TimingView } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
 
-/** The status with which both daemons end where the configuration or the key cannot be used (sysexits' EX_CONFIG). */
+/** Exit status of both daemons if the configuration or the cluster key is unusable (EX_CONFIG in sysexits.h). */
 export const UNUSABLE_CONFIGURATION_STATUS = 78;
 
 export interface LocalConfiguration {
   readonly settings: LocalSettings;
   readonly configuration: ClusterConfiguration;
-  /** The document as it stands in the file. */
+  /** The text of the configuration file. */
   readonly document: string;
 }
 
-/** Where a node's manager keeps the replicated configuration: it is there once the cluster is founded. */
+/** Returns the directory in which the manager stores the replicated state once the cluster is bootstrapped. */
 export const managerStateIn = (stateDirectory: string): string => join(stateDirectory, 'manager');
 export const isFounded = (stateDirectory: string): boolean =>
   existsSync(join(managerStateIn(stateDirectory), 'state.log'));
 
 /**
- * Reads the configuration file as this host does. Warnings go to the log. Where the cluster is founded, mistakes
- * outside of the local part are warnings too, because the replicated configuration is in force there.
- * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` whose message holds every mistake with its place and remedy.
+ * Reads and validates the configuration file for this host, and logs any warnings. Once the cluster is bootstrapped,
+ * errors outside the node-local settings are only warnings, because the replicated configuration is used instead.
+ * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` with the location and fix of every error.
  */
 export function readLocalConfiguration(
   { configurationFile: path, stateDirectory }: Pick<DaemonOptions, 'configurationFile' | 'stateDirectory'>,
@@ -65,7 +65,7 @@ export function readLocalConfiguration(
   return { settings, configuration: read.configuration, document: read.document };
 }
 
-/** The mistakes of the file at `path`, each with its place and remedy; warnings are left out. */
+/** Builds one error that lists every validation error in the file at `path`, with location and fix. Omits warnings. */
 export function unusableConfiguration(path: string, problems: readonly ConfigurationError[]): NyxError {
   const errors = problems.filter(({ severity }) => severity === 'error');
   return new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', errors.map(({ rendered }) => rendered).join('\n\n'), {
@@ -84,14 +84,17 @@ function bytesOf(path: string): Uint8Array {
   }
 }
 
-/** The timing in force: the profile's values with those that the configuration sets one by one. */
+/** Returns the effective timing: the profile's values, overridden by any values set in the configuration. */
 export function timingInForce(settings: Pick<LocalSettings, 'timing'>): TimingView {
   const { profile, values } = settings.timing;
   const base = TIMING_PROFILES[profile];
   return Object.keys(values).length === 0 ? base : { ...base, ...values, profile: `${profile}, changed` };
 }
 
-/** What the ring would refuse the timings of a document for, without the words that it says around it. */
+/**
+ * Returns the reason why the ring would reject these timing settings, without prefix or final period, or null if they
+ * are valid.
+ */
 export const timingProblem: CheckTiming = (timing, watchdogTimeoutMs) => {
   try {
     checkTiming(timingInForce({ timing }), watchdogTimeoutMs);

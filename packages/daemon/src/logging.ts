@@ -1,17 +1,17 @@
 /**
- * Logs of both processes: readable lines for the journal, JSON where asked for.
+ * Logging for the ring and manager processes: human-readable lines by default, or JSON.
  *
- * Writing never blocks: lines wait in a bounded buffer, and what does not fit is dropped and counted.
- * The count is logged with the next line that fits.
+ * Writing never blocks. Lines go into a bounded buffer, and lines that do not fit are dropped. The number of dropped
+ * lines is logged with the next line that fits.
  */
 import type { Log, LogLevel } from '@nyx/foundation';
 import { destination, type Logger, pino, stdTimeFunctions } from 'pino';
 
 export type LogFormat = 'readable' | 'json';
 
-/** At most this many bytes wait to be written; some seconds of a very talkative daemon. */
+/** Size of the log buffer: a few seconds of very verbose output. */
 const BUFFER_BYTES_MAX = 1_048_576;
-/** Journald prefixes (sd-daemon(3)), so that `journalctl -p warning` selects. */
+/** Journald priority prefixes (sd-daemon(3)), which make `journalctl -p warning` work. */
 const JOURNAL_PRIORITY: Readonly<Record<string, string>> = {
   trace: '<7>',
   debug: '<7>',
@@ -20,7 +20,7 @@ const JOURNAL_PRIORITY: Readonly<Record<string, string>> = {
   error: '<3>',
   fatal: '<2>',
 };
-/** Fields that pino adds and a journal line does not need: journald has the time, the pid and the host itself. */
+/** Standard pino fields that are not printed as `key=value`. Journald records the time, PID and host itself. */
 const PLUMBING = new Set(['level', 'time', 'pid', 'hostname', 'msg']);
 
 const fieldText = (value: unknown): string => {
@@ -28,7 +28,7 @@ const fieldText = (value: unknown): string => {
   return /[\s="]/.test(text) && typeof value === 'string' ? JSON.stringify(text) : text;
 };
 
-/** One line for people: the sentence first, then `key=value` for each field. */
+/** Formats a JSON log entry as a readable line: the message, then `key=value` for each field. */
 export function readableLine(json: string, journal: boolean): string {
   const entry: Record<string, unknown> = JSON.parse(json);
   const level = String(entry.level);
@@ -51,11 +51,11 @@ const adapt = (logger: Logger): Log => ({
 export interface LogOptions {
   readonly format: LogFormat;
   readonly level: LogLevel;
-  /** Whether standard error is journald's: then its priorities are written and the time is left out. */
+  /** True if standard error goes to journald. Lines then have a priority prefix and no timestamp. */
   readonly journal: boolean;
 }
 
-/** A log on standard error. */
+/** Creates a logger that writes to standard error. */
 export function openLog(options: LogOptions): Log {
   const stderr = destination({ fd: 2, sync: false, maxLength: BUFFER_BYTES_MAX });
   let dropped = 0;

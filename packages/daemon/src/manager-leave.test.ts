@@ -6,7 +6,7 @@ import { leaveOnStop } from './manager-leave.ts';
 const READY = { seq: 1, version: 1, summary: 'node-1 asked for leave' };
 const NOT_READY = new NyxError('NYX_CLUSTER_NOT_READY', 'this node takes no commands yet');
 
-/** Stops a node whose manager answers with these, one after the other, beside a peer that it reaches or not. */
+/** Simulates a service stop. The manager gives `answers` in order, and the link to the peer is up or down. */
 async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 'down' = 'up', holder = 'node-2') {
   const commands: ClusterCommand[] = [];
   const announced: string[] = [];

@@ -1,27 +1,28 @@
 /**
- * How the manager takes leave when the service is stopped: a person, a shutdown or an upgrade has decided that, so it cannot be refused. What it
- * ends is said to everybody who could still prevent it.
+ * Graceful shutdown of the manager when the systemd service is stopped. The stop comes from an operator, a host
+ * shutdown or an upgrade, so it cannot be refused. If it will cause an outage, logged-in users are warned.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ClusterService, StatusView } from '@nyx/crm/contract';
 import { isNyxError, type Log } from '@nyx/foundation';
 
-/** A member that has just started catches up within seconds. */
+/** How long to wait for this node to catch up with the cluster state. That normally takes a few seconds. */
 const CATCHING_UP_MS = 30_000;
-/** How long a node that is being restarted is waited for, so that it can take over. */
+/** How long to wait for a restarting peer to return, so that it can take over. */
 const TURN_MS = 120_000;
 const LOOK_EVERY_MS = 200;
 
 export interface StopParts {
   readonly manager: Pick<ClusterService, 'submit' | 'status'>;
   readonly log: Log;
-  /** Tells everybody who is logged in on this host. */
+  /** Broadcasts a message to all users logged in on this host. */
   announce(text: string): void;
 }
 
 /**
- * Settles once the leave has begun. Rejects where this node cannot leave in order. A member that is catching up is given the time for it: if it
- * ended without a farewell, its peers would take it for lost and isolate it.
+ * Requests a graceful shutdown and resolves once it has begun. Rejects if this node cannot shut down gracefully. Waits
+ * if the node is still catching up: if it exited without announcing its shutdown, its peers would treat it as lost and
+ * fence it.
  */
 export async function leaveOnStop({ manager, log, announce }: StopParts): Promise<void> {
   const begunMs = performance.now();
@@ -53,6 +54,6 @@ export async function leaveOnStop({ manager, log, announce }: StopParts): Promis
   }
 }
 
-/** Whether anybody is there who could miss this node, or something may run here that would be left behind. */
+/** True if a peer is reachable (and would fence this node) or a resource may be running here. */
 const isWorthWaiting = ({ nodes, resources, seenBy }: StatusView): boolean =>
   nodes.some(({ links }) => links.some(({ state }) => state === 'up')) || resources.some(({ node }) => node === seenBy);

@@ -1,5 +1,6 @@
 /**
- * The life of the manager process: agents, resource manager and REST API on top of the ring that started it.
+ * Main function of the manager process, which nyxd starts. Runs the agents, the resource manager and the REST API on
+ * top of the ring.
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -31,7 +32,10 @@ import { NetworkEvidence } from './network/network-evidence.ts';
 import { MANAGER_SUPERVISION_NAME } from './ring-process.ts';
 import { MANAGER_LEFT_STATUS } from './supervision/manager-child.ts';
 
-/** A large plan or a host that swaps may hold the loop up; longer silence than this means that it hangs. */
+/**
+ * The manager counts as hung after this long without a heartbeat. A large transition or swapping can block the event
+ * loop for shorter periods.
+ */
 const BEAT_LIMIT_MS = 30_000;
 const BEAT_EVERY_MS = 2000;
 const CERTIFICATE_LOOK_EVERY_MS = 60_000;
@@ -42,7 +46,7 @@ export interface ManagerProcessOptions {
   readonly log: Log;
 }
 
-/** Runs the manager until it has left, has lost its ring, or must begin anew. Settles with the exit status. */
+/** Runs the manager until it shuts down, loses its ring connection or must restart. Resolves to the exit status. */
 export async function runManager({ options, local, log }: ManagerProcessOptions): Promise<number> {
   const { runDirectory, stateDirectory } = options;
   const ring = await connectRing({ socketPath: join(runDirectory, 'ring.sock') });
@@ -106,34 +110,37 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager ends', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
-  // What agents had started stays; what is still running is found by the next manager.
+  // Resources keep running. The next manager process discovers them.
   await Promise.all([api.close(), programCalls.close()]);
   return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
 }
 
-/** SIGTERM comes from the ring process when this node is to leave, and not before the channel to it is closed. */
+/**
+ * Resolves on SIGTERM, by which the ring process requests a graceful shutdown. The ring process sends it only after the
+ * IPC channel is closed, which signals that the handler is installed.
+ */
 function askedToLeave(): Promise<unknown> {
   const asked = once(process, 'SIGTERM');
-  // Ctrl-C reaches the whole terminal group; the ring process decides what it means.
+  // Ctrl-C goes to the whole process group. Ignore it here and let the ring process handle it.
   process.on('SIGINT', () => {});
   if (process.connected) process.disconnect?.();
   return asked;
 }
 
-/** The console as it is installed, or as it was built beside these sources. */
+/** Returns the directory of the web console: the installed one, or else the build in the source tree. */
 const consoleDirectory = (): string =>
   ['../console/', '../../console/dist/']
     .map((path) => fileURLToPath(new URL(path, import.meta.url)))
     .find((directory) => existsSync(join(directory, 'index.html'))) ?? '';
 
-/** The networks of the links, until the manager knows those of the services. */
+/** Returns the link addresses to monitor until the manager knows the floating addresses. */
 function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddresses {
   const addresses = (isOwn: boolean): readonly string[] =>
     nodes.filter(({ name }) => (name === self) === isOwn).flatMap(({ links }) => links);
   return { floating: [], linkAddresses: addresses(true), peerAddresses: addresses(false) };
 }
 
-/** What the node's certificate follows from: the key that the ring seals with now, and the names that the node has now. */
+/** Returns the inputs of the node's TLS certificate: the current cluster key and the node's current names. */
 async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
   const { cluster, keyFile, self } = settings;
   const [clusterKey] = readKeyFile(keyFile);
@@ -164,5 +171,5 @@ async function leave(manager: RunningManager, log: Log): Promise<void> {
   }
 }
 
-/** Where nobody is logged in, or the host has no `wall`, the journal has it all the same. */
+/** Broadcasts with `wall`. Errors are ignored, because the message is also logged. */
 const tellTerminals = (text: string): void => void execFile('wall', [text], () => {});

@@ -1,25 +1,25 @@
 /**
- * Reads what `drbdsetup events2 --now --statistics` prints, of DRBD 8.4 and 9: a line for each object, with `key:value` words.
- * Its manual page describes them.
+ * Parses the output of `drbdsetup events2 --now --statistics` for DRBD 8.4 and 9: one line per object, with `key:value`
+ * fields. See drbdsetup(8).
  */
 import type { ReplicatedCopy } from '@nyx/crm';
 
 type Words = ReadonlyMap<string, string>;
 
-/** Something that DRBD has, with what it says of it. */
+/** A DRBD object and the `key:value` fields reported for it. */
 export interface DrbdObject {
   readonly kind: 'resource' | 'device' | 'connection' | 'peer-device';
   readonly words: Words;
 }
 
-/** From worst to best, as far as a person must know: a resource of several volumes is as good as its worst one. */
+/** Disk states from worst to best. A resource with several volumes is reported with its worst state. */
 const DISKS = ['Diskless', 'Failed', 'Inconsistent', 'Outdated', 'DUnknown', 'Attaching', 'Negotiating', 'Consistent'];
 const CONNECTIONS = ['StandAlone', 'Disconnecting', 'Unconnected'];
 
 const worst = (order: readonly string[], states: readonly string[], best: string): string =>
   order.find((state) => states.includes(state)) ?? states.find((state) => state !== best) ?? best;
 
-/** The object's words. An event number, which some versions print first, is none of them. */
+/** Parses one line, skipping the event number that some DRBD versions print first. */
 function objectIn(line: string): DrbdObject | null {
   const [, kind, rest] = /(?:^|\s)exists (resource|device|connection|peer-device) (.*)$/.exec(line) ?? [];
   if (kind === undefined || rest === undefined) return null;
@@ -39,8 +39,8 @@ const numberOf = (words: Words, key: string): number[] => {
 };
 
 /**
- * The copies that this host has, by the names of their resources in DRBD. What is not understood is left out, and so is a resource that DRBD is still
- * being told of, without a disk or a peer, or of which this host is a client that is meant to have no disk.
+ * Returns the state of each DRBD resource on this host. Skips unparsable lines, resources that are still being
+ * configured (no disk or no peer yet), and resources for which this host is an intentionally diskless client.
  */
 export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
   const objects = drbdObjects(text);
@@ -62,7 +62,7 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
         connection: worst(CONNECTIONS, states(of('connection', name), 'connection'), 'Connected'),
         donePercent: done.length === 0 ? null : Math.floor(Math.min(...done)),
         differingKib: Math.max(0, ...missing),
-        // Where there are further reasons, such as the wish of a person, it is not for the cluster to end.
+        // If I/O is also suspended for another reason, for example by an operator, the cluster must not resume it.
         ...(states(of('resource', name), 'suspended').includes('fencing') ? { frozen: true } : {}),
       };
     });

@@ -1,4 +1,4 @@
-/** The volumes of DRBD with their counters, in the words of both of its versions. */
+/** Tests parsing of DRBD volumes and counters from DRBD 8.4 and 9 output. */
 import { expect, test } from 'vitest';
 import { parseDrbdVolumes } from './drbd-volumes.ts';
 

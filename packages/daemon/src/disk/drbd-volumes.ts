@@ -1,4 +1,4 @@
-/** Reads the volumes and their counters from what `drbdsetup events2 --now --statistics` prints. */
+/** Parses DRBD volumes and their counters from the output of `drbdsetup events2 --now --statistics`. */
 import type { ReplicatedVolume, ReplicationCounters } from '@nyx/crm/contract';
 import { type DrbdObject, drbdObjects } from './drbd-state.ts';
 
@@ -10,7 +10,7 @@ const counters = ({ words }: DrbdObject): ReplicationCounters =>
     }),
   );
 
-/** Of the resources with these names. */
+/** Returns the volumes of the DRBD resources listed in `names`. */
 export function parseDrbdVolumes(text: string, names: readonly string[]): readonly ReplicatedVolume[] {
   const objects = drbdObjects(text);
   const word = (object: DrbdObject | undefined, key: string): string => object?.words.get(key) ?? '';

@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-/** A program with the command line of `drbdsetup`: the state is in one file, and each line of another is an event. */
+/** Creates a fake `drbdsetup` that reads the current state from one file and streams events from another. */
 function program(): { readonly path: string; readonly change: (disk: string) => void } {
   const [path, state, events] = ['drbdsetup', 'state', 'events'].map((name) => join(directory, name)) as [
     string,

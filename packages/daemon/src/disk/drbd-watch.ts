@@ -1,4 +1,7 @@
-/** Watches the disks that DRBD replicates: its own program tells of each change, and is asked how far the copies are. */
+/**
+ * Monitors DRBD resources. `drbdsetup events2` signals each change, and a separate query fetches the state and resync
+ * progress.
+ */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { ReplicatedCopy, ReplicationPort } from '@nyx/crm';
@@ -9,9 +12,12 @@ import { parseDrbdVolumes } from './drbd-volumes.ts';
 const DRBDSETUP = 'drbdsetup';
 const ANSWER_LIMIT_MS = 5000;
 const RETRY_MS = 2000;
-/** One change of DRBD comes as several events. */
+/** Debounce delay: DRBD emits several events for one state change. */
 const GATHER_MS = 100;
-/** How often copies are looked at that are not the same: nobody tells how far they are. It is also the pause before a program that ended is started anew. */
+/**
+ * Polling interval while a resource is out of sync, because DRBD emits no progress events. Also the delay before
+ * restarting `drbdsetup` after it exits.
+ */
 const PROGRESS_EVERY_MS = 10_000;
 
 const isWhole = ({ disk, connection }: ReplicatedCopy): boolean => disk === 'UpToDate' && connection === 'Connected';
@@ -52,7 +58,7 @@ export class DrbdWatch implements ReplicationPort {
     const listenAgain = (): void => {
       if (isOver) return;
       isOver = true;
-      // Before DRBD's first resource is up there may be no module to ask.
+      // `drbdsetup` may fail until the first DRBD resource is up, because the kernel module may not be loaded yet.
       setTimeout(() => {
         if (this.#events === events) this.#listen();
       }, PROGRESS_EVERY_MS).unref();
@@ -75,9 +81,9 @@ export class DrbdWatch implements ReplicationPort {
     this.#looks += 1;
     const look = this.#looks;
     const answer = await this.#ask();
-    // An answer that comes late must not replace a newer one.
+    // A late result must not overwrite that of a newer query.
     if (look !== this.#looks) return;
-    // Without an answer nothing is known that was not known before, and no further event may come.
+    // The query failed. Keep the last known state and retry, because no further event may arrive.
     if (answer === null) return this.#lookIn(RETRY_MS);
     const copies = parseDrbdState(answer).filter(({ name }) => this.#names.includes(name));
     this.#tell(copies);

@@ -1,36 +1,36 @@
 /**
- * Asks hosts of a network by ARP and hears what they say, over a packet socket (packet(7), RFC 826).
+ * Sends ARP requests and receives ARP messages over a packet socket (packet(7), RFC 826).
  *
- * Every host answers ARP for its own addresses, whatever its firewall lets through and whichever of its programs still run.
- * Linux answers for each of its addresses on each of its interfaces.
+ * A host answers ARP for its own addresses regardless of its firewall rules and of which programs are running. Linux
+ * answers for any of its addresses on any of its interfaces.
  */
 import { closeSync } from 'node:fs';
 import { type Availability, available, errorText, unavailable } from './availability.ts';
 import { type CLibrary, cLibrary } from './c-library.ts';
 
-/** A hardware address is written as `os.networkInterfaces` writes it: `02:00:c0:a8:02:01`. */
+/** A received ARP message. MAC addresses use the format of `os.networkInterfaces`: `02:00:c0:a8:02:01`. */
 export interface ArpMessage {
   readonly interfaceIndex: number;
   readonly kind: 'request' | 'reply';
   readonly sender: { readonly address: string; readonly hardwareAddress: string };
-  /** Whom a reply is for. */
+  /** MAC address that a reply is addressed to. */
   readonly targetHardwareAddress: string;
 }
 
 export interface ArpQuestion {
   readonly interfaceIndex: number;
   readonly sender: { readonly address: string; readonly hardwareAddress: string };
-  /** Who has this address? */
+  /** The IPv4 address to resolve. */
   readonly address: string;
-  /** The host to ask, or `null` to ask everyone on the network. */
+  /** Destination MAC address, or `null` to broadcast the request. */
   readonly hardwareAddress: string | null;
 }
 
-/** No call waits. */
+/** A non-blocking ARP socket. */
 export interface ArpSocket {
-  /** A question that cannot be sent is one that nobody answers. */
+  /** Sends an ARP request. Send errors are ignored, so they look like an unanswered request. */
   ask(question: ArpQuestion): void;
-  /** The next message that has arrived on any interface, or `null`. */
+  /** Returns the next message received on any interface, or `null` if there is none. */
   receive(): ArpMessage | null;
   close(): void;
 }
@@ -53,7 +53,7 @@ const addressBytes = (address: string): number[] => address.split('.').map(Numbe
 const hardwareText = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join(':');
 
-/** The message in the bytes of a frame, or `null` where it is none about IPv4 on Ethernet. */
+/** Parses an ARP frame. Returns `null` unless it is a request or reply for IPv4 over Ethernet. */
 function readMessage(frame: Buffer, interfaceIndex: number): ArpMessage | null {
   const isKnown = frame.length >= ARP_BYTES && frame.readUInt32BE(0) === 0x00010800 && frame.readUInt16BE(4) === 0x0604;
   const operation = isKnown ? frame.readUInt16BE(6) : 0;
@@ -110,12 +110,12 @@ class PacketArpSocket implements ArpSocket {
   }
 }
 
-/** Never rejects. */
+/** Opens an ARP socket, or returns the reason why none is available. Never rejects. */
 export async function openArpSocket(): Promise<Availability<ArpSocket>> {
   const consequence = 'whether other hosts answer cannot be asked by ARP';
   try {
     const library = await cLibrary();
-    // The kernel takes the protocol in the order of the network.
+    // The kernel expects the protocol number in network byte order.
     const protocol = ((ETH_P_ARP & 0xff) << 8) | (ETH_P_ARP >> 8);
     const fd = library.socket(AF_PACKET, SOCK_DGRAM_CLOSED_ON_EXEC, protocol);
     return fd < 0

@@ -1,6 +1,6 @@
 /**
- * A facility of the kernel or the service manager that this host may lack. Whoever uses it goes on without,
- * and shows the reason, which says what is lost.
+ * An optional kernel or systemd feature. If it is unavailable, the caller continues without it and shows `reason`,
+ * which explains what will not work.
  */
 export type Availability<Port> =
   | { readonly isAvailable: true; readonly port: Port }
@@ -13,6 +13,6 @@ export const unavailable = (reason: string): { readonly isAvailable: false; read
   reason,
 });
 
-/** What an error says, in one line. */
+/** Returns the first line of an error's message. */
 export const errorText = (error: unknown): string =>
   (error instanceof Error ? error.message : String(error)).trim().split('\n', 1)[0] ?? '';

@@ -1,11 +1,14 @@
 /**
- * The calls into the C library that Node offers no way to. Loaded when first needed: a process that notifies
- * nobody and asks no socket for its peer pays nothing for it.
+ * Bindings for libc functions that Node.js does not expose. They are loaded on first use, so a process that needs none
+ * of them has no overhead.
  */
 
 import { promisify } from 'node:util';
 
-/** Addresses and buffers are passed as bytes, results are what the call returned: -1 is a failure. */
+/**
+ * The libc functions. Addresses and buffers are passed as byte arrays. Each returns the C result, where -1 means
+ * failure.
+ */
 export interface CLibrary {
   socket(domain: number, type: number, protocol: number): number;
   sendto(
@@ -36,7 +39,10 @@ export interface CLibrary {
   posix_spawn_file_actions_adddup2(actions: Uint8Array, fd: number, newFd: number): number;
   posix_spawn_file_actions_addchdir_np(actions: Uint8Array, path: string): number;
   posix_spawn_file_actions_addclosefrom_np(actions: Uint8Array, fd: number): number;
-  /** In a thread of its own, because it waits until the new program runs. Both lists end with `null`. Gives the number of an error, or 0. */
+  /**
+   * Runs on a worker thread, because the call blocks until the new program is executing. `args` and `environment` must
+   * end with `null`. Resolves to an errno value, or 0 on success.
+   */
   posix_spawn(
     pid: Int32Array,
     path: string,
@@ -45,12 +51,12 @@ export interface CLibrary {
     args: readonly (string | null)[],
     environment: readonly (string | null)[],
   ): Promise<number>;
-  /** Writes both ends of a new pipe into `fds`, that to be read first. */
+  /** Creates a pipe and stores its read end in `fds[0]` and its write end in `fds[1]`. */
   pipe2(fds: Int32Array, flags: number): number;
   waitpid(pid: number, status: Int32Array, options: number): number;
-  /** The name of an error's number: `ECONNREFUSED`. */
+  /** Returns the symbolic name of an errno value, such as `ECONNREFUSED`. */
   errorName(error: number): string;
-  /** The error of the last call that failed, as a name: `ECONNREFUSED`. */
+  /** Returns the errno name of the last failed call, such as `ECONNREFUSED`. */
   lastError(): string;
 }
 
@@ -98,7 +104,10 @@ async function load(): Promise<CLibrary> {
   };
 }
 
-/** The library, loaded once. Rejects where it cannot be loaded (another C library, no prebuilt binding). */
+/**
+ * Returns the libc bindings, loading them once. Rejects if they cannot be loaded (libc is not glibc, or there is no
+ * prebuilt binding).
+ */
 export function cLibrary(): Promise<CLibrary> {
   loading ??= load();
   return loading;

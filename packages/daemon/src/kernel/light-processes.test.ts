@@ -54,7 +54,7 @@ describe('a process that is started without a fork', () => {
     closeSync(secretFd);
     expect(end).toEqual({ error: null, exitCode: 0, signal: null });
     expect(stderr).toBe('said\n');
-    // `ls` opens the directory itself as the fourth.
+    // Descriptor 3 is the directory that `ls` itself opens.
     expect(stdout).toBe(`${pid} / a b\nPATH=${PATH}\nPWD=/\nWORD=a b\n0\n1\n2\n3\n`);
   });
 

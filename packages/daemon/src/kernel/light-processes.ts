@@ -1,9 +1,9 @@
 /**
- * Starts processes by `posix_spawn` of the C library.
+ * Starts processes with libc's `posix_spawn`.
  *
- * Node forks, which copies the page tables of the manager for each agent: five times the work, and the more the larger the manager is.
- * `posix_spawn` lends its memory out until the new program runs. Node knows nothing of these processes, so their ends are looked for here, when the
- * kernel tells of an ended child.
+ * Node.js uses fork, which copies the manager's page tables for every agent. That costs five times as much and grows
+ * with the manager's memory. `posix_spawn` shares the parent's memory until exec. Node.js does not track these
+ * children, so this module reaps them on SIGCHLD.
  */
 import { constants } from 'node:fs';
 import { access } from 'node:fs/promises';
@@ -13,7 +13,7 @@ import type { HostProcesses, Pipe, ProcessCommand, ProcessEnd, StartProcess } fr
 import { type Availability, available, errorText, unavailable } from './availability.ts';
 import { type CLibrary, cLibrary } from './c-library.ts';
 
-// Of spawn.h. The C library's own structures have 80 and 336 bytes.
+// Constants from spawn.h. The buffer size covers libc's two opaque structures (80 and 336 bytes).
 const STRUCTURE_BYTES = 512;
 const SPAWN_SETSIGDEF = 0x04;
 const SPAWN_SETSIGMASK = 0x08;
@@ -25,7 +25,7 @@ const CLOSE_ON_EXEC = 0o2000000;
 
 const SIGNAL_NAMES = new Map(Object.entries(osConstants.signals).map(([name, number]) => [number, name]));
 
-/** How the process ended, from the status that `waitpid` gives. */
+/** Decodes a `waitpid` status into an exit code or signal. */
 function endOf(status: number): ProcessEnd {
   const signal = status & 0x7f;
   if (signal === 0) return { error: null, exitCode: (status >> 8) & 0xff, signal: null };
@@ -35,7 +35,7 @@ function endOf(status: number): ProcessEnd {
 const failure = (code: string, file: string): Error =>
   Object.assign(new Error(`${file} cannot be started: ${code}`), { code });
 
-/** The file that a name without a slash stands for; the name itself where there is none. */
+/** Looks up a command name in PATH. Returns the name unchanged if it contains a slash or is not found. */
 async function resolveFile({ file, environment }: ProcessCommand): Promise<string> {
   if (file.includes('/')) return file;
   const paths = (environment.PATH ?? '').split(delimiter).map((directory) => join(directory, file));
@@ -45,7 +45,7 @@ async function resolveFile({ file, environment }: ProcessCommand): Promise<strin
 
 class LightProcesses implements HostProcesses {
   readonly #library: CLibrary;
-  /** Every signal as it is by default, none of them blocked, and a session of its own. */
+  /** Spawn attributes: default signal handlers, no blocked signals, and a new session. */
   readonly #attributes = new Uint8Array(STRUCTURE_BYTES);
   readonly #running = new Map<number, (end: ProcessEnd) => void>();
 
@@ -65,7 +65,7 @@ class LightProcesses implements HostProcesses {
       return undefined;
     }
     this.#running.set(started, onEnd);
-    // It may have ended before anybody knew of it.
+    // The child may have exited before it was added to the table.
     this.#reap();
     return started;
   };
@@ -77,11 +77,11 @@ class LightProcesses implements HostProcesses {
     return { readFd, writeFd };
   };
 
-  /** The id of the new process, or why there is none. */
+  /** Returns the PID of the new process, or the error that prevented it from starting. */
   async #spawn(command: ProcessCommand): Promise<number | Error> {
     const environment = Object.entries(command.environment).map(([name, value]) => `${name}=${value}`);
     const given = [command.file, ...command.args];
-    // To the C library the text would end there.
+    // libc would truncate a string at the first NUL byte.
     if ([...given, ...environment].some((text) => text.includes('\0'))) return failure('EINVAL', command.file);
     const pid = new Int32Array(1);
     const call = (path: string, args: readonly string[]): Promise<number> =>
@@ -90,7 +90,7 @@ class LightProcesses implements HostProcesses {
       );
     const file = await resolveFile(command);
     let trouble = await call(file, given);
-    // A script that does not name its interpreter is one of the shell's, as everywhere.
+    // Run a script without a shebang line with /bin/sh, as execvp does.
     if (this.#library.errorName(trouble) === 'ENOEXEC') trouble = await call('/bin/sh', ['sh', file, ...command.args]);
     return trouble === 0 && pid[0] !== undefined ? pid[0] : failure(this.#library.errorName(trouble), command.file);
   }
@@ -115,7 +115,7 @@ class LightProcesses implements HostProcesses {
     }
   }
 
-  /** One signal may stand for several ends. */
+  /** Polls every child, because one SIGCHLD can stand for several exits. */
   #reap(): void {
     const status = new Int32Array(1);
     for (const [pid, onEnd] of this.#running) {
@@ -126,7 +126,7 @@ class LightProcesses implements HostProcesses {
   }
 }
 
-/** For the rest of this process's life, and once in it. */
+/** Creates the process spawner. Call it only once per process: it installs a permanent SIGCHLD handler. */
 export async function lightProcesses(): Promise<Availability<HostProcesses>> {
   try {
     return available(new LightProcesses(await cLibrary()));

@@ -7,7 +7,7 @@ import { setRealtime } from './realtime.ts';
 const SCHED_RR = '2';
 const SCHED_RESET_ON_FORK_SHOWN = /reset_on_fork|SCHED_RESET_ON_FORK/;
 
-/** The scheduling policy of each thread, by proc(5). */
+/** Returns the scheduling policy of each thread of a process. See proc(5). */
 const policies = (pid: number): string[] =>
   readdirSync(`/proc/${pid}/task`).map((thread) => {
     const stat = readFileSync(`/proc/${pid}/task/${thread}/stat`, 'latin1');

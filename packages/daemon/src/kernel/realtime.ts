@@ -1,9 +1,9 @@
 /**
- * Lets a process run before all ordinary ones, so that a busy host does not make a healthy ring look dead.
+ * Gives a process real-time priority, so that high load does not make a healthy node appear dead.
  *
- * Uses `chrt` and `prlimit` of util-linux. What the process starts is ordinary again (reset on fork). A thread
- * that runs without a pause beyond the limit is sent SIGXCPU, and at twice the limit the kernel kills the process:
- * a ring that spins is of no use, and the host must stay usable.
+ * Uses `chrt` and `prlimit` from util-linux. Child processes get normal priority (reset on fork). A thread that runs
+ * longer than the limit without blocking receives SIGXCPU, and at twice the limit the kernel kills the process. This
+ * keeps the host usable if the ring process enters a busy loop.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -11,13 +11,13 @@ import { type Availability, available, errorText, unavailable } from './availabi
 
 export interface RealtimeRequest {
   readonly pid: number;
-  /** From 1, the lowest, to 99. */
+  /** Real-time priority, from 1 (lowest) to 99. */
   readonly priority: number;
-  /** How long a thread may run without a pause before SIGXCPU. */
+  /** How long a thread may run without blocking before it receives SIGXCPU. */
   readonly limitMs: number;
 }
 
-/** What is in force. */
+/** The real-time settings that were applied. */
 export interface RealtimeScheduling {
   readonly priority: number;
   readonly limitMs: number;
@@ -33,8 +33,8 @@ function refusal(program: string, error: unknown): string {
 }
 
 /**
- * Puts every thread of the process under real-time scheduling (SCHED_RR). Never rejects. The process needs a
- * listener for SIGXCPU, or the first overrun ends it.
+ * Switches every thread of the process to real-time scheduling (SCHED_RR). Never rejects. The process must handle
+ * SIGXCPU, or it is terminated the first time it exceeds the limit.
  */
 export async function setRealtime({
   pid,
@@ -43,7 +43,7 @@ export async function setRealtime({
 }: RealtimeRequest): Promise<Availability<RealtimeScheduling>> {
   const limitUs = Math.round(limitMs * 1000);
   try {
-    // The limit first: no moment may pass in which a spinning process could not be stopped.
+    // Set the CPU limit first, so that the process never has real-time priority without a limit.
     await run('prlimit', ['--pid', String(pid), `--rttime=${limitUs}:${limitUs * 2}`]);
   } catch (error) {
     return unavailable(`the limit of real-time running cannot be set: ${refusal('prlimit', error)}; ${CONSEQUENCE}`);

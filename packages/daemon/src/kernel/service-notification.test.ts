@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { openServiceNotification, type ServiceNotification } from './service-notification.ts';
 
-// Perl is part of every Debian; Node itself cannot receive on a unix datagram socket.
+// Node.js cannot receive on a Unix datagram socket, so use Perl, which every Debian system has.
 const RECEIVER = `
   use Socket; $| = 1;
   my $name = $ARGV[0]; my $bytes = $name =~ s/^@// ? "\\0$name" : "$name\\0";
@@ -19,7 +19,7 @@ afterEach(() => {
   if (open.directory) rmSync(open.directory, { recursive: true, force: true });
 });
 
-/** A receiver on the socket `name`, and the datagrams it got, each with its lines joined by bars. */
+/** Listens on the socket `name`. Returns a function that waits for datagrams, each with its lines joined by "|". */
 async function receiver(name: string) {
   const child = spawn('perl', ['-e', RECEIVER, name], { stdio: ['ignore', 'pipe', 'inherit'] });
   open.child = child;

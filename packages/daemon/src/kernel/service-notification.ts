@@ -1,9 +1,9 @@
 /**
- * Tells the service manager how this process is: ready, alive, stopping.
+ * Sends readiness, watchdog and shutdown notifications to systemd.
  *
- * Follows sd_notify(3): datagrams of `NAME=value` lines to the unix socket that NOTIFY_SOCKET names, by path or
- * in the abstract namespace. Sending never waits: a service manager that does not read must not stop the ring,
- * and a lost notice of life is repeated with the next one.
+ * Follows sd_notify(3): datagrams of `NAME=value` lines go to the Unix socket in NOTIFY_SOCKET (a path or an abstract
+ * name). Sending never blocks, so an unresponsive systemd cannot stall the ring. A lost keep-alive is made up for by
+ * the next one.
  */
 import { closeSync } from 'node:fs';
 import { type Availability, available, errorText, unavailable } from './availability.ts';
@@ -12,33 +12,33 @@ import { type CLibrary, cLibrary } from './c-library.ts';
 const AF_UNIX = 1;
 const SOCK_DGRAM_CLOSED_ON_EXEC = 2 | 0o2000000;
 const MSG_DONTWAIT_NOSIGNAL = 0x40 | 0x4000;
-/** A unix address holds at most this many bytes of a name. */
+/** Maximum length of a Unix socket name, in bytes. */
 const NAME_BYTES_MAX = 107;
 
-/** Each call returns whether the notice was handed over. */
+/** Notifications to systemd. Each method returns true if the datagram was sent. */
 export interface ServiceNotification {
-  /** Start-up is over; units that wait for this one may go on. */
+  /** Reports that startup is complete, so dependent units can start. */
   ready(status: string): boolean;
-  /** The orderly end has begun. */
+  /** Reports that graceful shutdown has begun. */
   stopping(status: string): boolean;
-  /** One line for `systemctl status`. */
+  /** Sets the status line shown by `systemctl status`. */
   status(text: string): boolean;
-  /** The process is alive and well; to be sent at least every half of {@link watchdogIntervalMs}. */
+  /** Sends a watchdog keep-alive. Call it at least twice per {@link watchdogIntervalMs}. */
   alive(): boolean;
-  /** Asks for more time to start or to stop. */
+  /** Asks systemd to extend the start or stop timeout. */
   extendTimeout(durationMs: number): boolean;
-  /** How long the service manager waits for {@link alive} before it kills the process; `null` where it does not. */
+  /** How long systemd waits for {@link alive} before it kills the process, or `null` if its watchdog is disabled. */
   readonly watchdogIntervalMs: number | null;
   close(): void;
 }
 
-/** A unix socket's address, as bytes of `struct sockaddr_un`. */
+/** Encodes a socket name as `struct sockaddr_un`. Returns null if the name is too long. */
 function unixAddress(name: string): Uint8Array | null {
   const isAbstract = name.startsWith('@');
   const bytes = Buffer.from(isAbstract ? `\0${name.slice(1)}` : `${name}\0`, 'utf8');
   if (bytes.length > NAME_BYTES_MAX + 1) return null;
   const family = Buffer.alloc(2);
-  // In the machine's own order, which is little-endian wherever Node runs on Linux for Nyx.
+  // The family is in host byte order, which is little-endian on every platform that Nyx supports.
   family.writeUInt16LE(AF_UNIX);
   return Buffer.concat([family, bytes]);
 }
@@ -98,8 +98,8 @@ class DatagramNotification implements ServiceNotification {
 }
 
 /**
- * Opens the way to the service manager that `environment` names, and takes what names it out of `environment`,
- * so that no child speaks in this process's name. Never rejects.
+ * Opens the systemd notification socket named in `environment`. Removes the related variables from `environment`, so
+ * that child processes cannot send notifications for this process. Never rejects.
  */
 export async function openServiceNotification(
   environment: NodeJS.ProcessEnv,

@@ -1,10 +1,11 @@
 /**
- * A watchdog device of the kernel: it resets the host unless something is written to it in time.
+ * Driver for a kernel watchdog device, which resets the host unless it is written to in time.
  *
- * Any byte feeds it, and a `V` before it is closed disarms it (magic close). Its timeout is set and read by ioctl;
- * where the C library cannot be called it is read from sysfs and stays as the driver has it.
+ * Writing any byte feeds the watchdog. Writing `V` before closing disarms it (magic close). The timeout is set and read
+ * with ioctl. If libc cannot be loaded, the timeout is read from sysfs and left unchanged.
  *
- * Linux also feeds the device when its timeout is set and when it is closed without the `V`, and some drivers do when it is opened.
+ * Linux also feeds the watchdog when its timeout is set and when it is closed without `V`. Some drivers feed it on
+ * open.
  */
 import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs';
 import type { WatchdogDevice } from '@nyx/membership';
@@ -18,7 +19,10 @@ const SUPPORT_BYTES = 40;
 const OPTION_MAGIC_CLOSE = 0x0100;
 const SECOND_MS = 1000;
 
-/** The device at `path`, to be set to about `timeoutMs`; the timeout that `open` tells is the one in force. */
+/**
+ * Returns the watchdog device at `path`. `open` requests about `timeoutMs` and returns the timeout that the driver
+ * actually uses.
+ */
 export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice {
   let fd: number | null = null;
   const write = (text: string): void => {
@@ -27,7 +31,7 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
   return {
     path,
     async open(mayFeed) {
-      // What only looks like a device (a file left by a mistaken redirection) resets nothing.
+      // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
       if (!statSync(path).isCharacterDevice()) throw new Error(`${path} is no device`);
       fd = openSync(path, 'w');
       try {
@@ -62,7 +66,7 @@ async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed
     }
   }
   view.setUint32(0, Math.ceil(wantedMs / SECOND_MS), true);
-  // A driver that has one fixed timeout refuses to set it, which is no obstacle to reading it.
+  // A driver with a fixed timeout rejects this call. The timeout can still be read.
   if (mayFeed()) library.ioctl(fd, WDIOC_SETTIMEOUT, seconds);
   if (library.ioctl(fd, WDIOC_GETTIMEOUT, seconds) === 0) return view.getUint32(0, true) * SECOND_MS;
   return timeoutFromSysfs(path, library.lastError());

@@ -1,4 +1,4 @@
-/** Asks the services of the cluster as their clients do, to know for how long those got no answer. */
+/** Polls the cluster's services as a client would, to measure how long each outage lasts. */
 import type { ClientPort } from '@nyx/crm';
 import type { ServiceAddress } from '@nyx/crm/configuration';
 import { type ServiceWatch, serviceAddress, watchService } from '@nyx/foundation/service';

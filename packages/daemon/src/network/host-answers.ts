@@ -1,7 +1,8 @@
 /**
- * Whether a host answers at all: by ARP on every network of this host, by TCP, by ICMP.
+ * Checks whether a host is alive, using ARP on every local network, TCP and ICMP.
  *
- * It is the host's kernel that answers, so a host whose cluster software is gone, or whose heartbeat networks are, still does.
+ * The host's kernel sends these replies, so the host is detected even if its cluster software or its heartbeat links
+ * are down.
  */
 import { execFile } from 'node:child_process';
 import { connect, isIPv4 } from 'node:net';
@@ -11,10 +12,15 @@ import { ADDRESS_OF_NOBODY } from './service-network.ts';
 
 const LIMIT_MS = 2500;
 const ARP_LIMIT_MS = 1000;
-/** Of the host's remote shell, and of one that hardly anybody uses: a refusal is an answer as good as another. */
+/**
+ * TCP ports to probe: SSH and the rarely used discard port. A refused connection also proves that the host is alive.
+ */
 const PORTS = [22, 9];
 
-/** In words, or `null` where nobody answers within 3 s. This host's own addresses are left out. Never rejects. */
+/**
+ * Returns a description of how the host responded, or `null` if it did not respond within 3 s. Skips this host's own
+ * addresses. Never rejects.
+ */
 export async function howHostAnswers(
   addresses: readonly string[],
   survey: NeighbourSurvey | null,
@@ -26,7 +32,7 @@ export async function howHostAnswers(
     byPing(address),
     ...(survey && isIPv4(address) ? [byArp(address, survey)] : []),
   ]);
-  // The first that answers settles it; that nobody does is known when all have given up.
+  // Resolve on the first reply, or with null once every probe has failed.
   return Promise.any(ways.map(async (way) => (await way) ?? Promise.reject(new Error('no answer')))).catch(() => null);
 }
 
@@ -35,7 +41,7 @@ async function byArp(address: string, survey: NeighbourSurvey): Promise<string |
     const questions = [address, ADDRESS_OF_NOBODY].map((each) => ({ on, address: each }));
     const answers = await survey.ask(questions, ARP_LIMIT_MS, () => false);
     const answer = answers.find((each) => each.address === address);
-    // Who also answers for an address of nobody answers for others (proxy ARP).
+    // A host that also replies for an unused address is doing proxy ARP, so its reply proves nothing.
     const isProxy = answers.some((each) => each !== answer && each.hardwareAddress === answer?.hardwareAddress);
     return answer && !isProxy ? `${address} answers on ${on.name} (ARP, ${answer.hardwareAddress})` : null;
   });

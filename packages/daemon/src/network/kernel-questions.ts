@@ -1,6 +1,6 @@
 /**
- * Asks the kernels of other hosts: by connections to a closed TCP port, which a kernel refuses by itself within a millisecond whatever the load is, and by ARP on
- * every network of this host. What the answers mean is decided in `kernel-witness.ts`.
+ * Sends kernel liveness probes to other hosts: TCP connections to a closed port, which a kernel refuses within a
+ * millisecond at any load, and ARP requests on every local network. `kernel-liveness.ts` interprets the results.
  */
 import { connect, isIPv4 } from 'node:net';
 import type { KernelAnswer } from '@nyx/crm';
@@ -10,15 +10,21 @@ import type { NeighbourSurvey } from './neighbour-survey.ts';
 import { ownInterfaces } from './own-interfaces.ts';
 import { ADDRESS_OF_NOBODY } from './service-network.ts';
 
-/** `discard`: hardly anybody serves it. A connection that is accepted is an answer too. */
+/** The `discard` port, which is almost always closed. An accepted connection also counts as a reply. */
 const PORT = 9;
-/** Fresh connections to each address, one after the other: a packet may be lost. */
+/** Number of staggered connection attempts per address, to tolerate packet loss. */
 const CONNECTIONS = 3;
-/** The pause doubles from the first to the longest: a manager that is starting reads answers late, and would take kernels for slow. */
+/**
+ * The interval between calibration probes doubles up to the maximum. Early probes are repeated soon, because a manager
+ * that is starting reads replies late and overestimates the latency.
+ */
 const LEARN_PAUSE_FIRST_MS = 1_000;
 const LEARN_PAUSE_MAX_MS = 30_000;
 const LEARN_WAIT_MS = 500;
-/** Errors that say that nothing left this host. A host that is `EHOSTUNREACH` is one that nobody answers for. */
+/**
+ * Errors that mean the probe never left this host. `EHOSTUNREACH` is not listed: it means that the target did not
+ * reply.
+ */
 const OWN_ERRORS: readonly string[] = [
   'ENETUNREACH',
   'ENETDOWN',
@@ -44,7 +50,7 @@ export class KernelQuestions {
     this.#survey = survey;
   }
 
-  /** Finds out, now and then, on which ways the kernels at these addresses answer. */
+  /** Records on which paths the hosts at these addresses reply, and how fast. Rate-limited. */
   async learn(addresses: readonly string[]): Promise<void> {
     if (this.#clock.nowMs() < this.#learnAtMs) return;
     this.#learnAtMs = this.#clock.nowMs() + this.#learnPauseMs;
@@ -63,7 +69,7 @@ export class KernelQuestions {
     return (await Promise.all([...connections, this.#askByArp(addresses, waitMs)])).flat();
   }
 
-  /** Begins after this share of the time. */
+  /** Probes one address over TCP after the fraction `beginsAt` of `waitMs` has elapsed. */
   async #connect(address: string, waitMs: number, beginsAt: number): Promise<readonly Asked[]> {
     await pause(waitMs * beginsAt);
     const startedMs = this.#clock.nowMs();
@@ -104,7 +110,8 @@ function connection(address: string, waitMs: number): Promise<Asked['outcome']> 
       socket.destroy();
       resolve(outcome);
     };
-    // However late this process is, an answer that waits in the socket is read before the silence is believed.
+    // If this process was delayed, a reply may be waiting in the socket. setImmediate lets it be read before the
+    // timeout is reported.
     const timer = setTimeout(() => setImmediate(() => settle('nothing')), waitMs);
     socket.on('connect', () => settle('answered'));
     socket.on('error', ({ code = '' }: NodeJS.ErrnoException) =>

@@ -1,39 +1,40 @@
 /**
- * Decides, from how the kernel of a host answered on each way to it, whether it lives.
+ * Decides from the results of kernel liveness probes whether a host is alive.
  *
- * One answer proves that. Silence shows something only on ways on which that host has answered before, because a firewall may drop what it is asked;
- * and only where this node could ask at all. It shows little even then: a host that is cut off is silent too.
+ * One reply proves that the host is alive. A missing reply counts only if the probe was sent and the host has replied
+ * on that path before, because a firewall may drop probes. Even then it is weak evidence: a partitioned host does not
+ * reply either.
  */
 import type { KernelAnswer } from '@nyx/crm';
 
-/** One question: `impossible` where it did not leave this host. */
+/** The result of one probe. The outcome is `impossible` if the probe could not be sent. */
 export interface Asked {
-  /** The address, and how it was asked there. */
+  /** Identifies the path: the probe method and the target address. */
   readonly way: string;
   readonly outcome: 'answered' | 'nothing' | 'impossible';
-  /** Until the answer, where there was one. */
+  /** Time until the reply, if there was one. */
   readonly tookMs: number;
 }
 
-/** Fewer questions may all have been lost. */
+/** Minimum number of unanswered probes before a host counts as silent. Fewer could be plain packet loss. */
 const QUESTIONS_MIN = 3;
 const WAIT_MIN_MS = 20;
 const WAIT_MAX_MS = 400;
-/** How much longer than a quick answer one is waited for. */
+/** The probe timeout, as a multiple of the fastest reply seen. */
 const WAIT_FACTOR = 4;
 
 export class KernelWitness {
-  /** By way: how long the quickest answer took. What others took longer, this process was late to read. */
+  /** Fastest reply time per path. Slower samples only show that this process read the reply late. */
   readonly #answerMs = new Map<string, number>();
 
-  /** Takes what came of questions to hosts that may live. */
+  /** Records the reply times from calibration probes. */
   learn(asked: readonly Asked[]): void {
     for (const { way, outcome, tookMs } of asked) {
       if (outcome === 'answered') this.#answerMs.set(way, Math.min(tookMs, this.#answerMs.get(way) ?? tookMs));
     }
   }
 
-  /** How long answers on these ways are worth waiting for. */
+  /** Returns the probe timeout for these paths. */
   waitMs(ways: readonly string[]): number {
     const slowestMs = Math.max(0, ...ways.map((way) => this.#answerMs.get(way) ?? 0));
     return Math.min(WAIT_MAX_MS, Math.max(WAIT_MIN_MS, WAIT_FACTOR * slowestMs));

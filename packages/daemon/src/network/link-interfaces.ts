@@ -1,9 +1,9 @@
-/** The interfaces of this node's heartbeat links: whether it is this node that has lost them all. */
+/** Monitors the network interfaces of the heartbeat links, to detect that this node itself has lost all links. */
 import { type InterfaceTrouble, interfaceTrouble, type OwnInterface } from './own-interfaces.ts';
 
 export class LinkInterfaces {
   readonly #addresses: readonly string[];
-  /** The interface that had the address when it was last seen. */
+  /** For each link address, the interface on which it was last seen. */
   readonly #names = new Map<string, string>();
 
   constructor(addresses: readonly string[]) {
@@ -11,8 +11,8 @@ export class LinkInterfaces {
   }
 
   /**
-   * What is wrong with the interfaces where none of them works, else `null`. `isOwn` says whether that is surely this node's own
-   * failure: a cable between two hosts has no carrier either when the host at its other end is dead.
+   * Describes the failure if all link interfaces are down, and otherwise returns `null`. `isOwn` is true if the fault
+   * is certainly local. Loss of carrier is not: a direct cable also loses carrier when the peer dies.
    */
   trouble(interfaces: readonly OwnInterface[]): { readonly reason: string; readonly isOwn: boolean } | null {
     for (const address of this.#addresses) {

@@ -1,4 +1,4 @@
-/** By what a host is known: everything that its certificate has to name, once. */
+/** Tests the list of names and addresses in a host's TLS certificate. */
 import { hostname } from 'node:os';
 import { expect, test } from 'vitest';
 import { namesOfHost } from './names-of-host.ts';

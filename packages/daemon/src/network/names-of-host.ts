@@ -1,14 +1,16 @@
-/** By which names and addresses clients reach this host: now, and once the service is here. */
+/**
+ * Collects the names and addresses by which clients reach this host, including floating addresses that may move here.
+ */
 import { execFile } from 'node:child_process';
 import { hostname, networkInterfaces } from 'node:os';
 import { promisify } from 'node:util';
 import type { WatchedAddresses } from '@nyx/crm';
 
-/** A name server that does not answer must not hold up whoever asks. */
+/** Timeout for the FQDN lookup, so that an unresponsive DNS server does not block the caller. */
 const NAME_LIMIT_MS = 2000;
 let nameWithDomain: Promise<string | null> | null = null;
 
-/** `null` where the host does not find it: then others do not either. */
+/** Returns the host's FQDN, or `null` if the lookup fails. Clients could then not resolve it either. */
 async function lookUpNameWithDomain(): Promise<string | null> {
   try {
     return (await promisify(execFile)('hostname', ['--fqdn'], { timeout: NAME_LIMIT_MS })).stdout.trim();
@@ -17,14 +19,17 @@ async function lookUpNameWithDomain(): Promise<string | null> {
   }
 }
 
-/** `node`, its name in the cluster, comes first, and each once. The name with the domain is looked up once in the life of the process. */
+/**
+ * Returns the host's names and addresses without duplicates, starting with the node name. The FQDN is looked up once
+ * per process.
+ */
 export async function namesOfHost(
   node: string,
   { floating, linkAddresses }: Pick<WatchedAddresses, 'floating' | 'linkAddresses'>,
 ): Promise<readonly string[]> {
   const here = Object.values(networkInterfaces())
     .flatMap((entries) => entries ?? [])
-    // What is valid on one cable alone is in no URL.
+    // Skip link-local addresses, which are not used in URLs.
     .filter(({ scopeid }) => !scopeid)
     .map(({ address }) => address);
   nameWithDomain ??= lookUpNameWithDomain();
