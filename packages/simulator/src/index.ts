@@ -1,2 +1,4 @@
-/** The whole cluster in one process and in virtual time: a seed gives the world, its faults and its load. */
+/**
+ * Simulates a whole cluster in one process in virtual time. A seed determines the cluster, its faults and its workload.
+ */
 export { type RunOptions, type RunResult, runSeed } from './scenario/run-seed.ts';

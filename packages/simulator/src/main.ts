@@ -1,9 +1,8 @@
 /**
- * The simulator's command: `pnpm sim`.
+ * The entry point of `pnpm sim`.
  *
- * Standard output ends with one line of JSON that sums the run up. The exit status is 0 where no property
- * was violated (and, from a thousand seeds on, nothing of the coverage was missing), 1 where one was, 2 where
- * the command was not understood.
+ * Standard output ends with a one-line JSON summary. The exit status is 0 on success, 1 if a property was violated (or,
+ * with 1,000 seeds or more, required coverage is missing), and 2 on a usage error.
  */
 import { fork } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -18,11 +17,11 @@ import { CLUSTERS, type WorldKind, type WorldResult } from './command-line/world
 import { runClusterScript } from './managed/script/run-cluster-script.ts';
 import { missingCoverage } from './scenario/coverage.ts';
 
-/** From so many seeds on nothing of the coverage may be missing. */
+/** Runs with at least this many seeds must reach all required coverage. */
 const SEEDS_FOR_COVERAGE = 1000;
 const PROGRESS_INTERVAL = 100;
 const TRACE_LINES_MAX = 400;
-/** Events that say little of why a property was violated. `--seed` shows them too. */
+/** Trace events that rarely help to explain a violation and are left out of the report. `--seed` still shows them. */
 const ROUTINE = /"type":"(messages-retransmitted|token-retransmitted|link-up|link-down|session-accepted)"/;
 
 function summary(tally: Tally): string {
@@ -36,7 +35,7 @@ function summary(tally: Tally): string {
   });
 }
 
-/** Everything that helps to understand a failing seed, on standard error. */
+/** Prints the violation, the trace and the minimized fault list of a failing seed to standard error. */
 function explain(kind: WorldKind, seed: number, scenario: string | null): void {
   const failing = kind.run({ seed, scenario });
   if (!failing.violation) return;
@@ -79,7 +78,7 @@ function progress(options: CommandOptions): (result: WorldResult) => void {
   };
 }
 
-/** Runs parts of the range in processes of their own. */
+/** Splits the seed range among child processes. */
 async function runInProcesses(options: CommandOptions): Promise<Tally> {
   const share = Math.ceil(options.count / options.jobs);
   const starts = Array.from({ length: options.jobs }, (_, job) => options.from + job * share);
@@ -106,10 +105,10 @@ function runInProcess(from: number, count: number, options: CommandOptions): Pro
   });
 }
 
-/** A file as whoever called names it: `pnpm` runs the program in another directory. */
+/** Resolves a path against the caller's working directory, because `pnpm` runs the program in a different one. */
 const fromCaller = (path: string): string => resolve(process.env.INIT_CWD ?? '.', path);
 
-/** Runs a script with its trace; false where something did not hold. */
+/** Runs a cluster script and prints its trace. Returns false on a violation. */
 function runScriptFile(path: string): boolean {
   try {
     runClusterScript(readFileSync(fromCaller(path), 'utf8'), (line) => console.log(line));

@@ -10,12 +10,12 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** What says more of the end of a node ranks higher. */
+/** The more a state says about how a node ended, the higher it ranks. */
 const RANK = { 'never-seen': 0, lost: 1, left: 2, fenced: 3 } as const;
 
 /**
- * What is told of absent peers is true: nobody is fenced who runs, no incarnation is named that is older than one
- * met, and members who have synchronised are told the same.
+ * Checks reports about absent peers: a running node is never reported as fenced, a reported incarnation is never older
+ * than one already seen, and synchronized members get the same report.
  */
 export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
   readonly property = 'what is told of absent peers is true and the same for all members';
@@ -24,7 +24,7 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
   readonly #met = new Map<string, Map<NodeId, Incarnation>>();
   readonly #told = new Map<string, string>();
   readonly #wereQuorate = new Set<string>();
-  /** By process: what it was last told of each absent node. */
+  /** By process: the last reported state of each absent node. */
   readonly #states = new Map<string, Map<NodeId, Pick<AbsentPeer, 'incarnation' | 'state'>>>();
 
   constructor(truth: WorldTruth) {
@@ -62,15 +62,18 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
     }
   }
 
-  /** Whoever is in a ring again lives, whatever was reported of it, and may be lost after that. */
+  /**
+   * Clears the recorded state of nodes that are members again. They are alive despite earlier reports and can be lost
+   * again.
+   */
   #forgetReturned(process: SimulatedProcess, { configuration }: MembershipView): void {
     const states = this.#states.get(process.name);
     for (const { node } of configuration.members) states?.delete(node);
   }
 
   /**
-   * Of one start of a node, what is known to have ended it is not forgotten, and a start that was met is not followed by a
-   * former one, whether it ever was a member or not.
+   * Checks that reports about an absent node never go backward: an incarnation's state never drops in rank, and an
+   * incarnation is never followed by an older one, even if it was never a member.
    */
   #checkState(process: SimulatedProcess, { node, incarnation, state }: Omit<AbsentPeer, 'name'>): void {
     const states: Map<NodeId, Pick<AbsentPeer, 'incarnation' | 'state'>> = entryOf(
@@ -88,7 +91,10 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
     throw new Violation(this.property, words);
   }
 
-  /** A watchdog lets a node run that was never quorate: nothing can run there. */
+  /**
+   * True if the process may keep running although it is reported as fenced. A watchdog does not reset a node that was
+   * never quorate, because no resource can run there.
+   */
   #mayRun(name: string): boolean {
     return this.#truth.scenario.watchdogTimeoutMs !== null && !this.#wereQuorate.has(name);
   }

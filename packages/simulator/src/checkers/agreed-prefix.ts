@@ -1,7 +1,7 @@
 import type { RingConfiguration } from '@nyx/membership';
 import { type Checker, entryOf, ringName, type SimulatedProcess, Violation, type WorkloadMessage } from './checker.ts';
 
-/** Within one regular configuration, what any process delivers is a prefix of one sequence. */
+/** Checks that within one regular configuration every process delivers a prefix of the same message sequence. */
 export class AgreedDeliveriesArePrefixesOfOneSequence implements Checker {
   readonly property = 'agreed deliveries within a regular configuration are prefixes of one sequence';
   evaluations = 0;

@@ -1,4 +1,4 @@
-/** All properties, each put together anew for one world. */
+/** Returns a new instance of every ring checker, for one simulation run. */
 import { AbsentPeersAreWhatTheyAreToldToBe } from './absent-peers.ts';
 import { AgreedDeliveriesArePrefixesOfOneSequence } from './agreed-prefix.ts';
 import { FloodsAreHeldBack } from './back-pressure.ts';

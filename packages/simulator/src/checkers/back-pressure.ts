@@ -7,10 +7,13 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** What the encoding of an entry adds to a message at most. */
+/** The maximum number of bytes that encoding adds to a message. */
 const OVERHEAD_BYTES = 600;
 
-/** A client that floods is held back while too much of it waits to be sent, and let go when half of that is gone. */
+/**
+ * Checks that a client is throttled while its send backlog exceeds the limit, and released when the backlog falls to
+ * half the limit.
+ */
 export class FloodsAreHeldBack implements Checker {
   readonly property = 'a client is held back while more of it waits than it may have waiting, and no longer';
   evaluations = 0;

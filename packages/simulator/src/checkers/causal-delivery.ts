@@ -9,15 +9,15 @@ import {
 } from './checker.ts';
 
 /**
- * Whoever delivers a message has delivered what its sender had delivered of the same ring before sending it, and
- * has left out none of the sender's earlier ones.
+ * Checks causal order: before a process delivers a message, it has delivered every message of the same ring that the
+ * sender had delivered or sent earlier.
  */
 export class MessagesComeAfterTheirCauses implements Checker {
   readonly property =
     'a message is delivered after everything of its ring that its sender had delivered or sent before';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By message: what its sender had delivered last, and sent last. */
+  /** By message: the last message that its sender had delivered, and the last one it had sent. */
   readonly #causes = new Map<string, readonly (string | undefined)[]>();
   readonly #delivered = new Map<string, Set<string>>();
   readonly #lastDelivered = new Map<string, string>();

@@ -1,8 +1,8 @@
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation } from './checker.ts';
 
 /**
- * A node agrees to form a ring once, and never to an older one after that. What it told of its old ring holds for that one
- * time; a commit token that comes again, or late, would be answered with something else.
+ * Checks that a node commits to a new ring only once, and never to an older ring afterward. The old-ring state that the
+ * node writes into the commit token is valid only then; a duplicate or late commit token would get different state.
  */
 export class RingsAreAgreedToOnce implements Checker {
   readonly property = 'a node agrees to form a ring once, and to none that is older';

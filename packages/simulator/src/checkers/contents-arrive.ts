@@ -2,7 +2,7 @@ import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
 import { GROUP, isAsMade, readMessageId } from '../world/workload.ts';
 import { type Checker, type SimulatedProcess, Violation, type WorkloadMessage } from './checker.ts';
 
-/** What is delivered is what was submitted, to the last byte, however often it was cut and put together on its way. */
+/** Checks that a delivered message equals the submitted one byte for byte, despite fragmentation and reassembly. */
 export class MessagesArriveAsTheyWereSent implements Checker {
   readonly property = 'a message arrives as it was sent';
   evaluations = 0;

@@ -1,11 +1,14 @@
 import type { Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation } from './checker.ts';
 
-/** A sealed datagram gives its frame to the ring once, however often and however late it arrives, and only where it was meant for. */
+/**
+ * Checks that an encrypted datagram is accepted at most once, even if it is duplicated or delayed, and only at its
+ * intended destination.
+ */
 export class DatagramsAreTakenInOnce implements Checker {
   readonly property = 'a sealed datagram is taken in once, and only where it was meant for';
   evaluations = 0;
-  /** By process: the numbers of the datagrams that it took. */
+  /** By process: the IDs of the datagrams that it has accepted. */
   readonly #accepted = new Map<string, Set<number>>();
 
   onPacketAccepted(process: SimulatedProcess, packet: Packet): void {

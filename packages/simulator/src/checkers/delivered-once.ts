@@ -1,6 +1,6 @@
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorkloadMessage } from './checker.ts';
 
-/** A process delivers each message once at most, and those of one sender in the order of their sending. */
+/** Checks that a process delivers each message at most once, and each sender's messages in FIFO order. */
 export class MessagesAreDeliveredOnceInTheSendersOrder implements Checker {
   readonly property = 'a process delivers each message once, in the order of its sender';
   evaluations = 0;

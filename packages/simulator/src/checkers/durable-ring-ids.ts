@@ -1,7 +1,7 @@
 import type { RingConfiguration } from '@nyx/membership';
 import { type Checker, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** A node enters a ring only under a number that its disk holds as reserved. */
+/** Checks that a node installs a ring only if the ring's sequence number is reserved on the node's disk. */
 export class RingIdsAreReservedBeforeTheyAreUsed implements Checker {
   readonly property = 'a ring id is used only within a durable reservation';
   evaluations = 0;

@@ -3,8 +3,8 @@ import { expectedVotesMin } from '../scenario/scenario.ts';
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * Expected votes that were set while running are in force once they are on the disk of every member; members that come
- * together with different numbers hold to the largest; and in the end all hold to the latest.
+ * Checks expected votes that are changed at run time: a new value applies only once every member has it on disk,
+ * members that merge with different values use the largest, and eventually all members use the latest.
  */
 export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
   readonly property = 'expected votes count once they are durable on every member, and the latest prevail';
@@ -20,13 +20,14 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
     const { expectedVotes } = quorum;
     const before = this.#told.get(process.name);
     this.#told.set(process.name, expectedVotes);
-    // What was in force stays so until the members of a new ring have told each other what they have.
+    // The previous value still applies until the members of a new ring have exchanged their values.
     if (expectedVotes === this.#configured || expectedVotes === before) return;
     this.evaluations++;
     const members = configuration.members.map(({ node }) => node);
     const lacking = members.filter((node) => !this.#truth.votesHeld(node).has(expectedVotes));
     if (lacking.length === 0) return;
-    // A larger number counts where a member went by it and still has it: its disk may have got another one since.
+    // After a merge the largest value wins. A member's value counts only if the member used it and has not stored a
+    // smaller one since.
     const isLargest = configuration.members.every(({ node, incarnation }) => {
       const before = this.#told.get(`${node}/${incarnation}`) ?? 0;
       return Math.min(before, this.#truth.setVotes(node)?.votes ?? 0) <= expectedVotes;
@@ -52,7 +53,7 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
     return running.find(({ name }) => (this.#told.get(name) ?? latest) !== latest);
   }
 
-  /** The number of the highest version on any disk. */
+  /** Returns the expected votes that have the highest version on any running node's disk. */
   #latest(running: readonly SimulatedProcess[]): number {
     let version = 0;
     let votes = this.#configured;

@@ -3,25 +3,28 @@ import type { RingConfiguration } from '@nyx/membership';
 import { expectedVotesMin } from '../scenario/scenario.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** The world is looked at so often, and answers may be on their way. */
+/** Tolerance for the checker's polling interval and for replies still in flight. */
 const INEXACT_MS = 25;
 
 /**
- * Where something may run that must run once, the watchdog is fed only for as long as a quorum has answered what the node
- * sent within the detection time. The others rely on that when they count the node as reset.
+ * Checks that a node that may run exclusive resources feeds its watchdog only while a quorum has answered it within the
+ * failure detection time. The other nodes rely on this when they assume that the node has been reset.
  */
 export class WatchdogsAreFedWithAQuorum implements Checker {
   readonly property = 'a watchdog is fed only while a quorum may have answered within the detection time';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and peer: when a round trip between them was last possible. */
+  /** By process and peer: when a round trip between the two was last possible. */
   readonly #openMs = new Map<SimulatedProcess, Map<NodeId, number>>();
 
   constructor(truth: WorldTruth) {
     this.#truth = truth;
   }
 
-  /** Nodes that have just met may feed before the world is looked at again; to form a ring they have answered each other. */
+  /**
+   * Records a round trip with every member, since forming a ring requires one. The node may feed its watchdog before
+   * the next tick would record it.
+   */
   onConfiguration(process: SimulatedProcess, { members }: RingConfiguration): void {
     const open = entryOf(this.#openMs, process, () => new Map());
     for (const { node } of members) open.set(node, this.#truth.nowMs());

@@ -10,16 +10,16 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** What one visit of the token let a member send stays within the bounds of flow control. */
+/** Checks that a member stays within the flow control limits each time it holds the token. */
 export class FlowControlHolds implements Checker {
   readonly property = 'a visit of the token lets a member send no more than flow control allows';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By ring: the tokens sent on it, by their number. */
+  /** By ring: the tokens sent on that ring, by token sequence number. */
   readonly #tokens = new Map<string, Map<number, TokenFrame>>();
 
   readonly #sizes = new Map<string, number>();
-  /** By process: the newest frame of its own. */
+  /** By process: the latest frame that the process originated. */
   readonly #newest = new Map<SimulatedProcess, { readonly ring: string; readonly seq: number }>();
 
   constructor(truth: WorldTruth) {
@@ -35,7 +35,7 @@ export class FlowControlHolds implements Checker {
     this.#checkVisit(process, sent);
   }
 
-  /** A step holds one visit of the token at most: what is sent anew in it, and what is sent again. */
+  /** Checks the new and retransmitted frames of one step. A step contains at most one token visit. */
   #checkVisit(process: SimulatedProcess, sent: readonly RingFrame[]): void {
     const token = sent.find((frame) => frame.type === 'token');
     if (token === undefined) return;
@@ -50,7 +50,7 @@ export class FlowControlHolds implements Checker {
     if (last === undefined) return;
     this.#newest.set(process, { ring, seq: last.seq });
     const bytes = fresh.reduce((sum, { encoded }) => sum + encoded.length, -last.encoded.length);
-    // The frame with which the bound is reached is the last one.
+    // The last frame is not counted, because the frame that reaches the byte limit may still be sent.
     if (bytes >= bytesPerVisitMax) this.#fail(process, token, `${bytes} bytes and more in one visit`);
   }
 
@@ -68,7 +68,7 @@ export class FlowControlHolds implements Checker {
       this.#fail(process, token, `${token.seq - before.aru} frames beyond what all hold`);
     const size = this.#sizes.get(ringName(token.ring));
     const rotation = size && tokens.get(token.tokenSeq - size);
-    // Each member may send one frame at least, whatever the others have sent.
+    // Each member may send at least one frame per rotation, even if the others have used up the limit.
     if (rotation && token.seq - rotation.seq > framesPerRotationMax + size)
       this.#fail(process, token, `${token.seq - rotation.seq} frames in one rotation`);
   }

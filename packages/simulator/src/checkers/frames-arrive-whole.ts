@@ -3,20 +3,20 @@ import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation,
 
 const FNV_OFFSET = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
-/** Sums of 32 bits and the length in one number. */
+/** Multiplier that packs a frame's length above its 32-bit checksum in one number. */
 const SUM_BOUND = 2 ** 32;
 
 /**
- * The links give the ring what its peer's ring gave to them, and as often at most: no frame is put together of parts that
- * do not belong together, and one that comes over several links counts once.
+ * Checks that the link layer passes only frames that the peer really sent to the ring, and no more often than they were
+ * sent. This detects wrong reassembly of fragments and duplicates that arrive over several links.
  */
 export class FramesArriveWhole implements Checker {
   readonly property = 'a frame that the links give to the ring is one that its sender sent, and comes once';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: how often it has sent each frame. */
+  /** By process: how many times it has sent each frame. */
   readonly #sent = new Map<string, Map<number, number>>();
-  /** By process and sender: how often each frame was given. */
+  /** By process and sender: how many times each frame was passed to the ring. */
   readonly #given = new Map<string, Map<number, number>>();
 
   constructor(truth: WorldTruth) {
@@ -46,14 +46,14 @@ export class FramesArriveWhole implements Checker {
 
 const makeCounts = (): Map<number, number> => new Map();
 
-/** Counts once more, and returns how often that was. */
+/** Increments the count for a fingerprint and returns the new count. */
 function count(counts: Map<number, number>, print: number): number {
   const times = (counts.get(print) ?? 0) + 1;
   counts.set(print, times);
   return times;
 }
 
-/** Four bytes a turn: most of what is sent is long. */
+/** Hashes a frame four bytes at a time, for speed: most frames are long. */
 function fingerprint(bytes: Uint8Array): number {
   const { length } = bytes;
   let sum = FNV_OFFSET;

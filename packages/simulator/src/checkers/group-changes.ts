@@ -6,8 +6,8 @@ const nameOf = ({ node, incarnation, client }: GroupMember): string => `${node}/
 const namesOf = (members: readonly GroupMember[]): string => members.map(nameOf).sort().join(' ');
 
 /**
- * Each configuration of a group follows from the one before by who joined and who left; nobody stays in it who
- * did not come along with its ring; and in the end the groups are what the clients asked for.
+ * Checks that each group configuration equals the previous one plus the joins and minus the leaves, that clients on
+ * nodes that left the ring are removed, and that the final groups match what the clients requested.
  */
 export class GroupConfigurationsFollowFromEachOther implements Checker {
   readonly property = 'group configurations follow from each other, from the ring and from what clients ask for';

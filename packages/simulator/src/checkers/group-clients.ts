@@ -13,21 +13,24 @@ import {
 const namesOf = (members: readonly GroupMember[]): string =>
   members.map(({ node, incarnation, client }) => `${node}/${incarnation}/${client}`).join(' ');
 
-/** What happens in a group is told to the clients that are in it, each once, and with the reason that is true. */
+/**
+ * Checks that a group's events are delivered once to each client in the group and to no other, and that leave reasons
+ * are correct.
+ */
 export class GroupsTellTheirMembersAlone implements Checker {
   readonly property = 'a group tells its members, nobody else, and with true reasons';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** What each process's guest has ever asked for. */
+  /** Every action that each process's guest client has ever taken. */
   readonly #acts = new Set<string>();
-  /** By process and group: the members it was last told of. */
+  /** By process and group: the member list last delivered to the process. */
   readonly #members = new Map<string, readonly GroupMember[]>();
 
   constructor(truth: WorldTruth) {
     this.#truth = truth;
   }
 
-  /** Guests that have left and were not told of it yet. */
+  /** Guest clients that have left their group and have not yet received the confirmation. */
   readonly #leavers = new Set<string>();
 
   onGuest(process: SimulatedProcess, act: GuestAct): void {
@@ -35,7 +38,7 @@ export class GroupsTellTheirMembersAlone implements Checker {
     if (act === 'leaves') this.#leavers.add(process.name);
   }
 
-  /** Nobody was left in the dark: not who left, nor who stayed. */
+  /** Checks that both the clients that left and those that stayed were notified of every change. */
   atEnd(
     running: readonly SimulatedProcess[],
     groupsOf: (process: SimulatedProcess) => readonly GroupsAtAMoment[],
@@ -63,7 +66,7 @@ export class GroupsTellTheirMembersAlone implements Checker {
     const expected = members.filter(({ node }) => node === process.node).map(({ client }) => client);
     if (event.type === 'configuration') {
       this.#members.set(key, event.members);
-      // Who leaves by its own will is told that it has left.
+      // A client that leaves voluntarily also receives the configuration that removes it.
       for (const { node, client, reason } of event.left) {
         if (node !== process.node || reason !== 'leave') continue;
         expected.push(client);

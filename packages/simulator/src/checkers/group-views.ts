@@ -1,6 +1,6 @@
 import { type Checker, ringName, type SimulatedProcess, type SynchronisedMoment, Violation } from './checker.ts';
 
-/** When the members of a ring have synchronised, they see the same groups with the same members. */
+/** Checks that synchronized members of a ring see the same groups with the same members. */
 export class GroupViewsAgree implements Checker {
   readonly property = 'members of a ring agree on every group when they have synchronised';
   evaluations = 0;

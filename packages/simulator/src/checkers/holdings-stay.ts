@@ -1,14 +1,14 @@
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * With the commit token a member tells what it holds of its old ring, and all members plan by that what is to be sent
- * again. So it takes nothing more of that ring but what the plan brings, until the new ring is entered or given up.
+ * Checks that a member accepts no more frames of its old ring after it has reported in the commit token which ones it
+ * has, until the new ring is installed or abandoned. All members plan the recovery retransmissions from those reports.
  */
 export class WhatWasToldOfTheOldRingStaysTrue implements Checker {
   readonly property = 'what a member has told of its old ring stays true while a new one is formed';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the ring for which it has told what it holds. */
+  /** By process: the new ring for which the process has reported its old-ring state. */
   readonly #forming = new Map<SimulatedProcess, string>();
 
   constructor(truth: WorldTruth) {

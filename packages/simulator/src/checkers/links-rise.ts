@@ -2,12 +2,12 @@ import { PROOFS_TO_RISE } from '@nyx/membership/core/links/link-detector';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** A link that has failed comes back only after several answers in a row: one that answers now and then stays down. */
+/** Checks that a failed link comes up only after several consecutive replies, so that a flapping link stays down. */
 export class LinksRiseAfterSeveralAnswers implements Checker {
   readonly property = 'a link that failed rises only after several packets of its peer';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process, peer and link, where the link has failed in this session: the packets that came over it since. */
+  /** By process, peer and link: the number of packets received since the link failed in this session. */
   readonly #arrived = new Map<string, number>();
   readonly #failed = new Set<string>();
 
@@ -39,12 +39,12 @@ export class LinksRiseAfterSeveralAnswers implements Checker {
     );
   }
 
-  /** A link that is new begins anew too. */
+  /** Reconfigured links start without a failure history. */
   onRelinked(process: SimulatedProcess): void {
     for (const key of this.#failed) if (key.startsWith(`${process.name} `)) this.#failed.delete(key);
   }
 
-  /** With a new session a link begins anew: the first answer raises it. */
+  /** Clears the failure history of a peer's links. In a new session, the first reply brings a link up. */
   #forget(process: SimulatedProcess, peer: string): void {
     for (const key of this.#failed) if (key.startsWith(`${process.name} ${peer} `)) this.#failed.delete(key);
   }

@@ -2,12 +2,12 @@ import { CHALLENGE_LIFETIME_MS } from '@nyx/membership/core/protection/handshake
 import type { BodyEffects } from '../world/body.ts';
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** What a challenge may still be answered with, and what may be on its way. */
+/** The maximum age of a challenge that can still be answered, plus network delay. */
 const LATE_MS = 2 * CHALLENGE_LIFETIME_MS + 200;
 
 /**
- * A session is believed only of a process that lived when the challenge was drawn which it answered: recordings prove
- * nothing. Each acceptance makes a new challenge, so what is believed next has lived since.
+ * Checks that a session is accepted only from a process that was alive when the challenge was generated, so that
+ * replayed packets cannot establish one. Each accepted session causes a new challenge.
  */
 export class OnlyTheLivingAreBelieved implements Checker {
   readonly property = 'a session is believed only of a process that has lived since it was challenged';

@@ -4,7 +4,7 @@ import { type Checker, entryOf, ringName, type SimulatedProcess, Violation, type
 interface Stay {
   readonly ring: string;
   readonly delivered: string[];
-  /** The members of the transitional configuration, once there is one. */
+  /** The members of the transitional configuration, or `null` before it is delivered. */
   transitional: readonly string[] | null;
 }
 
@@ -14,9 +14,9 @@ interface Move {
 }
 
 /**
- * Processes that go together from one regular configuration to the next deliver the same messages between
- * the two, and agree on who went with them. This is also what keeps messages from getting lost: what
- * one of them delivered all have.
+ * Checks virtual synchrony: processes that move together from one regular configuration to the next deliver the same
+ * messages in between, and agree on which processes moved with them. So if one of them delivers a message, all of them
+ * do.
  */
 export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
   readonly property = 'processes that move together deliver the same messages and agree on who moves';
@@ -37,7 +37,7 @@ export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
 
   onMessage(process: SimulatedProcess, message: WorkloadMessage): void {
     const stay = this.#stays.get(process.name);
-    // In which of the two configurations a message is delivered is a part of what they must have in common.
+    // The processes must also agree on whether a message is delivered in the regular or the transitional configuration.
     stay?.delivered.push(stay.transitional === null ? message.id : `${message.id} (transitional)`);
   }
 

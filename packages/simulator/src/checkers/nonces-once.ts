@@ -1,9 +1,9 @@
 import { type Checker, type SimulatedProcess, Violation } from './checker.ts';
 
-/** Where the counter begins in a nonce. It never comes near what a number can hold exactly. */
+/** The byte offset of the counter in a nonce. The counter stays far below the largest safe integer. */
 const COUNTER_OFFSET = 4;
 
-/** No key seals two datagrams with one nonce: the counter never restarts under a key. */
+/** Checks that a nonce is never reused with the same key: the counter only increases. */
 export class NoNonceIsUsedTwice implements Checker {
   readonly property = 'no nonce is used twice under a key';
   evaluations = 0;

@@ -1,7 +1,7 @@
 import type { RingConfiguration } from '@nyx/membership';
 import { type Checker, ringName, type SimulatedProcess, Violation } from './checker.ts';
 
-/** No two rings with one id have different members. */
+/** Checks that all processes see the same members for the same ring ID. */
 export class OneMemberSetPerRingId implements Checker {
   readonly property = 'a ring id has one set of members';
   evaluations = 0;

@@ -10,8 +10,8 @@ import {
 } from './checker.ts';
 
 /**
- * No two processes deliver two messages in opposite orders: each follows the order of rings, and within a
- * ring the order of the frames.
+ * Checks that no two processes deliver two messages in opposite orders. Each process must deliver in ring order, and
+ * within a ring in frame order.
  */
 export class NoTwoProcessesDeliverInOppositeOrders implements Checker {
   readonly property = 'no two processes deliver two messages in opposite orders';

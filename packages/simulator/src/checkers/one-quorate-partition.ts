@@ -1,7 +1,7 @@
 import type { MembershipView } from '@nyx/membership';
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Of two rings without a common member at most one is quorate, unless `two-node` lets both be. */
+/** Checks that two rings without a common member are never both quorate, unless `two-node` is set. */
 export class AtMostOnePartitionIsQuorate implements Checker {
   readonly property = 'at most one partition is quorate';
   evaluations = 0;

@@ -2,8 +2,8 @@ import type { MembershipView } from '@nyx/membership';
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * With two nodes both sides of a cut may be quorate, but only one may act: the one that knows the other to be fenced, or to
- * have left.
+ * Checks that only one side of a partitioned two-node cluster may run resources, although both may be quorate. A node
+ * may do so only if it knows that its peer was fenced or shut down gracefully.
  */
 export class WithTwoNodesOneSideActs implements Checker {
   readonly property = 'with two nodes at most one side at a time may act';
@@ -19,7 +19,8 @@ export class WithTwoNodesOneSideActs implements Checker {
     this.#acting.delete(process.name);
     if (!this.#truth.scenario.quorum.twoNode) return;
     const [peer] = absent;
-    // Who takes leave has stopped what it ran; two that do so at once may each see the other gone.
+    // A node that shuts down gracefully has already stopped its resources. If both do so at once, each may see the
+    // other as gone.
     const isLeaving = this.#truth.lifeOf(process)?.tookLeave === true;
     const mayAct =
       !isLeaving && quorum.quorate && peer !== undefined && (peer.state === 'fenced' || peer.state === 'left');

@@ -1,13 +1,15 @@
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Of a window, this much must have passed since the stall: the stall is noticed a heartbeat late at most. */
+/**
+ * The fraction of a timeout that must have passed since the stall. A node notices its stall up to one heartbeat late.
+ */
 const SHARE_OF_WINDOW = 0.8;
 
-/** No stall lasts longer. */
+/** The maximum duration of a simulated stall. */
 const STALL_MAX_MS = 1000;
 
-/** A node that stood still itself blames the silence meanwhile on nobody. */
+/** Checks that a node does not suspect its peers just because it heard nothing while it was itself stalled. */
 export class OwnStallsAccuseNobody implements Checker {
   readonly property = 'silence during a stall of its own makes a node accuse nobody';
   evaluations = 0;
@@ -18,7 +20,10 @@ export class OwnStallsAccuseNobody implements Checker {
     this.#truth = truth;
   }
 
-  /** By process: when it was last given other links. A peer whose only link is taken away is out of reach at once. */
+  /**
+   * By process: when its links were last reconfigured. Removing a peer's only link makes the peer unreachable
+   * immediately.
+   */
   readonly #relinkedMs = new Map<string, number>();
 
   onRelinked(process: SimulatedProcess): void {
@@ -32,7 +37,7 @@ export class OwnStallsAccuseNobody implements Checker {
     if (input.type === 'peer-suspected') {
       const incarnation = reached.get(input.node);
       const accused = incarnation && { node: input.node, incarnation, name: `${input.node}/${incarnation}` };
-      // Of a node that has ended in the meantime there is better evidence than silence.
+      // If the peer has really exited, the suspicion may rest on better evidence than a timeout.
       if (accused && this.#truth.runs(accused))
         this.#check(process, this.#truth.suspicionAfterStallMs, `suspects ${accused.name}`);
     }

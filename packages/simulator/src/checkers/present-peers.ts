@@ -2,13 +2,13 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation } from './checker.ts';
 
 /**
- * A ring listens to the peers that its links reach, and of each to its present start alone: what a former one has said
- * holds no longer, and whoever is out of reach cannot be a member.
+ * Checks that the ring accepts frames only from the current incarnation of a reachable peer. Frames of an earlier
+ * incarnation are stale, and an unreachable peer cannot be a member.
  */
 export class OnlyPeersInReachAreListenedTo implements Checker {
   readonly property = 'a ring listens only to peers in reach, and to none of their former starts';
   evaluations = 0;
-  /** By process: the peers that its links reach, in their present start. */
+  /** By process: the current incarnation of each reachable peer. */
   readonly #reached = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
 
   onStep(process: SimulatedProcess, { input, effects }: CoreStep): void {

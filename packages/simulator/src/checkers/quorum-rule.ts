@@ -2,16 +2,18 @@ import type { NodeId } from '@nyx/foundation';
 import type { MembershipView } from '@nyx/membership';
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** The quorum that a process is told of is the one that a count of heads gives. */
+/** Checks the quorum state reported to each process against an independent count of the votes. */
 export class QuorumFollowsTheRule implements Checker {
   readonly property = 'quorum follows from the members, the options and what was seen since the boot';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** Nodes that have seen all nodes together since their boot or last orderly leave, or count as if they had; with the boot. */
+  /**
+   * Nodes that have satisfied `wait-for-all` since their last boot or graceful shutdown, with the number of that boot.
+   */
   readonly #complete = new Map<NodeId, number>();
-  /** Rings that a node entered which need not wait for all. */
+  /** Rings installed by at least one node that has already satisfied `wait-for-all`. */
   readonly #knowing = new Set<string>();
-  /** Nodes that learn in the present step that they need not wait, with the last view that came with it. */
+  /** Nodes that learn in the current step that `wait-for-all` is satisfied, with the last view of that step. */
   readonly #turning = new Map<NodeId, MembershipView | null>();
 
   constructor(truth: WorldTruth) {
@@ -21,7 +23,7 @@ export class QuorumFollowsTheRule implements Checker {
   onView(process: SimulatedProcess, view: MembershipView): void {
     const members = view.configuration.members.map((member) => member.node);
     if (this.#truth.nodes.every((node) => members.includes(node))) this.#completes(process.node);
-    // Views from before and after the word of the others come with the same step.
+    // One step can produce views from both before and after the other members' state arrived. Check only the last view.
     if (this.#turning.has(process.node)) this.#turning.set(process.node, view);
     else this.#judge(process, view);
   }
@@ -29,7 +31,8 @@ export class QuorumFollowsTheRule implements Checker {
   onStep({ node }: SimulatedProcess, { input, effects }: CoreStep): void {
     if (input.type === 'end-wait-for-all') this.#completes(node);
     for (const trace of effects.trace) {
-      // The end of an old ring's synchronisation can come with the step that installs the next one, which is then told too.
+      // One step can both finish synchronizing the old ring and install the next ring, which then also satisfies
+      // `wait-for-all`.
       const knows = this.#isComplete(node) || this.#turning.has(node);
       if (trace.type === 'installed' && knows) this.#knowing.add(ringName(trace.ring));
       if (trace.type !== 'synchronised' || this.#isComplete(node)) continue;
@@ -70,7 +73,7 @@ export class QuorumFollowsTheRule implements Checker {
     return this.#complete.get(node) === this.#truth.bootOf(node);
   }
 
-  /** Which number of expected votes is in force is a property of its own. */
+  /** Takes `expectedVotes` as given. A separate checker verifies that value. */
   #hasVotes(members: readonly NodeId[], expectedVotes: number): boolean {
     const { votes, quorum } = this.#truth.scenario;
     const present = members.reduce((sum, node) => sum + (votes[node - 1] ?? 0), 0);

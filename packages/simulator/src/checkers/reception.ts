@@ -9,7 +9,10 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** How long nobody's reception has moved, as one process has seen it of the token of one ring. */
+/**
+ * For how many rotations the token's all-received-up-to number (`aru`) has not advanced, as seen by one process on one
+ * ring.
+ */
 interface Seen {
   tokenSeq: number;
   aru: number;
@@ -17,17 +20,18 @@ interface Seen {
 }
 
 /**
- * A member is given up as one that cannot receive only when what it lacks has kept the whole ring for as many rotations in a row as
- * that takes. Lacking now and then a message that is made good is no reason, however often it happens.
+ * Checks that a member is evicted for failing to receive only after its missing messages have blocked the ring for
+ * `stuckRotationsMax` consecutive rotations. Losses that retransmission repairs never justify eviction, however
+ * frequent.
  */
 export class WhoReceivesIsNotGivenUp implements Checker {
   readonly property = 'a member that receives is not given up';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and ring: a token of a former ring may still be under way. */
+  /** By process and ring, because a token of an earlier ring may still be in flight. */
   readonly #seen = new Map<string, Seen>();
 
-  /** By process: the ring that it is in. */
+  /** By process: its current ring. */
   readonly #rings = new Map<string, string>();
 
   constructor(truth: WorldTruth) {

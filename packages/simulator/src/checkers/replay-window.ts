@@ -2,26 +2,38 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Of fresh datagrams every so many-th is looked at. */
+/** Only one in this many new datagrams is checked. */
 const SAMPLE = 16;
-/** So many datagrams of its sender may overtake one before it may be taken for repeated (docs/internals/membership/protection.md). */
+/**
+ * A datagram may be rejected as a replay once this many later datagrams of its sender have overtaken it
+ * (docs/internals/membership/protection.md).
+ */
 const OVERTAKING_MAX = 4096;
 
-/** Of a session that is believed, a datagram that comes again is turned away, and one that comes late is not taken for repeated. */
+/**
+ * Checks that within an accepted session a replayed datagram is rejected, and a delayed datagram is not treated as a
+ * replay.
+ */
 export class RepeatedDatagramsAreTurnedAway implements Checker {
   readonly property = 'a datagram that comes again is turned away, one that comes late is not';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the starts of peers whose sessions it believes. */
+  /** By process: the incarnation of each peer whose session the process has accepted. */
   readonly #believed = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
-  /** By process: the datagrams that have reached it, and whether their session was believed then and the process ran. */
+  /**
+   * By process: each datagram that has arrived, and whether at that time its session was accepted and the process was
+   * not stalled.
+   */
   readonly #reached = new Map<SimulatedProcess, Map<number, boolean>>();
-  /** By process: the youngest datagram of each peer that has reached it. Their numbers count the datagrams of all senders. */
+  /** By process: the ID of the newest datagram received from each peer. IDs are numbered across all senders. */
   readonly #youngest = new Map<SimulatedProcess, Map<NodeId, number>>();
-  /** When a process last got other links: on a new one it believes nothing that was sealed before. */
+  /**
+   * When each process's links were last reconfigured. A new link rejects datagrams that were encrypted before that
+   * time.
+   */
   readonly #relinkedMs = new Map<SimulatedProcess, number>();
   #fresh = 0;
-  /** What the process had turned away before the packet that it looks at now; `null` where nothing is to be learned from it. */
+  /** The rejection counters before the current packet was handled, or `null` if this packet is not checked. */
   #before: { readonly all: number; readonly replayed: number; readonly isRepeated: boolean } | null = null;
 
   constructor(truth: WorldTruth) {
@@ -43,7 +55,8 @@ export class RepeatedDatagramsAreTurnedAway implements Checker {
     if (packet.isMisdirected) return;
     const reached = entryOf(this.#reached, process, () => new Map());
     const isBelieved = this.#believed.get(process)?.get(packet.from) === packet.incarnation;
-    // What waits for a loop that stands still is looked at later, and what came before its session was believed proves nothing.
+    // Skip two cases: a stalled process handles the packet later, and a packet that arrives before its session is
+    // accepted proves nothing.
     const isClear = isBelieved && !this.#truth.isStalled(process.node);
     const wasClear = reached.get(packet.id);
     const isRepeated = wasClear !== undefined;
@@ -77,7 +90,7 @@ export class RepeatedDatagramsAreTurnedAway implements Checker {
       );
   }
 
-  /** At least as many datagrams as of this sender were sent between this one and the youngest that came before it. */
+  /** Returns an upper bound on how many later datagrams of the same sender have overtaken this packet. */
   #overtaken(process: SimulatedProcess, packet: Packet): number {
     const youngest = entryOf(this.#youngest, process, () => new Map());
     const before = youngest.get(packet.from) ?? packet.id;

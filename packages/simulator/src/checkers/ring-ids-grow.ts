@@ -2,7 +2,7 @@ import type { NodeId } from '@nyx/foundation';
 import type { RingConfiguration, RingId } from '@nyx/membership';
 import { type Checker, compareRings, ringName, type SimulatedProcess, Violation } from './checker.ts';
 
-/** The ids of the rings that a node enters only grow, across crashes too. */
+/** Checks that the IDs of the rings that a node installs always increase, even across crashes. */
 export class RingIdsOnlyGrowAtANode implements Checker {
   readonly property = 'ring ids only grow at a node, across crashes too';
   evaluations = 0;

@@ -8,7 +8,10 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** A message delivered as safe was received by every member of the configuration in which it was delivered. */
+/**
+ * Checks that a message delivered as safe has been received by every member of the configuration in which it is
+ * delivered.
+ */
 export class SafeMessagesAreReceivedByEveryMember implements Checker {
   readonly property = 'a message delivered as safe has been received by every member of that configuration';
   evaluations = 0;

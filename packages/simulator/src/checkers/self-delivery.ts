@@ -1,6 +1,6 @@
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorkloadMessage } from './checker.ts';
 
-/** A process that goes on delivers every message that it has itself submitted. */
+/** Checks that a process that keeps running eventually delivers every message that it submitted. */
 export class OwnMessagesAreDelivered implements Checker {
   readonly property = 'a process that goes on delivers its own messages';
   evaluations = 0;

@@ -5,29 +5,36 @@ import { TAG_BYTES } from '@nyx/membership/core/protection/keyring';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Of the promised time, so much must have passed: timers and clocks are read in whole milliseconds. */
+/** The fraction of the required wait that must have passed. Timers and clocks are rounded to whole milliseconds. */
 const SHARE_OF_TIME = 0.99;
-/** The margin beyond what the guarded node promises, as `docs/internals/membership/watchdog.md` has it: a tenth of the timeout, and at least this. */
+/**
+ * The minimum safety margin added to the wait for a watchdog reset. The margin is otherwise a tenth of the watchdog
+ * timeout (`docs/internals/membership/watchdog.md`).
+ */
 const MARGIN_MS_MIN = 1000;
-/** Three countdowns of two timeouts each: before a stalled write, before the close at a crash, and before the reset. */
+/**
+ * The wait covers three countdowns of two watchdog timeouts each: before a stalled write, before the device is closed
+ * in a crash, and before the reset.
+ */
 const TIMEOUTS = 6;
 
 /**
- * A lost node counts as reset by its watchdog only once each member has said that its own waiting is over, and each says so only after the whole time that this takes
- * at most since a heartbeat of the node was heard. Independently of that formula, the host must really have been reset by then.
+ * Checks that a lost node is considered reset by its watchdog only after each member has reported that its own wait is
+ * over. Each member must wait the full worst-case reset time from the last heartbeat it received from the node.
+ * Independently of that formula, the host must really have been reset by then.
  *
- * Only heartbeats are answered, and only answers let a guarded node feed its watchdog. So a member that turns one away,
- * recorded under a key that it holds no more, need not wait for its sake.
+ * Only heartbeats are answered, and a node needs those answers to feed its watchdog. So a rejected heartbeat, such as a
+ * replay under a removed key, does not extend the wait.
  */
 export class SelfFencingIsWaitedFor implements Checker {
   readonly property = 'a lost node counts as reset by its watchdog only when its time is over';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and start of a peer: when the heartbeat that was heard of it last was sent. */
+  /** By process and peer incarnation: the send time of the latest heartbeat received. */
   readonly #heardMs = new Map<SimulatedProcess, Map<Incarnation, number>>();
-  /** What each process has said: that these starts of peers were reset. */
+  /** By process: the peer incarnations for which it has reported that its wait is over. */
   readonly #said = new Map<SimulatedProcess, Set<Incarnation>>();
-  /** How many datagrams the process had turned away before the heartbeat that it looks at now. */
+  /** How many datagrams the process had rejected before handling the current heartbeat. */
   #turnedAwayBefore: number | null = null;
 
   constructor(truth: WorldTruth) {
@@ -37,7 +44,7 @@ export class SelfFencingIsWaitedFor implements Checker {
   onPacketArrived(process: SimulatedProcess, packet: Packet): void {
     this.#turnedAwayBefore = null;
     if (this.#truth.scenario.watchdogTimeoutMs === null || packet.isMisdirected || !isHeartbeat(packet)) return;
-    // What waits for a loop that stands still will be heard.
+    // A heartbeat queued for a stalled process will be received once the process resumes.
     if (this.#truth.isStalled(process.node)) this.#hears(process, packet);
     else this.#turnedAwayBefore = this.#truth.turnedAway(process.node)?.all ?? null;
   }
@@ -85,6 +92,6 @@ export class SelfFencingIsWaitedFor implements Checker {
   }
 }
 
-/** The simulated cipher keeps nothing secret. */
+/** True if the packet is a heartbeat. The simulated cipher leaves the payload readable. */
 const isHeartbeat = ({ bytes }: Packet): boolean =>
   decodeLinkMessage(bytes.subarray(HEADER_BYTES, bytes.length - TAG_BYTES))?.type === 'heartbeat';

@@ -10,14 +10,14 @@ import {
 } from './checker.ts';
 
 /**
- * No message is lost to a member that goes on: in a regular configuration it delivers all messages of the ring in the
- * order of their places and leaves none out, and in the end it has delivered all of the ring that it is in.
+ * Checks that a surviving member misses no message: in a regular configuration it delivers the ring's messages in
+ * sequence without gaps, and by the end of the run it has delivered all messages of its current ring.
  */
 export class NoMessageIsLostToAContinuingMember implements Checker {
   readonly property = 'in a regular configuration no message of the ring is left out';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: its present regular configuration and how many of the ring's messages it has delivered in it. */
+  /** By process: its current regular configuration and the number of messages delivered in that configuration. */
   readonly #places = new Map<string, { readonly configuration: RingConfiguration; count: number } | null>();
 
   constructor(truth: WorldTruth) {
@@ -30,7 +30,7 @@ export class NoMessageIsLostToAContinuingMember implements Checker {
 
   onMessage(process: SimulatedProcess, message: WorkloadMessage): void {
     const place = entryOf(this.#places, process.name, () => null);
-    // A ring of one sends its messages to nobody, so they have no place that can be seen.
+    // A single-member ring sends nothing over the network, so the simulator cannot observe its message sequence.
     if (place === null || place.configuration.members.length === 1) return;
     const { ring } = place.configuration;
     const expected = this.#truth.sequenceOf(ring)[place.count++];

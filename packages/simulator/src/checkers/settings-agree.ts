@@ -1,7 +1,7 @@
 import type { RingConfiguration } from '@nyx/membership';
 import { type Checker, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Nodes whose local settings differ are in no ring together. */
+/** Checks that nodes with different local settings never form a ring together. */
 export class MembersHaveTheSameSettings implements Checker {
   readonly property = 'members of a ring have the same local settings';
   evaluations = 0;

@@ -2,18 +2,18 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import { STORM_DELAY_MAX_MS } from '../scenario/scenario.ts';
 import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** The exactness of the timers, and stalls that are too short to be noticed. */
+/** Tolerance for timer inaccuracy and for stalls too short to be detected. */
 const INEXACT_MS = 80;
 
 /**
- * A peer with which no round trip can succeed is called unreachable within the cap: hearing it one way does not help, and
- * no stall of the past widens the wait beyond the cap.
+ * Checks that a peer is declared unreachable within the maximum suspicion timeout once round trips to it fail. Neither
+ * one-way traffic nor earlier stalls may extend that time.
  */
 export class SilenceIsNoticedInTime implements Checker {
   readonly property = 'a peer without a round trip is suspected within the cap';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the peers that its links call reachable. */
+  /** By process: the peers that its link layer reports as reachable. */
   readonly #reached = new Map<string, Map<NodeId, Incarnation>>();
 
   constructor(truth: WorldTruth) {
@@ -34,7 +34,7 @@ export class SilenceIsNoticedInTime implements Checker {
     }
   }
 
-  /** How long a heartbeat that left before the way was closed, and its answer, may still be on their way. */
+  /** How long a heartbeat sent just before the link was cut, and its reply, can still be in flight. */
   get #onTheWayMs(): number {
     const { network, faults, heartbeatIntervalMs } = this.#truth.scenario;
     const delays = [network.delayProbability > 0 ? network.delayMaxMs : 0, faults.storm > 0 ? STORM_DELAY_MAX_MS : 0];

@@ -9,15 +9,15 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** A join that a member sent before it helped to form a ring does not end that ring. */
+/** Checks that a delayed join message, sent before its sender committed to a ring, does not break up that ring. */
 export class JoinsOfThePastEndNoRing implements Checker {
   readonly property = 'a join that was sent before a ring was formed does not end it';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #ring = new Map<string, string>();
-  /** By process and ring: when the process had agreed to form it. */
+  /** By process and ring: when the process committed to the ring. */
   readonly #agreedMs = new Map<string, number>();
-  /** By process: when it last sent a join of the same content. */
+  /** By process and join message content: when that message was last sent. */
   readonly #sentMs = new Map<string, Map<string, number>>();
 
   constructor(truth: WorldTruth) {
@@ -53,5 +53,5 @@ export class JoinsOfThePastEndNoRing implements Checker {
   }
 }
 
-/** The content of a join as a text, or `null` where the frame is none. */
+/** Returns the content of a join message as a string, or `null` for any other frame. */
 const joinOf = (frame: RingFrame): string | null => (frame.type === 'join' ? JSON.stringify(frame) : null);

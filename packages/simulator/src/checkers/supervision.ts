@@ -1,7 +1,8 @@
 /**
- * What supervision promises (docs/internals/membership/client.md), held against what the programs of a host truly do.
+ * Checks the guarantees of process supervision (docs/internals/membership/client.md) against the real behavior of the
+ * simulated programs.
  *
- * It hears each piece of work before it is carried out, and looks at all programs from time to time.
+ * The checker sees each supervision action before it is executed, and also polls all programs periodically.
  */
 import type { SupervisionNews, SupervisionWork } from '@nyx/membership/core/supervision/terms';
 import {
@@ -12,22 +13,22 @@ import {
 } from '../world/supervised-programs.ts';
 import { entryOf, Violation } from './checker.ts';
 
-/** Answers and timers take so long at most. */
+/** The maximum delay of replies and timers. */
 const INEXACT_MS = 30;
-/** Sums of times are not exact. */
+/** Tolerance for floating-point error in sums of times. */
 const ROUNDING_MS = 0.001;
-/** A process that is asked to end has another interval, and at least this long. */
+/** The minimum grace period between asking a process to exit and killing it. A longer check interval extends it. */
 const WARNING_MS_MIN = 1000;
-/** A program that was started again has so long to register. */
+/** How long a restarted program has to register. */
 const REGISTRATION_MS = 30_000;
-/** Each further restart within a minute waits twice as long as the one before. */
+/** The initial restart backoff. It doubles with each further restart within a minute. */
 const PAUSE_MS = 250;
 const PAUSE_MS_MAX = 15_000;
 const MINUTE_MS = 60_000;
 
-/** What happened to one program last. */
+/** The most recent events of one supervised program. */
 interface History {
-  /** It has registered, and neither taken leave since nor ended after it had declared itself failed. */
+  /** True if the program has registered and has since neither deregistered nor exited after declaring itself failed. */
   isSupervised: boolean;
   checkedMs: number | null;
   hungMs: number | null;
@@ -36,11 +37,14 @@ interface History {
   warnedMs: number | null;
   killedMs: number | null;
   restartedMs: number | null;
-  /** It was checked when the quorum was lost, which counts as its failure and is not blamed on the node for ever. */
+  /**
+   * True if the program was being monitored when quorum was lost. This counts as a failure, but must not keep the node
+   * unhealthy forever.
+   */
   lacksQuorum: boolean;
-  /** Its failure was told of, and no recovery since. */
+  /** True if a failure of the program has been reported and no recovery since. */
   isMissed: boolean;
-  /** When each restart was decided on. */
+  /** When each restart was scheduled. */
   readonly restartsMs: number[];
 }
 
@@ -58,7 +62,7 @@ const noHistory = (): History => ({
   restartsMs: [],
 });
 
-/** How long the last restart that was decided on has to wait. */
+/** Returns the required backoff, in milliseconds, for the most recently scheduled restart. */
 function pauseOf(restartsMs: readonly number[]): number {
   const decidedMs = restartsMs.at(-1) ?? 0;
   const earlier = restartsMs.filter((atMs) => atMs < decidedMs && atMs >= decidedMs - MINUTE_MS).length;
@@ -76,7 +80,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     this.#nowMs = nowMs;
   }
 
-  /** The ring is told that it is quorate, or no longer. */
+  /** Called when the node gains or loses quorum. */
   onQuorum(isQuorate: boolean): void {
     this.isQuorate = isQuorate;
     if (isQuorate) return;
@@ -98,7 +102,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     const history = this.#of(program);
     history.endedMs = this.#nowMs();
     history.hungMs = null;
-    // Whoever starts it next begins a life of which the ring does not know before it registers.
+    // If the program is started again, the ring daemon does not supervise it until it registers.
     if (program.isGivenUp) Object.assign(history, { isSupervised: false, checkedMs: null });
   }
 
@@ -142,7 +146,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     program.instance++;
   }
 
-  /** Looks at every program: who failed has been found out, and who is well is not accused. */
+  /** Checks that every failed program has been detected and that no healthy program is reported as failed. */
   look({ core, programs, isStalled, lastStallMs }: SupervisedPrograms): void {
     if (isStalled) return;
     const troubles = new Set(core.troubles.map(({ name }) => name));
@@ -160,7 +164,10 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     }
   }
 
-  /** Nobody is waited for without an end, and nobody is left lying. */
+  /**
+   * Checks that a program that does not exit or register is killed in time, and that a dead program is restarted in
+   * time.
+   */
   #checkForce(program: Program, history: History, lastStallMs: number, isAccused: boolean): void {
     const { recovery, intervalMs } = program.terms;
     const { warnedMs, killedMs, restartedMs, endedMs, lacksQuorum, isMissed } = history;
@@ -181,7 +188,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     if (recovery === 'restart' && history.isSupervised) this.#fail(program, 'has ended, and is not started again');
   }
 
-  /** The watchdog of the host was fed. */
+  /** Called when the host's watchdog is fed. */
   onFed({ programs, lastStallMs }: SupervisedPrograms): void {
     for (const program of programs) {
       this.evaluations++;
@@ -202,7 +209,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     return isThere && hungMs === null && warnedMs === null && !lacksQuorum;
   }
 
-  /** Whether it was checked, and has been dead or silent for so long that this must be known. */
+  /** True if a monitored program has been dead or hung for so long that supervision must have detected it. */
   #hasFailed(program: Program, history: History, lastStallMs: number): boolean {
     const { intervalMs } = program.terms;
     if (history.checkedMs === null || history.lacksQuorum || program.isGivenUp) return false;

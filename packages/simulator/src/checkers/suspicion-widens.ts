@@ -1,9 +1,11 @@
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** How long after a stall the suspicion must still be wider. */
+/** How long after a stall the suspicion timeout must remain increased. */
 const MEMORY_MS = 9000;
 
-/** A node that stood still of late waits longer before it accuses a peer, and never longer than the cap. */
+/**
+ * Checks that a node that recently stalled waits longer before suspecting a peer, but never longer than the maximum.
+ */
 export class SuspicionWidensWithOwnStalls implements Checker {
   readonly property = 'suspicion widens after a stall of its own, up to the cap';
   evaluations = 0;
@@ -21,7 +23,7 @@ export class SuspicionWidensWithOwnStalls implements Checker {
     const timeoutMs = this.#truth.suspicionTimeoutMs(process.node);
     const resumedMs = this.#truth.lastResumeMs(process.node);
     const sinceMs = this.#truth.nowMs() - (resumedMs ?? Number.NEGATIVE_INFINITY);
-    // At a stall's end the timers that measure it may not have run yet.
+    // Right after a stall ends, the timers that detect the stall may not have fired yet.
     if (timeoutMs === null || this.#truth.isStalled(process.node) || sinceMs < 1) return;
     const { suspicionTimeoutMs } = this.#truth.scenario;
     const isWidened = timeoutMs > suspicionTimeoutMs;

@@ -1,19 +1,22 @@
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Of the token's time, this much must have passed: it may have been held, and clocks step a little. */
+/**
+ * The fraction of the token timeout that must have passed. The member may have held the token, and clocks jump
+ * slightly.
+ */
 const SHARE_OF_TIME = 0.85;
 
-/** The warning comes when so much of the time is over. */
+/** The fraction of the token timeout after which the token is reported as late. */
 const WARNING_SHARE = 3 / 4;
 
-/** A member calls the token lost only when its whole time is over, warning or not. */
+/** Checks that a member declares the token lost only after the full token timeout, even after a late-token warning. */
 export class TokensAreWaitedFor implements Checker {
   readonly property = 'the token is called late, and lost, only when its time is over';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the last token that it passed on, and when it first did. */
+  /** By process: the last token that it forwarded, and when it first sent that token. */
   readonly #passed = new Map<string, { readonly ring: string; readonly tokenSeq: number; readonly atMs: number }>();
-  /** By ring: how many members it has, or is to have. */
+  /** By ring: the number of members, also for rings that are still forming. */
   readonly #sizes = new Map<string, number>();
 
   constructor(truth: WorldTruth) {
@@ -29,7 +32,7 @@ export class TokensAreWaitedFor implements Checker {
     for (const frame of sent) {
       if (frame.type === 'commit-token') {
         this.#sizes.set(ringName(frame.ring), frame.members.length);
-        // From here on it waits for the token of the ring to be.
+        // From now on the process waits for the token of the new ring.
         this.#passed.delete(process.name);
       }
       if (frame.type !== 'token') continue;

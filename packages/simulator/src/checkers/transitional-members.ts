@@ -1,11 +1,11 @@
 import type { RingConfiguration } from '@nyx/membership';
 import { type Checker, entryOf, ringName, type SimulatedProcess, Violation } from './checker.ts';
 
-/** The members of a transitional configuration were all in the ring that ends, and go on together into the next. */
+/** Checks that all members of a transitional configuration were in the old ring and are in the next ring. */
 export class TransitionalMembersComeFromOneOldRing implements Checker {
   readonly property = 'transitional members come from one old ring and go on into one new one';
   evaluations = 0;
-  /** By process: the rings that it has entered. */
+  /** By process: the rings that it has installed. */
   readonly #entered = new Map<string, Set<string>>();
   readonly #transitional = new Map<string, readonly string[]>();
 

@@ -1,10 +1,10 @@
 /**
- * Makes the list of faults of a failing seed shorter: leaves out ever smaller parts of it as long as the
- * same property is violated without them.
+ * Minimizes the fault list of a failing seed. Removes ever smaller chunks of the list for as long as the same property
+ * is still violated.
  */
 import type { StruckFault, WorldKind, WorldResult } from './worlds.ts';
 
-/** Runs that are spent on it at most. */
+/** The maximum number of simulation runs for one minimization. */
 const RUNS_MAX = 60;
 
 export interface Minimised {

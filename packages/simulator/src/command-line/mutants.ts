@@ -44,7 +44,7 @@ export function runWithMutant(name: string, args: readonly string[]): number {
 
 export interface MutantOutcome {
   readonly caught: boolean;
-  /** The violation, or how the run ended without one. */
+  /** The violation message, or a description of how the run ended without a violation. */
   readonly detail: string;
 }
 

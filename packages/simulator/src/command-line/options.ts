@@ -1,4 +1,4 @@
-/** The options of the simulator's command. */
+/** The command-line options of `pnpm sim`. */
 import { parseArgs } from 'node:util';
 import { CLUSTERS, RINGS, SYSTEMATIC, type WorldKind } from './worlds.ts';
 
@@ -6,16 +6,16 @@ export interface CommandOptions {
   readonly kind: WorldKind;
   readonly from: number;
   readonly count: number;
-  /** One seed, with its trace. */
+  /** Run a single seed and print its trace. */
   readonly single: boolean;
   readonly scenario: string | null;
   readonly json: boolean;
   readonly jobs: number;
   /** The name of a mutant to apply to the sources. */
   readonly mutant: string | null;
-  /** End with the first violation, without explaining it. */
+  /** Stop at the first violation, without minimizing or tracing it. */
   readonly untilViolation: boolean;
-  /** A script of a whole cluster to run instead, with its trace. */
+  /** The path of a cluster script to run instead of seeds. */
   readonly script: string | null;
   /** The names of the mutants to check; empty for all, `null` without `--mutants`. */
   readonly mutants: readonly string[] | null;
@@ -43,7 +43,7 @@ export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scen
   --script FILE    what happens to a whole cluster, and what must hold: see packages/simulator/test/clusters
   --mutants        check that the named mutants, or all, are caught; with --cluster: all that need a whole cluster`;
 
-/** The options, or the sentence that says what is wrong with them. */
+/** Returns the parsed options, or an error message if they are invalid. */
 export function readSimulationOptions(args: readonly string[]): CommandOptions | string {
   const known = {
     cluster: { type: 'boolean' },

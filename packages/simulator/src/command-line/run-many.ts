@@ -1,4 +1,4 @@
-/** Runs a range of seeds and adds up what they met. */
+/** Runs a range of seeds and sums up their coverage and violations. */
 import { addCoverage } from '../scenario/coverage.ts';
 import type { WorldKind, WorldResult } from './worlds.ts';
 
@@ -8,7 +8,7 @@ export interface Failure {
   readonly message: string;
 }
 
-/** What many seeds met together. Plain values, so that processes can hand it to each other. */
+/** The combined results of many seeds. Contains only plain values, so that it can be sent between processes. */
 export interface Tally {
   readonly seeds: number;
   readonly events: number;
@@ -17,7 +17,7 @@ export interface Tally {
   readonly coverage: readonly (readonly [string, number])[];
 }
 
-/** Seeds to run, and whether to end with the first that fails. */
+/** The seeds to run, and whether to stop at the first failure. */
 export interface SeedRange {
   readonly kind: WorldKind;
   readonly from: number;
@@ -26,7 +26,7 @@ export interface SeedRange {
   readonly untilViolation: boolean;
 }
 
-/** Runs the seeds of a range. `onSeed` is called after each. */
+/** Runs a range of seeds and calls `onSeed` after each. */
 export function runMany(range: SeedRange, onSeed: (result: WorldResult) => void): Tally {
   const { from, scenario } = range;
   const coverage = new Map<string, number>();

@@ -1,4 +1,7 @@
-/** The kinds of worlds that a seed can give: rings alone, whole clusters with random faults, and the cases of the systematic mode. */
+/**
+ * The three kinds of simulation: the ring protocol alone, whole clusters with random faults, and systematic fault
+ * injection.
+ */
 import { REQUIRED_MANAGED_COVERAGE } from '../managed/scenario/managed-coverage.ts';
 import { MANAGED_SCENARIO_NAMES } from '../managed/scenario/managed-scenario.ts';
 import { runManagedSeed } from '../managed/scenario/run-managed-seed.ts';
@@ -10,7 +13,7 @@ import { SCENARIO_NAMES } from '../scenario/scenario.ts';
 export interface WorldOptions {
   readonly seed: number;
   readonly scenario: string | null;
-  /** Faults, by number, that do not strike. */
+  /** The indexes of faults that are not injected. */
   readonly skippedFaults?: ReadonlySet<number>;
   readonly onTrace?: (line: string) => void;
 }
@@ -30,12 +33,12 @@ export interface WorldResult {
   readonly coverage: ReadonlyMap<string, number>;
 }
 
-/** A kind of worlds, and what asks for it on the command line. */
+/** A kind of simulation and the command-line option that selects it. */
 export interface WorldKind {
   readonly option: string;
   readonly scenarioNames: readonly string[];
   readonly requiredCoverage: readonly string[];
-  /** How many seeds cover a scenario completely. Absent for random worlds. */
+  /** Returns how many seeds cover a scenario completely. Absent for random simulations. */
   readonly size?: (scenario: string | null) => number;
   readonly run: (options: WorldOptions) => WorldResult;
 }
