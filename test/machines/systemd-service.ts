@@ -195,7 +195,7 @@ const bothMembers = (machine: VirtualMachine): Promise<void> =>
     const { status, stdout } = await machine.run('nyxctl status --json');
     if (status !== 0) return false;
     const { manager, nodes } = JSON.parse(stdout) as StatusView;
-    const takesPart = manager.state === 'in-charge' || manager.state === 'member';
+    const takesPart = manager.state === 'dc' || manager.state === 'member';
     return takesPart && nodes.length === 2 && nodes.every(({ state }) => state === 'online');
   });
 

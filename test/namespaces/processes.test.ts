@@ -91,7 +91,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
         .api(active)
         .status()
         .then(
-          ({ manager }) => ['in-charge', 'member'].includes(manager.state),
+          ({ manager }) => ['dc', 'member'].includes(manager.state),
           () => false,
         ),
     );

@@ -3,7 +3,7 @@ import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
-describe.skipIf(!canMakeNodes)('nyxctl rehearse', () => {
+describe.skipIf(!canMakeNodes)('nyxctl failover test', () => {
   const cluster = useCluster();
 
   it('switches the active node off and on again, measures what clients saw, and leaves a cluster that could do it again', async () => {
@@ -16,13 +16,19 @@ describe.skipIf(!canMakeNodes)('nyxctl rehearse', () => {
       ({ takeoverGaps }) => takeoverGaps?.length === 0,
     );
     const onItself = await session.lab.exec(active, ['nyxctl', 'rehearse', '--yes']);
-    expect(onItself).toMatchObject({ status: 4, stderr: expect.stringContaining(`On ${survivor}: nyxctl rehearse`) });
+    expect(onItself).toMatchObject({
+      status: 4,
+      stderr: expect.stringContaining(`On ${survivor}: nyxctl failover test`),
+    });
     const findings = JSON.parse(await outputOf(session, survivor, 'nyxctl', 'rehearse', '--yes', '--json'));
-    expect(findings).toMatchObject({ node: active, isMeasured: true, isBack: true });
-    expect(findings.awayMs).toBeGreaterThan(0);
+    expect(findings).toMatchObject({ node: active, isMeasured: true, rejoined: true });
+    expect(findings.downtimeMs).toBeGreaterThan(0);
     expect(await session.activeNode()).toBe(survivor);
     const status = await session.status();
-    expect(status).toMatchObject({ lastRehearsal: { node: active, awayMs: findings.awayMs }, takeoverGaps: [] });
+    expect(status).toMatchObject({
+      lastFailoverTest: { node: active, downtimeMs: findings.downtimeMs },
+      takeoverGaps: [],
+    });
     expect(await outputOf(session, survivor, 'ip', '-oneline', 'address')).toContain(SERVICE_ADDRESS);
   });
 });

@@ -8,14 +8,14 @@ const NOW = 1_000_000_000;
 
 const status = {
   nodes: [
-    { name: 'nyx-primary', id: 1, state: 'fenced', standby: false, dc: false, awaiting: null, links: [] },
+    { name: 'nyx-primary', id: 1, state: 'fenced', standby: false, dc: false, pending: null, links: [] },
     {
       name: 'nyx-secondary',
       id: 2,
       state: 'online',
       standby: false,
       dc: true,
-      awaiting: null,
+      pending: null,
       links: [0, 1].map((link) => ({
         peer: 'nyx-secondary',
         link,

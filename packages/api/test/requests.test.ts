@@ -115,7 +115,7 @@ describe('a change', () => {
   it('of the expected votes answers 202 while a member has not written it', async () => {
     service.durable = false;
     const response = await app.inject({ method: 'PUT', url: '/api/v1/ring/expected-votes', payload: { votes: 5 } });
-    expect([response.statusCode, response.json()]).toEqual([202, { votes: 5, inForce: false }]);
+    expect([response.statusCode, response.json()]).toEqual([202, { votes: 5, committed: false }]);
   });
 
   it('that waits answers 200 once the cluster has settled, and 202 where the time was up', async () => {

@@ -51,7 +51,7 @@ describe('on a file', () => {
     const { stdout } = await runHere('why', 'service', '--cib', files.preferring, '--json');
     const { reasons, advice, members } = JSON.parse(stdout);
     expect(reasons[0]).toEqual({ sentence: 'constraint prefer-west wants service on west (50)', depth: 0 });
-    expect(advice).toMatchObject({ assumption: 'set service resource-stickiness=51' });
+    expect(suggestion).toMatchObject({ assumption: 'set service resource-stickiness=51' });
     expect(members[0].candidates[0]).toMatchObject({ node: 'west', verdict: 'chosen', score: 50 });
   });
 });

@@ -35,7 +35,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
       problemsOf: async (text) => (await manager.checkConfiguration(text, 'the configuration', 'the doctor')).problems,
     },
     document,
-    lastRehearsal: () => manager.status().lastFailoverTest,
+    lastFailoverTest: () => manager.status().lastFailoverTest,
     wallClock,
     log,
   });

@@ -75,7 +75,7 @@ interface Cluster {
   clocksMs: [number, number];
   document: string;
   silent: Examined['silent'];
-  lastRehearsal: Examined['lastRehearsal'];
+  lastFailoverTest: Examined['lastFailoverTest'];
 }
 
 function examined(change: (cluster: Cluster) => void): Examined {
@@ -85,17 +85,17 @@ function examined(change: (cluster: Cluster) => void): Examined {
     clocksMs: [1_000_000, 1_000_200],
     document: DOCUMENT,
     silent: [],
-    lastRehearsal: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
+    lastFailoverTest: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
   };
   change(cluster);
-  const { alpha, beta, clocksMs, document, silent, lastRehearsal } = cluster;
+  const { alpha, beta, clocksMs, document, silent, lastFailoverTest } = cluster;
   const hosts = [alpha, beta].map((facts, index) => ({
     node: facts.hostName,
     facts,
     clockMs: clocksMs[index] ?? null,
   }));
   const answered = hosts.filter(({ node }) => !silent.some((each) => each.node === node));
-  return { configuration: configurationOf(document), hosts: answered, silent, lastRehearsal };
+  return { configuration: configurationOf(document), hosts: answered, silent, lastFailoverTest };
 }
 
 const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
@@ -178,11 +178,11 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     alpha.hasWatchdogDevice = true;
   },
   'never-rehearsed': (cluster) => {
-    cluster.lastRehearsal = null;
+    cluster.lastFailoverTest = null;
   },
   'rehearsal-failed': (cluster) => {
     const failure = 'alpha could not be switched off: insufficient privilege level';
-    cluster.lastRehearsal = {
+    cluster.lastFailoverTest = {
       node: 'alpha',
       at: '2026-11-21T12:00:00.000Z',
       downtimeMs: null,
@@ -205,7 +205,7 @@ describe('the facts of two hosts', () => {
   it('say nothing where all is well', () => {
     expect(judge(examined(() => {}))).toMatchObject({
       findings: [],
-      fine: expect.arrayContaining([expect.anything()]),
+      passed: expect.arrayContaining([expect.anything()]),
     });
   });
 

@@ -48,6 +48,7 @@ import type {
   TokenSummary,
 } from '../schemas.ts';
 import { followStream } from './event-stream.ts';
+import { withCurrentNames } from './older-status.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
 
 /** Whether a change is waited for: `null` returns once it is accepted. */
@@ -274,9 +275,10 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     ...ringCalls(transport),
     ...accessCalls(transport),
     ...userCalls(transport, change),
-    status: () => ask('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }),
+    status: () => ask<StatusView>('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }).then(withCurrentNames),
     async *followStatus(signal) {
-      for await (const message of follow('/api/v1/status', {}, signal)) yield JSON.parse(message.data) as StatusView;
+      for await (const message of follow('/api/v1/status', {}, signal))
+        yield withCurrentNames(JSON.parse(message.data));
     },
     nodes: () => ask('/api/v1/nodes'),
     resources: () => ask('/api/v1/resources'),

@@ -71,7 +71,7 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
         operationId: 'listAlerts',
         summary: 'The receivers of alerts',
         tags: ['events'],
-        response: { 200: Type.Array(Type.Ref('ReceiverSummary')) },
+        response: { 200: Type.Array(Type.Ref('AlertRecipientSummary')) },
       },
     },
     async () => equipment.receivers(),

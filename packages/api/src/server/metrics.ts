@@ -32,7 +32,7 @@ const countBy = (states: readonly string[], values: readonly string[]): Sample[]
   states.map((state) => [{ state }, values.filter((value) => value === state).length]);
 
 function clusterMetrics(status: StatusView): string[] {
-  const managerStates = ['in-charge', 'member', 'joining', 'refused'];
+  const managerStates = ['dc', 'member', 'joining', 'refused'];
   return [
     gauge('nyx_up', 'Whether the manager of this node answers.', 1),
     gauge('nyx_quorate', 'Whether this partition has the votes to decide.', status.quorum.quorate),

@@ -30,11 +30,11 @@ interface Plan {
 
 export interface RehearsalFindings {
   readonly node: string;
-  readonly awayMs: number | null;
+  readonly downtimeMs: number | null;
   /** Clients were asked for, and not the journal. */
   readonly isMeasured: boolean;
   readonly slowest: string;
-  readonly isBack: boolean;
+  readonly rejoined: boolean;
 }
 
 const refusal = (message: string, remedy?: string): NyxError =>
@@ -151,8 +151,8 @@ async function awaitReturn(context: CommandContext, node: string, deadlineMs: nu
   ]);
   try {
     for await (const status of context.api().followStatus(stop)) {
-      const isBack = status.nodes.some((each) => each.name === node && isThere(each));
-      if (isBack && status.settled && status.takeoverGaps?.length === 0) return true;
+      const rejoined = status.nodes.some((each) => each.name === node && isThere(each));
+      if (rejoined && status.settled && status.takeoverGaps?.length === 0) return true;
     }
   } catch (error) {
     if (!stop.aborted) throw error;
@@ -167,7 +167,12 @@ const REPORTED_CHARACTERS_MAX = 200;
 
 /** Has the cluster remember why a rehearsal has failed, and returns that error: also where the cluster takes no report, since it matters more. */
 async function remembered(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
-  const report = { awayMs: null, slowest: '', isBack: false, failure: error.message.slice(0, REPORTED_CHARACTERS_MAX) };
+  const report = {
+    downtimeMs: null,
+    slowest: '',
+    rejoined: false,
+    failure: error.message.slice(0, REPORTED_CHARACTERS_MAX),
+  };
   await api.reportFailoverTest(node, report).catch(() => {});
   return error;
 }
@@ -214,22 +219,22 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
 }
 
 function tell({ terminal, program }: CommandContext, findings: RehearsalFindings): void {
-  const { node, awayMs, slowest, isBack } = findings;
+  const { node, downtimeMs, slowest, rejoined } = findings;
   const { good, bad, dim } = terminal.styles;
   terminal.print(
-    awayMs === null
+    downtimeMs === null
       ? 'The services were taken over. Nobody asked them meanwhile, so nobody knows what clients saw.'
-      : good(`Clients were without the service for ${spokenDuration(awayMs)}.`),
+      : good(`Clients were without the service for ${spokenDuration(downtimeMs)}.`),
   );
   if (slowest !== '') terminal.print(`Slowest was ${printable(slowest)}.`);
   terminal.print(
-    isBack
+    rejoined
       ? `${node} is back and could take over again.`
       : bad(`${node} is not back, or could not take over yet. If it is off, switch it on by hand.`),
   );
   terminal.print(
     dim(
-      isBack
+      rejoined
         ? `The other way round was not tried. For that, while another node serves, on ${node}: nyxctl failover test`
         : `Next: ${program} status`,
     ),
@@ -271,7 +276,7 @@ export const rehearseFailover: Command = {
     }
     if (options.has('json')) context.terminal.print(JSON.stringify(findings, null, 2));
     else tell(context, findings);
-    if (!findings.isBack) return EXIT.timedOut;
+    if (!findings.rejoined) return EXIT.timedOut;
     return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
   },
 };

@@ -45,9 +45,7 @@ function failuresOf({ nodes }: StatusView, services: readonly Service[]): readon
 
 /** The services that would run nowhere although they run now. */
 const lostBy = ({ differences }: WhatIfAnswer): readonly string[] =>
-  differences
-    .filter(({ before, after }) => before.startsWith('on ') && !after.startsWith('on '))
-    .map(({ resource }) => resource);
+  differences.filter(({ runsBefore, runsAfter }) => runsBefore && !runsAfter).map(({ resource }) => resource);
 
 type Gap = NonNullable<StatusView['takeoverGaps']>[number];
 
@@ -124,8 +122,8 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
       <h2>{assumed.join('; ')}</h2>
       {differences.length === 0 ? <p>{t.try.unchanged}</p> : null}
       <ul class="moves">
-        {differences.map(({ resource, before, after }) => (
-          <li key={resource} data-tone={after.startsWith('on ') ? 'good' : 'bad'}>
+        {differences.map(({ resource, before, after, runsAfter }) => (
+          <li key={resource} data-tone={runsAfter ? 'good' : 'bad'}>
             <b>{resource}</b>
             <span>{before}</span>
             <span aria-hidden="true">→</span>

@@ -178,6 +178,12 @@ export const CommandAcceptance = Type.Object(
     seq: Type.Integer({ description: 'The journal entry of the command: what follows from it names it as its cause.' }),
     version: Type.Integer({ description: 'The version of the configuration after it.' }),
     summary: Type.String({ description: 'One sentence that says what was changed.' }),
+    interruptsServices: Type.Optional(
+      Type.Boolean({
+        description:
+          'Only for `announce-restart`: true if the other nodes lose quorum, and stop resources, until this node is back.',
+      }),
+    ),
   },
   { $id: 'CommandAcceptance', additionalProperties: false },
 );

@@ -82,7 +82,7 @@ const EXPLANATION = {
   suggestion: Nullable(
     Type.Object(
       {
-        words: Nullable(text('What has to be done where no command does it all.')),
+        instructions: Nullable(text('What has to be done where no command does it all.')),
         command: Nullable(text('The arguments of `nyxctl` that do it.')),
         assumption: Nullable(text('What to assume in `what-if` to see what would follow.')),
       },
@@ -146,7 +146,16 @@ export const WhatIfAnswerSchema = Type.Object(
   {
     assumed: Type.Array(Type.String(), { description: 'The assumptions as they were understood.' }),
     differences: Type.Array(
-      Type.Object({ resource: Type.String(), before: Type.String(), after: Type.String() }, CLOSED),
+      Type.Object(
+        {
+          resource: Type.String(),
+          before: Type.String(),
+          after: Type.String(),
+          runsBefore: Type.Boolean({ description: 'True if every member runs on some node without the assumptions.' }),
+          runsAfter: Type.Boolean({ description: 'True if every member runs on some node with the assumptions.' }),
+        },
+        CLOSED,
+      ),
       { description: 'Where resources would be, compared with the plan of the cluster as it is.' },
     ),
     changes: Type.Array(Type.String(), { description: 'All that would be done, a sentence each.' }),

@@ -290,7 +290,15 @@ export const StatusView = Type.Object(
 export interface StatusView
   extends Omit<
     Static<typeof StatusView>,
-    'holds' | 'fencing' | 'nodes' | 'resources' | 'copies' | 'takeoverGaps' | 'lastRehearsal' | 'failures' | 'warnings'
+    | 'overrides'
+    | 'fencing'
+    | 'nodes'
+    | 'resources'
+    | 'replicas'
+    | 'takeoverGaps'
+    | 'lastFailoverTest'
+    | 'failures'
+    | 'warnings'
   > {
   overrides: Override[];
   fencing: FencingStatus;

@@ -161,8 +161,8 @@ export class RingSession {
       // Both sides of a cut count from the last answer, of which each had one in every interval.
       const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
       // A ring of an earlier version, which runs on after an upgrade, tells of no estranged peers.
-      const { links, refusedPeers, conflictingPeers = [] } = status;
-      this.#feed({ type: 'links', links, refusedPeers, conflictingPeers, detectionSkewMs });
+      const { links, refusedPeers, conflictingPeers: estrangedPeers } = status;
+      this.#feed({ type: 'links', links, refusedPeers, estrangedPeers, detectionSkewMs });
     }
     this.#poll = setTimeout(() => void this.#pollLinks(), LINK_POLL_MS);
   }

@@ -24,7 +24,7 @@ export interface Examined {
   readonly hosts: readonly ExaminedHost[];
   readonly silent: readonly SilentNode[];
   /** Null where there was none, and undefined where nobody knows. */
-  readonly lastRehearsal: FailoverTestResult | null | undefined;
+  readonly lastFailoverTest: FailoverTestResult | null | undefined;
 }
 
 export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'commands'>;

@@ -36,7 +36,7 @@ export function judge(examined: Examined): Pick<Examination, 'findings' | 'fine'
 }
 
 function fine(examined: Examined): readonly string[] {
-  const { hosts, lastRehearsal } = examined;
+  const { hosts, lastFailoverTest } = examined;
   const links = pairs(hosts).flatMap(([one, other]) => {
     const up = (one.facts.ring?.links ?? []).filter(({ peer, isUp }) => peer === other.node && isUp);
     const what = `${up.length === 1 ? 'link' : 'links'} ${listed(up.map(({ link }) => String(link)))}`;
@@ -50,7 +50,11 @@ function fine(examined: Examined): readonly string[] {
           `${node} can ask ${device} for the power of ${target}, which took ${seconds(durationMs)}`,
       ),
   );
-  return [...links, ...devices, ...(lastRehearsal && !lastRehearsal.failure ? [rehearsalWords(lastRehearsal)] : [])];
+  return [
+    ...links,
+    ...devices,
+    ...(lastFailoverTest && !lastFailoverTest.failure ? [rehearsalWords(lastFailoverTest)] : []),
+  ];
 }
 
 function rehearsalWords({ node, at, downtimeMs }: FailoverTestResult): string {

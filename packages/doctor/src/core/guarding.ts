@@ -183,14 +183,14 @@ const diskNearlyFull: FindingKind = {
 const neverRehearsed: FindingKind = {
   severity: 'hint',
   commands: 'none',
-  look: ({ lastRehearsal, configuration }) =>
-    lastRehearsal !== null || (configuration?.nodes.length ?? 0) < 2
+  look: ({ lastFailoverTest, configuration }) =>
+    lastFailoverTest !== null || (configuration?.nodes.length ?? 0) < 2
       ? []
       : [
           {
             nodes: [],
             message: 'no failover was ever rehearsed: that one works is a guess',
-            remedy: 'Have one happen while you watch, on the node without the service: nyxctl rehearse',
+            remedy: 'Have one happen while you watch, on the node without the service: nyxctl failover test',
             commands: [],
           },
         ],
@@ -199,13 +199,13 @@ const neverRehearsed: FindingKind = {
 const rehearsalFailed: FindingKind = {
   severity: 'warning',
   commands: 'none',
-  look: ({ lastRehearsal }) =>
-    lastRehearsal?.failure
+  look: ({ lastFailoverTest }) =>
+    lastFailoverTest?.failure
       ? [
           {
-            nodes: [lastRehearsal.node],
-            message: `the last rehearsal, on ${lastRehearsal.at.slice(0, 10)}, has failed: ${lastRehearsal.failure}`,
-            remedy: 'Mend the cause, type nyxctl cleanup, and try again: nyxctl rehearse',
+            nodes: [lastFailoverTest.node],
+            message: `the last rehearsal, on ${lastFailoverTest.at.slice(0, 10)}, has failed: ${lastFailoverTest.failure}`,
+            remedy: 'Mend the cause, type nyxctl cleanup, and try again: nyxctl failover test',
             commands: [],
           },
         ]

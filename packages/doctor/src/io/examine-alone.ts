@@ -23,7 +23,7 @@ export async function examineAlone(
       configuration: intent.configuration,
       hosts: [{ node, facts, clockMs: null }],
       silent: [],
-      lastRehearsal: undefined,
+      lastFailoverTest: undefined,
     }),
   };
 }

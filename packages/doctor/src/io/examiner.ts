@@ -51,7 +51,7 @@ export interface ExaminerOptions {
   readonly look: Omit<HostLook, 'ringStatus'>;
   /** The document in force, or the one that the cluster is to be founded with. */
   readonly document: () => string;
-  readonly lastRehearsal: () => FailoverTestResult | null;
+  readonly lastFailoverTest: () => FailoverTestResult | null;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -132,7 +132,7 @@ export class Examiner implements Doctor {
   }
 
   async #examine(): Promise<Examination> {
-    const { ring, lastRehearsal, wallClock, look } = this.#options;
+    const { ring, lastFailoverTest, wallClock, look } = this.#options;
     const hosts = await this.#hosts();
     const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
@@ -144,7 +144,7 @@ export class Examiner implements Doctor {
       at: new Date(wallClock.epochMs()).toISOString(),
       seenBy: status?.membership.self.name ?? look.hostName,
       nodes: hosts.map(({ node }) => node),
-      ...judge({ configuration, hosts, silent, lastRehearsal: lastRehearsal() }),
+      ...judge({ configuration, hosts, silent, lastFailoverTest: lastFailoverTest() }),
     };
   }
 

@@ -19,6 +19,7 @@ import {
 import { UnreadEvents } from './event-queue.ts';
 import { CLIENT_FORMAT, decodePreamble, encodePreamble, FrameReader, PREAMBLE_BYTES } from './frame-stream.ts';
 import { FrameWriter } from './frame-writer.ts';
+import { parseRingStatus } from './parse-ring-status.ts';
 import type { GroupHandle, RingClient, RingClientOptions } from './ring-client.ts';
 import { type SupervisedProcess, type SupervisionOptions, superviseBy } from './supervised-process.ts';
 import {
@@ -157,7 +158,7 @@ class RingConnection implements RingClient {
 
   async status(): Promise<RingStatus> {
     const { json } = await this.#ask({ type: 'get-status' }, 'status');
-    return JSON.parse(json) as RingStatus;
+    return parseRingStatus(json);
   }
 
   async reportFenced(node: NodeId, incarnation: Incarnation): Promise<void> {
@@ -396,7 +397,7 @@ class RingConnection implements RingClient {
 
   /** Who has not taken the status before is given the newest alone: nobody wants to catch up with those in between. */
   #onStatus(json: string): void {
-    const status = JSON.parse(json) as RingStatus;
+    const status = parseRingStatus(json);
     for (const queue of this.#statuses) {
       if (queue.isEnded) this.#statuses.delete(queue);
       else if (queue.length === 0) queue.push(status);

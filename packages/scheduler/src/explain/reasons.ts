@@ -126,7 +126,15 @@ export interface WhatIfAnswer {
   /** The assumptions as they were understood. */
   readonly assumed: readonly string[];
   /** What would change for resources, compared with the plan of the cluster as it is. */
-  readonly differences: readonly { readonly resource: string; readonly before: string; readonly after: string }[];
+  readonly differences: readonly {
+    readonly resource: string;
+    readonly before: string;
+    readonly after: string;
+    /** True if every member of the resource runs on some node without the assumptions. */
+    readonly runsBefore: boolean;
+    /** True if every member runs on some node with the assumptions. */
+    readonly runsAfter: boolean;
+  }[];
   /** Everything that the plan would do, as one sentence each, fencing first. */
   readonly changes: readonly string[];
   readonly summary: readonly SummaryEntry[];

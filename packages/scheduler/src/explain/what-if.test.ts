@@ -10,7 +10,15 @@ describe('what if', () => {
   it('tells where everything would go', () => {
     const { assumed, differences } = whatIf(running, ['node nyx-primary standby']);
     expect(assumed).toEqual(['nyx-primary is in standby']);
-    expect(differences).toEqual([{ resource: 'nyx-service', before: 'on nyx-primary', after: 'on nyx-secondary' }]);
+    expect(differences).toEqual([
+      {
+        resource: 'nyx-service',
+        before: 'on nyx-primary',
+        after: 'on nyx-secondary',
+        runsBefore: true,
+        runsAfter: true,
+      },
+    ]);
   });
 
   it('tells that nothing would follow', () => {
@@ -23,7 +31,9 @@ describe('what if', () => {
 
   it('takes several assumptions together', () => {
     const { differences } = whatIf(running, ['node nyx-primary standby', 'node nyx-secondary  standby']);
-    expect(differences).toEqual([{ resource: 'nyx-service', before: 'on nyx-primary', after: 'nowhere' }]);
+    expect(differences).toEqual([
+      { resource: 'nyx-service', before: 'on nyx-primary', after: 'nowhere', runsBefore: true, runsAfter: false },
+    ]);
   });
 
   it('knows failures, moves, settings and options', () => {

@@ -8,7 +8,7 @@ import { withPresentSettings } from '../state/present-settings.ts';
 import { assume } from './assumption.ts';
 import { type Members, membersIn } from './members.ts';
 import type { WhatIfAnswer } from './reasons.ts';
-import { changeWords, nextWords, reasonWords } from './words.ts';
+import { changeWords, nextWords, reasonWords, runsAfterPlan } from './words.ts';
 
 /** What the plan would be under the assumptions, each as `assumption.ts` understands it. Throws as that does. */
 export function whatIf(written: ClusterModel, assumptions: readonly string[]): WhatIfAnswer {
@@ -38,5 +38,7 @@ function difference(
 ): WhatIfAnswer['differences'] {
   const was = nextWords(before, members(before, resource));
   const willBe = nextWords(after, members(after, resource));
-  return was === willBe ? [] : [{ resource, before: was, after: willBe }];
+  if (was === willBe) return [];
+  const runs = (plan: Schedule): boolean => runsAfterPlan(plan, members(plan, resource));
+  return [{ resource, before: was, after: willBe, runsBefore: runs(before), runsAfter: runs(after) }];
 }

@@ -26,7 +26,7 @@ const failing = (count: number): Partial<ClusterModel> => ({
 describe('why', () => {
   it('says in one sentence that all is well', () => {
     const answer = why(twoNodes({ history: serviceOn('nyx-primary') }), 'nyx-service');
-    expect(answer).toMatchObject({ reasons: [], because: null, remarks: [], advice: null });
+    expect(answer).toMatchObject({ reasons: [], because: null, remarks: [], suggestion: null });
     expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and nyx-secondary could take it over');
   });
 

@@ -141,15 +141,31 @@ function joinPlaces(places: readonly string[]): string {
   return [...byRole].map(([role, nodes]) => `${role === '' ? '' : `${role} `}on ${listed(nodes)}`).join(', ');
 }
 
-/** Where the members are to be once the plan is carried out. */
-export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
-  const members = plan.assignment.resources.filter(({ resource }) => ids.has(resource));
+function removedBy(plan: Schedule) {
   const fenced = new Set(
     plan.summary.flatMap(({ verb, node, fenceOperation }) =>
       verb === 'Fence' && fenceOperation !== 'on' ? [node] : [],
     ),
   );
   const stopped = new Set(plan.summary.flatMap(({ verb, resource }) => (verb === 'Stop' ? [resource] : [])));
+  return { fenced, stopped };
+}
+
+/** True if each of the resources, or at least one instance of each clone, runs on some node after the plan. */
+export function runsAfterPlan(plan: Schedule, ids: ReadonlySet<string>): boolean {
+  const members = plan.assignment.resources.filter(({ resource }) => ids.has(resource));
+  const { fenced, stopped } = removedBy(plan);
+  const place = nextPlace(fenced, stopped);
+  const running = new Set(
+    members.filter((each) => place(each).nodes.length > 0).map(({ resource }) => stripInstance(resource)),
+  );
+  return members.length > 0 && members.every(({ resource }) => running.has(stripInstance(resource)));
+}
+
+/** Where the members are to be once the plan is carried out. */
+export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
+  const members = plan.assignment.resources.filter(({ resource }) => ids.has(resource));
+  const { fenced, stopped } = removedBy(plan);
   const places = placesWords(members, nextPlace(fenced, stopped));
   const isLeft = members.some(({ managed, nextNode }) => !managed && fenced.has(nextNode));
   return isLeft ? `${places}, because nobody starts elsewhere what is not managed` : places;

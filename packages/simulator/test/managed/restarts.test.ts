@@ -102,7 +102,7 @@ it.each([
   const cluster = Scene.started({ nodeCount: 3 });
   cluster.lose('node-3');
   const { acceptance } = cluster.ask(node, { type: 'announce-restart', withinMs: 15_000 });
-  expect(acceptance?.summary.includes('without its vote')).toBe(interrupts);
+  expect(acceptance?.interruptsServices).toBe(interrupts);
   cluster.restartRing(node, 3000);
   cluster.runFor(15_000);
   expect(cluster.log.includes('stop web node-1')).toBe(interrupts);

@@ -27,6 +27,8 @@ export type DocumentReading =
       readonly configuration: ClusterConfiguration;
       readonly document: string;
       readonly digest: string;
+      /** The lowest `EDITION` at which a node knows all the key names in the document. */
+      readonly featureLevel: number;
     }
   | { readonly ok: false; readonly refusal: Refusal };
 
@@ -45,6 +47,7 @@ export type RequestOutcome =
       readonly resource?: string;
       /** Whether it must outlive a crash of all members once it was acknowledged. */
       readonly durable: boolean;
+      readonly details?: Pick<Acceptance, 'interruptsServices'>;
       then(seq: number): void;
     }
   | Refusal;
@@ -53,6 +56,7 @@ export interface Acceptance {
   readonly seq: number;
   readonly version: number;
   readonly summary: string;
+  readonly interruptsServices?: boolean;
 }
 
 /**
@@ -218,5 +222,6 @@ export interface ApplyContext {
  * The edition of this version. 1: a migration is received without a plan, and is on record as failed where its source was isolated; failures outlast a
  * probe; what is found twice is told and restarted; tickets are answered once disks have them.
  * 2: no dispatch or follow-up takes effect in a transitional configuration; a member that returns from an unnoticed partition is uncertain.
+ * 3: the configuration may use the key `defaults.fencing-grace-period`.
  */
-export const EDITION = 2;
+export const EDITION = 3;

@@ -57,7 +57,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   outcome.then(seq);
   // Until the members may decide nothing of theirs goes to the disk.
   const durable = outcome.durable && context.standing === 'primary';
-  const acceptance = { seq, version: state.version?.sequence ?? 0, summary: outcome.summary };
+  const acceptance = { seq, version: state.version?.sequence ?? 0, summary: outcome.summary, ...outcome.details };
   const { commandId } = message;
   consequences.push({ type: 'accepted', commandId, acceptance, found, answer: durable ? 'written' : 'now' });
   if (durable) consequences.push({ type: 'write', commandId });
@@ -302,7 +302,7 @@ export function othersRestart({ nodes }: ClusterState, self: string, epochMs: nu
   };
 }
 
-/** What the others give up while the vote of the sender is missing; empty where that is nothing. `deploy/nyxd-stop` looks for "without its vote". */
+/** What the others give up while the vote of the sender is missing; empty where that is nothing. */
 function missingVoteWords({ state, sender, writer }: ApplyContext, configuration: ClusterConfiguration): string {
   const { quorum, defaults } = configuration;
   const others = state.nodes.filter((node) => counts(node) && node.name !== sender).map(({ name }) => name);
@@ -344,10 +344,12 @@ function decideAnnouncement(
       remedy: 'Move the resources away instead: nyxctl leave',
     };
   }
+  const interruption = missingVoteWords(context, configuration);
   return {
-    summary: `${sender} is being restarted and promises to be back within ${formatDuration(withinMs)}${missingVoteWords(context, configuration)}`,
+    summary: `${sender} is being restarted and promises to be back within ${formatDuration(withinMs)}${interruption}`,
     node: sender,
     durable: false,
+    details: { interruptsServices: interruption !== '' },
     then() {
       node.backByMs = writer.epochMs + withinMs;
       consequences.push({ type: 'restart-announced', node: sender, incarnation: node.incarnation, withinMs });

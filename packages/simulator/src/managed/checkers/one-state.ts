@@ -84,7 +84,7 @@ export class ARingHasOneState implements ManagedChecker {
 }
 
 const takesPart = ({ manager }: ManagedHost): boolean =>
-  ['member', 'in-charge'].includes(manager?.core.status().manager.state ?? '');
+  ['member', 'dc'].includes(manager?.core.status().manager.state ?? '');
 
 function differingPart(one: Readonly<ClusterState>, other: Readonly<ClusterState>): string | null {
   const parts = Object.keys(one) as (keyof ClusterState)[];

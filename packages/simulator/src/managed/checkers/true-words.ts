@@ -44,7 +44,7 @@ export class WhatIsSaidIsSo implements ManagedChecker {
 
   #mistakes(host: ManagedHost): readonly string[] {
     const status = host.manager?.core.status();
-    if (!status || (status.manager.state !== 'member' && status.manager.state !== 'in-charge')) return [];
+    if (!status || (status.manager.state !== 'member' && status.manager.state !== 'dc')) return [];
     return [
       ...status.nodes.flatMap(({ name, state }) => this.#nodeMistake(host, name, state)),
       ...status.resources.flatMap(({ id, state, activeOn }) => this.#resourceMistake(host, id, state, activeOn)),

@@ -43,7 +43,7 @@ function unsettled({ hosts }: ManagedCluster): string | null {
     if (!host.isPowered || host.hasLeft) continue;
     if (!host.manager) return `${host.name} has no manager`;
     const { manager, settled } = host.manager.core.status();
-    if (manager.state !== 'member' && manager.state !== 'in-charge')
+    if (manager.state !== 'member' && manager.state !== 'dc')
       return `${host.name} is ${manager.state}: ${manager.reason}`;
     if (!settled) return `${host.name} knows of work that is not done`;
   }
@@ -76,7 +76,7 @@ function standby({ hosts }: ManagedCluster, expected: readonly string[]): string
 }
 
 function oneDc({ hosts }: ManagedCluster): string | null {
-  const inCharge = hosts.filter(({ manager }) => manager?.core.status().manager.state === 'in-charge');
+  const inCharge = hosts.filter(({ manager }) => manager?.core.status().manager.state === 'dc');
   return inCharge.length === 1 ? null : `${inCharge.map(({ name }) => name).join(' ') || 'nobody'} is in charge`;
 }
 

@@ -149,7 +149,7 @@ class ClusterScript {
   #hosts(word: string | undefined): readonly ManagedHost[] {
     const { hosts } = this.#present;
     if (word === 'all') return hosts;
-    if (word === 'dc') return hosts.filter(({ manager }) => manager?.core.status().manager.state === 'in-charge');
+    if (word === 'dc') return hosts.filter(({ manager }) => manager?.core.status().manager.state === 'dc');
     const host = hosts.find(({ id }) => id === Number(word));
     assert(host, `there is no node ${word}; say its number, "all" or "dc"`);
     return [host];

@@ -1,0 +1,33 @@
+/**
+ * Converts the status of a daemon that still uses the earlier field names. During a rolling upgrade, `nyxctl` and
+ * `GET views` talk to such daemons.
+ */
+import type { NodeStatus, StatusView } from '@nyx/crm/contract';
+
+interface OlderStatus extends Omit<StatusView, 'manager' | 'nodes' | 'overrides' | 'replicas' | 'lastFailoverTest'> {
+  manager: { state: Exclude<StatusView['manager']['state'], 'dc'> | 'in-charge'; reason: string };
+  nodes: (Omit<NodeStatus, 'pending'> & { awaiting: string | null })[];
+  holds: StatusView['overrides'];
+  copies: StatusView['replicas'];
+  lastRehearsal: { node: string; at: string; awayMs: number | null; isBack: boolean; failure?: string } | null;
+}
+
+function failoverTestOf(older: OlderStatus['lastRehearsal']): StatusView['lastFailoverTest'] {
+  if (!older) return null;
+  const { awayMs, isBack, ...rest } = older;
+  return { ...rest, downtimeMs: awayMs, rejoined: isBack };
+}
+
+/** Returns the status with the current field names. A status that already has them is returned unchanged. */
+export function withCurrentNames(status: StatusView | OlderStatus): StatusView {
+  if (!('holds' in status)) return status;
+  const { manager, nodes, holds, copies, lastRehearsal, ...rest } = status;
+  return {
+    ...rest,
+    manager: { ...manager, state: manager.state === 'in-charge' ? 'dc' : manager.state },
+    nodes: nodes.map(({ awaiting, ...node }) => ({ ...node, pending: awaiting })),
+    overrides: holds,
+    replicas: copies,
+    lastFailoverTest: failoverTestOf(lastRehearsal),
+  };
+}
