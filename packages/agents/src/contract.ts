@@ -1,14 +1,13 @@
 /**
- * What other packages see of running agents: the requests, the results and the ports.
+ * The public interface for running agents: requests, results and ports. Contains no logic.
  *
- * Decides nothing. The meanings follow the OCF resource agent API 1.1 and the stdin protocol of the
- * `fence_*` agents. Every promise here is settled with a value: an agent that fails, hangs, is missing or
- * prints garbage is a result, never an exception.
+ * The semantics follow the OCF resource agent API 1.1 and the stdin protocol of the `fence_*` agents. No promise here
+ * rejects: an agent that fails, hangs, is missing or prints garbage produces a result, never an exception.
  */
 import type { NyxError, NyxErrorCode } from '@nyx/foundation';
 import type { AgentMetadata } from './core/agent-metadata.ts';
 
-/** What an agent is asked to do. Agents may advertise further names, so this is no closed list. */
+/** An agent action. Agents may advertise other actions, so the list is open. */
 export type OperationAction =
   | 'start'
   | 'stop'
@@ -23,15 +22,15 @@ export type OperationAction =
   | 'meta-data'
   | (string & {});
 
-/** An instance of a clone, and the node it is on: one entry of the notification lists. */
+/** A clone instance and its node: one entry of a clone notification list. */
 export interface InstanceOnNode {
   readonly resource: string;
   readonly node: string;
 }
 
-/** What an instance of a clone is told about its clone (`OCF_RESKEY_CRM_meta_clone*`). */
+/** The clone settings that are passed to each instance's agent (`OCF_RESKEY_CRM_meta_clone*`). */
 export interface CloneContext {
-  /** The instance's number, from 0. */
+  /** The instance number, starting at 0. */
   readonly instance: number;
   readonly max: number;
   readonly nodeMax: number;
@@ -43,11 +42,11 @@ export interface CloneContext {
 }
 
 /**
- * The lists of clone notifications. They are set on `notify` and also on the actions themselves, because
- * agents read them there. Lists describe the state when the transition was planned.
+ * The clone notification lists. They are passed to `notify` and also to the actions themselves, because agents read
+ * them there too. The lists describe the state at the time the transition was planned.
  */
 export interface NotifyContext {
-  /** Present on the `notify` action alone. */
+  /** Set only for the `notify` action. */
   readonly event?: { readonly type: 'pre' | 'post'; readonly operation: 'start' | 'stop' | 'promote' | 'demote' };
   readonly start: readonly InstanceOnNode[];
   readonly stop: readonly InstanceOnNode[];
@@ -56,53 +55,57 @@ export interface NotifyContext {
   readonly active: readonly InstanceOnNode[];
   readonly promoted: readonly InstanceOnNode[];
   readonly unpromoted: readonly InstanceOnNode[];
-  /** Instances that run nowhere. */
+  /** Instances that are not running on any node. */
   readonly inactive: readonly string[];
   /** Nodes where the clone may run. */
   readonly availableNodes: readonly string[];
   readonly allNodes: readonly string[];
 }
 
-/** One run of a resource agent. */
+/** A request to run one resource agent operation. */
 export interface OperationRequest {
-  /** The caller's own name for this run, unique while it is under way. */
+  /** An ID chosen by the caller. It must be unique while the operation is in progress. */
   readonly operationId: string;
   /**
-   * The instance acted upon: the primitive's id, with `:N` for an instance of a clone. One action at a time
-   * runs for each such name.
+   * The resource instance: the primitive's ID, with `:N` appended for a clone instance. Only one action runs at a time
+   * for each instance.
    */
   readonly resource: string;
-  /** The agent as the configuration names it: `ocf:heartbeat:IPaddr2`. */
+  /** The agent name as written in the configuration, such as `ocf:heartbeat:IPaddr2`. */
   readonly agent: string;
   readonly action: OperationAction;
-  /** 0 for a single run (a `monitor` with 0 is a probe), else the time between the runs of a recurring one. */
+  /** The interval of a recurring operation, or 0 for a one-time operation. A `monitor` with interval 0 is a probe. */
   readonly intervalMs: number;
-  /** How long one run may take, from the start of its process. */
+  /** The timeout of one run, measured from the start of the agent process. */
   readonly timeoutMs: number;
-  /** The resource's parameters, secrets resolved. Values reach the agent through its environment alone. */
+  /** The resource's parameters, with secrets resolved. They are passed to the agent only through its environment. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** Names of `parameters` whose values are secrets: they are blanked wherever the agent printed them. */
+  /** The names of the `parameters` that are secrets. Their values are redacted from the agent's output. */
   readonly secretParameters?: readonly string[];
-  /** Meta attributes of resource and operation, by their names (`target-role`); dashes become underscores. */
+  /**
+   * Meta attributes of the resource and the operation, such as `target-role`. Dashes become underscores in the agent's
+   * environment.
+   */
   readonly meta?: Readonly<Record<string, string>>;
   /** `OCF_CHECK_LEVEL` of a monitor. */
   readonly checkLevel?: number;
-  /** The exit codes that mean "as it should be" of a recurring monitor; `[0]` unless given, `[8]` of a promoted instance. */
+  /** The exit codes that mean healthy for a recurring monitor. Defaults to `[0]`; use `[8]` for a promoted instance. */
   readonly expectedExitCodes?: readonly number[];
-  /** The node that this runs on. */
+  /** The local node. */
   readonly node: { readonly name: string; readonly id: number };
   readonly clone?: CloneContext;
   readonly notify?: NotifyContext;
 }
 
 /**
- * How a run ended.
+ * How an operation ended.
  *
- * - `done`: the agent ended by itself; `exitCode` is its own.
- * - `timed-out`: it did not, and its process group was killed. Whether it took effect is unknown. `exitCode` is 1.
- * - `cancelled`: it was asked to end, or never began. `exitCode` is 1.
- * - `not-installed`: there is no such agent on this node, or it may not be executed. `exitCode` is 5.
- * - `error`: it could not be run, or a signal ended it. `exitCode` is 1, `exitReason` says why.
+ * - `done`: the agent exited on its own; `exitCode` is the agent's.
+ * - `timed-out`: the agent's process group was killed at the timeout. Whether the action took effect is unknown.
+ *   `exitCode` is 1.
+ * - `cancelled`: the operation was canceled, before or after it started. `exitCode` is 1.
+ * - `not-installed`: the agent is missing on this node or is not executable. `exitCode` is 5.
+ * - `error`: the agent could not be run, or a signal killed it. `exitCode` is 1 and `exitReason` explains.
  */
 export type OperationStatus = 'done' | 'timed-out' | 'cancelled' | 'not-installed' | 'error';
 
@@ -112,51 +115,57 @@ export interface OperationResult {
   readonly action: OperationAction;
   readonly intervalMs: number;
   readonly status: OperationStatus;
-  /** An exit code of the OCF, see `OCF_EXIT`. */
+  /** An OCF exit code; see `OCF_EXIT`. */
   readonly exitCode: number;
-  /** Why, in one printable line: the agent's own exit reason or Nyx's sentence; empty where there is none. */
+  /** One printable line that explains the result, from the agent or from Nyx. May be empty. */
   readonly exitReason: string;
-  /** The end of what the agent printed, made printable, secrets blanked, at most {@link OUTPUT_TAIL_MAX} characters. */
+  /** The end of the agent's output: printable, with secrets redacted, at most {@link OUTPUT_TAIL_MAX} characters. */
   readonly stdoutTail: string;
   readonly stderrTail: string;
-  /** Civil time at which its process began (of one that never began: at which that was decided), since the epoch. */
+  /**
+   * Wall-clock time, in ms since the epoch, at which the agent process started. If no process started, the time of the
+   * result.
+   */
   readonly startedAtMs: number;
-  /** How long the agent ran, by a monotonic clock. */
+  /** How long the agent ran, measured with a monotonic clock. */
   readonly durationMs: number;
-  /** How long the request waited for earlier actions of its resource. */
+  /** How long the request waited behind earlier actions on the same resource. */
   readonly queuedMs: number;
-  /** The code under which `status: 'not-installed' | 'error'` is reported to people. */
+  /** The error code shown to the operator when `status` is `not-installed` or `error`. */
   readonly errorCode?: NyxErrorCode;
-  /** Of an agent that Nyx has built in and that has a script too, which of them runs the resource: `built-in`, or `script (REASON)`. */
+  /** Which implementation runs the resource: `built-in` or `script (REASON)`. Set only for agents that have both. */
   readonly implementation?: string;
-  /** Set if the built-in agent handed this one operation over to the script: what was unusual about the host. */
+  /** Set if the built-in agent fell back to the OCF script for this operation. Says what was unusual about the host. */
   readonly handedOver?: string;
 }
 
-/** The most characters of output that a result carries of each stream. */
+/** The maximum number of characters of stdout, and of stderr, in a result. */
 export const OUTPUT_TAIL_MAX = 4096;
 
 /** Why a recurring operation's result is reported. */
 export type RecurringReportCause = 'first' | 'changed' | 'failed';
 
-/** A result of a recurring operation that the controller has to know. */
+/** A result of a recurring operation that must be reported to the controller. */
 export interface RecurringReport {
   readonly request: OperationRequest;
   readonly result: OperationResult;
   readonly cause: RecurringReportCause;
-  /** What made it run: its interval, or the kernel's notification that a process, an address or a mount of the resource is gone. */
+  /**
+   * What triggered the run: the interval, or a kernel event saying that the resource lost a process, an address or a
+   * mount.
+   */
   readonly trigger: 'interval' | 'kernel event';
 }
 
 /**
- * How the death of a resource is noticed: by the kernel's own notification, or by the next monitor.
- * `reason` says what the host lacks where it is the latter.
+ * How a resource failure is detected: immediately through a kernel event, or by the next monitor. In the second case,
+ * `reason` says what the host lacks.
  */
 export type DeathDetection =
   | { readonly by: 'kernel event' }
   | { readonly by: 'monitor interval'; readonly reason: string };
 
-/** An agent's process that a dead predecessor of this manager had left, and what became of it. */
+/** An agent process left behind by a previous manager process that died, and how that agent process ended. */
 export interface LeftoverOperation {
   readonly operationId: string;
   readonly resource: string;
@@ -164,10 +173,10 @@ export interface LeftoverOperation {
   readonly action: OperationAction;
   readonly pid: number | null;
   /**
-   * - `gone`: it had ended before the sweep.
-   * - `finished`: it ended by itself during the sweep.
-   * - `killed`: it did not within its own timeout or the sweep's limit, and its process group was killed.
-   * - `stuck`: it was killed and is still there (uninterruptible sleep); the resource's state cannot be known.
+   * - `gone`: the process had exited before the startup sweep.
+   * - `finished`: the process exited on its own during the sweep.
+   * - `killed`: the process outlasted its own timeout or the sweep's limit, so its process group was killed.
+   * - `stuck`: the process survived SIGKILL (uninterruptible sleep); the state of the resource is unknown.
    */
   readonly outcome: 'gone' | 'finished' | 'killed' | 'stuck';
 }
@@ -175,71 +184,77 @@ export interface LeftoverOperation {
 /**
  * Runs resource agents on this node.
  *
- * Actions of one resource run one at a time, in the order of the calls; different resources run side by side.
- * Recurring operations belong to the executor: it runs them, and reports what the controller has to know.
+ * Actions on one resource run one at a time, in call order; different resources run concurrently. The executor also
+ * runs recurring operations and reports their relevant results to the controller.
  */
 export interface AgentExecutor {
   /**
-   * Runs one action, after those already waiting for the same resource. Never rejects.
+   * Runs one action, after any actions already queued for the same resource. Never rejects.
    *
-   * An action that changes the resource (start, stop, promote, demote, migrate_to, migrate_from) first ends the
-   * resource's recurring operations: the caller schedules anew what must be watched in the new state. A monitor
-   * under way is given a second to end and is then killed, so that a hanging monitor cannot hold up a stop.
+   * An action that changes the resource (start, stop, promote, demote, migrate_to, migrate_from) first cancels the
+   * resource's recurring operations; the caller must schedule the monitors for the new state. A running monitor gets
+   * one second to finish and is then killed, so that a hung monitor cannot delay a stop.
    *
-   * While a process of an interrupted action survives SIGKILL, a stop does not succeed and a monitor does not report "not running".
+   * While a process of an interrupted action survives SIGKILL, a stop does not succeed and a monitor does not report
+   * "not running".
    */
   execute(request: OperationRequest): Promise<OperationResult>;
-  /** Ends a waiting or running operation, which then settles as `cancelled`. False where there is none of that id. */
+  /** Cancels a queued or running operation, which then resolves as `cancelled`. Returns false if the ID is unknown. */
   cancel(operationId: string): boolean;
 
   /**
-   * Runs `request` now and then again and again, `intervalMs` after the end of each run. The same resource,
-   * action and interval replace what was scheduled before. A run that comes due while another action of the
-   * resource waits or runs is put off until that has ended.
+   * Runs `request` now, and again `intervalMs` after each run ends. Replaces any schedule with the same resource,
+   * action and interval. A run that becomes due while another action on the resource is queued or running waits for
+   * that action.
    */
   scheduleRecurring(request: OperationRequest): void;
-  /** Ends it; a run under way goes on and is not reported. False where nothing was scheduled. */
+  /**
+   * Cancels a recurring operation. A run in progress continues but is not reported. Returns false if nothing was
+   * scheduled.
+   */
   cancelRecurring(resource: string, action: OperationAction, intervalMs: number): boolean;
-  /** The recurring operations in force, oldest first. */
+  /** Returns the scheduled recurring operations, oldest first. */
   recurring(): readonly OperationRequest[];
   /**
-   * Calls `listener` with the first result of each recurring operation, with each that differs from the one
-   * reported before, and with each failure. Returns the function that ends this.
+   * Calls `listener` with the first result of each recurring operation, with each changed result, and with each
+   * failure. Returns a function that unsubscribes.
    */
   onRecurringReport(listener: (report: RecurringReport) => void): () => void;
 
-  /** How the death of the resource is noticed on this node at this moment. */
+  /** Returns how this node would currently detect a failure of the resource. */
   deathDetection(resource: string): DeathDetection;
 
   /**
-   * Waits for what a dead predecessor had left running, at most until its own timeout and never longer than
-   * `waitMs`, then kills it. Must settle before the first probe: an agent that is still starting a resource
-   * would make the probe's answer worthless.
+   * Waits for agent processes left behind by a previous manager process, then kills them. Each gets until its own
+   * timeout, but at most `waitMs`. Must finish before the first probe, because the probe's result is meaningless while
+   * an agent is still starting the resource.
    */
   sweepLeftovers(waitMs: number): Promise<readonly LeftoverOperation[]>;
 
-  /** Ends the recurring operations and every agent still running. What the agents had started is left alone. */
+  /** Cancels the recurring operations and all running agents. The resources themselves keep running. */
   close(): Promise<void>;
 }
 
-/** What a fence agent is asked to do. One that can only reboot a node does that where it is asked for `off`. */
+/** A fence agent action. An agent that supports only `reboot` is sent `reboot` instead of `off`. */
 export type FenceAction = 'off' | 'on' | 'status' | 'monitor' | 'list';
 
-/** One run of a fence agent. */
+/** A request to run a fence agent once. */
 export interface FenceRequest {
   readonly operationId: string;
-  /** The fencing device's name in the configuration. */
+  /** The fence device's name in the configuration. */
   readonly device: string;
-  /** The agent's program: `fence_ipmilan`. */
+  /** The fence agent's program name, such as `fence_ipmilan`. */
   readonly agent: string;
   readonly action: FenceAction;
-  /** The node to act upon, by its name; none for `monitor` and `list`. */
+  /** The name of the target node; omitted for `monitor` and `list`. */
   readonly target?: string;
-  /** The target's name for the device (outlet, virtual machine), where that is not the node's name. */
+  /**
+   * The name under which the fence device knows the target (outlet, virtual machine), if it differs from the node name.
+   */
   readonly plug?: string;
-  /** The node's number: the key by which a disk knows it, for agents that want one, where there is no `plug`. */
+  /** The target's node ID. Used as the SCSI reservation key if the agent needs a key and `plug` is not set. */
   readonly targetId?: number;
-  /** The device's parameters, secrets resolved. They reach the agent through its standard input alone. */
+  /** The device's parameters, with secrets resolved. They are passed to the agent only on stdin. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly secretParameters?: readonly string[];
   readonly timeoutMs: number;
@@ -252,14 +267,17 @@ export interface FenceResult {
   readonly target: string | null;
   readonly status: OperationStatus;
   /**
-   * Whether the action is known to have taken effect: the agent ended by itself, in time, with exit code 0
-   * (of `status` also 2, its answer for "off"). Never true of a timeout, whatever the agent had done by then.
+   * True if the action is known to have taken effect: the agent exited in time with code 0 (or with 2, meaning "off",
+   * for `status`). Always false after a timeout, even if the agent had done its work.
    */
   readonly succeeded: boolean;
-  /** Of `status`: what the agent said of the target's power; `unknown` of other answers, other actions and agents that tell of something else. */
+  /**
+   * The target's power state as reported by `status`. It is `unknown` for unclear replies, other actions and fabric
+   * fencing agents.
+   */
   readonly power: 'on' | 'off' | 'unknown';
   readonly exitCode: number;
-  /** Why it failed, in one printable line; empty of a success. */
+  /** One printable line that explains the failure; empty on success. */
   readonly exitReason: string;
   readonly stdoutTail: string;
   readonly stderrTail: string;
@@ -268,118 +286,131 @@ export interface FenceResult {
   readonly errorCode?: NyxErrorCode;
 }
 
-/** Runs fence agents on this node. One attempt a call: whether to try again is the caller's decision. */
+/** Runs fence agents on this node. Each call makes one attempt; retries are up to the caller. */
 export interface FenceExecutor {
-  /** Never rejects. Requests run side by side, also to the same device. */
+  /** Never rejects. Requests run concurrently, even for the same device. */
   execute(request: FenceRequest): Promise<FenceResult>;
-  /** Kills a running agent, whose request then settles as `cancelled`. False where there is none of that id. */
+  /** Kills a running fence agent, whose request then resolves as `cancelled`. Returns false if the ID is unknown. */
   cancel(operationId: string): boolean;
-  /** Reads the agent's metadata ahead of need, so that fencing does not wait for it. */
+  /** Loads the agent's metadata in advance, so that fencing does not have to wait for it. */
   prepare(agent: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Something about an agent or its parameters that people should know before it is used. */
+/** An error or warning about an agent or its parameters, reported to the operator before the agent is used. */
 export interface AgentProblem {
   readonly severity: 'error' | 'warning';
   readonly code: NyxErrorCode;
-  /** The parameter it is about; none where it is about the agent itself. */
+  /** The affected parameter; omitted if the problem concerns the agent itself. */
   readonly parameter?: string;
-  /** One sentence: what is wrong. */
+  /** One sentence that states the problem. */
   readonly message: string;
-  /** One sentence: what to do; names the nearest known word where there is one. */
+  /** One sentence that states the fix, with a suggested spelling if a known name is close. */
   readonly remedy: string;
 }
 
-/** What is known of the agents on this node. Reading metadata runs the agent's `meta-data` action. */
+/** Information about the agents installed on this node. Reading metadata runs the agent's `meta-data` action. */
 export interface AgentCatalogue {
-  /** Every resource agent of this node as the configuration would name it, in order; built-in ones included. */
+  /**
+   * Returns the sorted names of all resource agents on this node, including built-in ones, as written in a
+   * configuration.
+   */
   listResourceAgents(): Promise<readonly string[]>;
-  /** Every fence agent on the search path, in order. */
+  /** Returns the sorted names of all fence agents on the search path. */
   listFenceAgents(): Promise<readonly string[]>;
-  /** The agent's metadata, or the error that tells why there is none. `agent` is a resource agent or `fence_*`. */
+  /**
+   * Returns the agent's metadata, or an error that explains why it is unavailable. `agent` is a resource agent or
+   * `fence_*`.
+   */
   metadata(agent: string): Promise<AgentMetadata | NyxError>;
-  /** What an agent that is a program cannot tell of itself. It takes a question to systemd, so nothing urgent waits for it. */
+  /**
+   * Returns facts about the host that the agent's metadata does not cover. This queries systemd, so do not await it on
+   * an urgent path.
+   */
   surroundings(agent: string): Promise<AgentSurroundings>;
   /**
-   * Problems with using `agent` with `parameters`: agent unknown (with the nearest name), parameters unknown,
-   * missing or of the wrong type. Empty where there are none. A `null` value stands for a secret: present, not checked.
+   * Returns the problems with using `agent` with `parameters`: an unknown agent (with the closest name), or unknown,
+   * missing or wrongly typed parameters. A `null` value stands for a secret, which counts as present and is not
+   * checked.
    */
   check(agent: string, parameters: Readonly<Record<string, string | null>>): Promise<readonly AgentProblem[]>;
-  /** What systemd says of these units, without those that this host has not; `null` where it does not run or does not answer. */
+  /**
+   * Returns the state of the named systemd units, omitting units that do not exist on this host. Returns `null` if
+   * systemd is not running or does not respond.
+   */
   units(...names: readonly string[]): Promise<readonly HostUnit[] | null>;
 }
 
-/** A program that an agent runs, and Debian's package that has it. */
+/** A program that an agent needs, and the Debian package that provides it. */
 export interface NeededProgram {
   readonly program: string;
   readonly package: string;
 }
 
-/** What an agent lacks on this host, and what is in its way. */
+/** The programs that an agent is missing on this host, and host settings that conflict with the agent. */
 export interface AgentSurroundings {
   readonly missingPrograms: readonly NeededProgram[];
-  /** Whether it has a script that Nyx can do without. */
+  /** True if Nyx has a built-in version of the agent and does not need its script. */
   readonly isBuiltIn: boolean;
-  /** Where the host starts the same service at boot by itself: the command that ends this. */
+  /** If the host also starts the service at boot: the command that disables this. */
   readonly disableCommand: string | null;
 }
 
-/** A unit of systemd on this host. */
+/** A systemd unit on this host. */
 export interface HostUnit {
   readonly unit: string;
-  /** The host starts it at boot. */
+  /** True if the host starts the unit at boot. */
   readonly isEnabled: boolean;
   readonly isActive: boolean;
 }
 
-/** An event of the cluster, as whoever is told of it needs it. */
+/** A cluster event in the form that is sent to alert recipients. */
 export interface AlertNews {
   readonly cluster: string;
-  /** The kind by which the configuration selects it; `test` where a person has asked for a message. */
+  /** The category that the alert configuration filters on; `test` for a test alert requested by an operator. */
   readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation' | 'test';
-  /** What has happened exactly: the kind of the journal's entry, such as `node-lost`. */
+  /** The exact kind of the event log entry, such as `node-lost`. */
   readonly event: string;
-  /** The entry's place in the journal. */
+  /** The entry's sequence number in the event log. */
   readonly seq: number;
-  /** When, as ISO 8601 in UTC. */
+  /** The time of the event, as ISO 8601 in UTC. */
   readonly at: string;
-  /** What has happened, in a sentence for people. */
+  /** A one-sentence description of the event for the operator. */
   readonly text: string;
   readonly node: string | null;
   readonly nodeId: number | null;
   readonly resource: string | null;
-  /** Figures of the journal's entry: `operation`, `exitCode`, `durationMs`, `from`, `to`. */
+  /** Details from the event log entry: `operation`, `exitCode`, `durationMs`, `from`, `to`. */
   readonly data: Readonly<Record<string, string | number | boolean | null>>;
 }
 
-/** Where one message goes, secrets resolved. */
+/** The destination of one alert, with secrets resolved. */
 export type AlertAddress =
   | { readonly to: 'mattermost' | 'webhook'; readonly webhook: string }
   | { readonly to: 'mail'; readonly recipients: readonly string[] }
   | {
       readonly to: 'ocf';
       readonly program: string;
-      /** Empty where the program needs none. */
+      /** Empty if the alert agent needs no recipient. */
       readonly recipient: string;
       readonly parameters: Readonly<Record<string, string>>;
-      /** Whom the program runs as; `null`: as Nyx does. */
+      /** The user to run the alert agent as; `null` means the same user as Nyx. */
       readonly user: string | null;
     };
 
 export interface AlertDelivery {
   readonly address: AlertAddress;
   readonly news: AlertNews;
-  /** How long the attempt may take. */
+  /** The timeout of the delivery attempt. */
   readonly timeoutMs: number;
 }
 
-/** Whether a message was delivered, and a sentence of why not, which holds no secret. */
+/** Whether an alert was delivered and, if not, the reason. The reason contains no secrets. */
 export type Delivery = { readonly delivered: true } | { readonly delivered: false; readonly reason: string };
 
-/** Tells people and programs of events. */
+/** Sends alerts to webhooks, mail recipients and alert agents. */
 export interface AlertSender {
-  /** One attempt. Never rejects; whether to try again is the caller's decision. */
+  /** Makes one delivery attempt. Never rejects; retries are up to the caller. */
   send(delivery: AlertDelivery): Promise<Delivery>;
 }
 

@@ -1,44 +1,46 @@
 /**
- * An agent's description of itself: its parameters and what it advises for its actions.
+ * Agent metadata: an agent's parameters and the suggested timeouts and intervals of its actions.
  *
- * The types follow the metadata of the OCF resource agent API 1.1 and of the fence agents, in one form
- * for both. How the XML is read is `parse-metadata.ts`.
+ * One set of types covers both OCF resource agents (API 1.1) and fence agents. `parse-metadata.ts` parses the XML.
  */
 
-/** The types of parameters that Nyx checks; what an agent calls otherwise is a `string`. */
+/** The parameter types that Nyx checks. Any other type is treated as `string`. */
 export type ParameterType = 'string' | 'integer' | 'boolean' | 'select' | 'duration';
 
 export interface ParameterDescription {
   readonly name: string;
   readonly required: boolean;
-  /** No two resources of the cluster may have the same value (of the same group of parameters). */
+  /** No two resources in the cluster may have the same value for this parameter (or for its unique group). */
   readonly unique: boolean;
   /** A change can be applied without a restart. */
   readonly reloadable: boolean;
-  /** The agent advises against using it. */
+  /** The agent marks the parameter as deprecated. */
   readonly deprecated: boolean;
-  /** The parameter to use in its place, where the agent tells. */
+  /** The parameter that replaces a deprecated one, if the metadata names it. */
   readonly replacedBy: string | null;
   readonly type: ParameterType;
   /** The values that a `select` allows; empty for every other type. */
   readonly options: readonly string[];
-  /** What the agent takes where the parameter is not given; `null` where it does not say. */
+  /** The agent's default value; `null` if the metadata gives none. */
   readonly defaultValue: string | null;
   readonly shortDescription: string;
 }
 
 export type AdvertisedRole = 'Started' | 'Promoted' | 'Unpromoted';
 
-/** What an agent advises for one of its actions. */
+/** An action in an agent's metadata, with its suggested timeout and interval. */
 export interface AdvertisedAction {
   readonly name: string;
   readonly timeoutMs: number | null;
   readonly intervalMs: number | null;
   readonly startDelayMs: number | null;
-  /** The check level of a monitor; 0 where the agent does not say. */
+  /** The check level of a monitor; 0 if the metadata gives none. */
   readonly depth: number;
   readonly role: AdvertisedRole | null;
-  /** Of a fence agent's `on`: to be called when a node joins, and on that node itself. */
+  /**
+   * For a fence agent's `on` action (unfencing): `automatic` means run it when a node joins, and `onTarget` means run
+   * it on that node.
+   */
   readonly automatic: boolean;
   readonly onTarget: boolean;
 }
@@ -49,6 +51,6 @@ export interface AgentMetadata {
   readonly shortDescription: string;
   readonly parameters: readonly ParameterDescription[];
   readonly actions: readonly AdvertisedAction[];
-  /** Of a service that this host starts at boot by itself: the command that ends this. */
+  /** If this host starts the service at boot: the command that disables this. */
   readonly disableCommand?: string | null;
 }

@@ -1,18 +1,21 @@
 /**
- * What alert agents read: the environment variables `CRM_alert_*` as Pacemaker's documentation of alerts describes them.
+ * Builds the `CRM_alert_*` environment variables for alert agents, following Pacemaker's documentation of alerts.
  *
- * Decides which of the four kinds that they know an event is, and what each variable says of it.
+ * Maps each Nyx event to one of Pacemaker's alert kinds and fills in the variables for that kind.
  */
 import type { AlertNews } from '../contract.ts';
 import { describeOcfExit } from './ocf-exit-code.ts';
 
 const PREFIX = 'CRM_alert_';
-/** Who alerts: agents print it and compare nothing with it. */
+/** The value of `CRM_alert_version`. Alert agents only print it, so it need not be a version number. */
 const VERSION = 'nyx';
 
 type Details = Readonly<Record<string, string | number>>;
 
-/** The variables besides the agent's own parameters. `atMs` is when it happened, since the epoch; `recipient` is empty where the configuration names none. */
+/**
+ * Returns the `CRM_alert_*` variables, without the agent's own parameters. `atMs` is the event time in ms since the
+ * epoch; `recipient` is empty if none is configured.
+ */
 export function alertEnvironment(news: AlertNews, atMs: number, recipient: string): Record<string, string> {
   const values: Details = {
     version: VERSION,
@@ -29,7 +32,7 @@ export function alertEnvironment(news: AlertNews, atMs: number, recipient: strin
 }
 
 function details({ kind, event, text, resource, data }: AlertNews): Details {
-  // They know no test. That the sender is a member is true, and alarms nobody.
+  // Alert agents have no test kind. Send a harmless and true event instead: the sending node is a member.
   if (kind === 'test') return { kind: 'node', desc: 'member' };
   if (kind === 'node') return { kind: 'node', desc: event === 'node-joined' ? 'member' : 'lost' };
   if (kind === 'fencing') {

@@ -1,16 +1,14 @@
-/**
- * An event as a mail: RFC 5322, in UTF-8, with the mark of RFC 3834 that keeps holiday notices from answering.
- */
+/** Formats an event as an RFC 5322 email in UTF-8. The Auto-Submitted header (RFC 3834) prevents automatic replies. */
 import type { AlertNews } from '../contract.ts';
 import { isForPeople } from './for-people.ts';
 
 const SUBJECT_MAX = 120;
-/** A word of RFC 2047 has at most 75 characters, its frame included. */
+/** An RFC 2047 encoded word may have at most 75 characters, including its delimiters. */
 const ENCODED_BYTES_MAX = 45;
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** A header's text: one line, encoded as RFC 2047 says where it is not ASCII. */
+/** Formats `text` as a one-line header value, with RFC 2047 encoding if it is not ASCII. */
 function headerText(text: string): string {
   const line = text.replaceAll(/\s+/g, ' ').slice(0, SUBJECT_MAX);
   if (/^[\x20-\x7e]*$/.test(line)) return line;
@@ -26,7 +24,7 @@ function headerText(text: string): string {
   return [...words, word].map((each) => `=?UTF-8?B?${btoa(String.fromCharCode(...bytesOf(each)))}?=`).join('\n ');
 }
 
-/** The whole message, with the host's ends of lines, for a program that takes it on its standard input. */
+/** Returns the complete email with Unix line endings, to be passed to sendmail on stdin. */
 export function alertMail(news: AlertNews, recipients: readonly string[]): string {
   const facts: readonly (readonly [string, string | null])[] = [
     ['cluster', news.cluster],

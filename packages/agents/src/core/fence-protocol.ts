@@ -1,41 +1,46 @@
 /**
- * The protocol of the `fence_*` agents: `key=value` lines on standard input, exit codes.
+ * The protocol of the `fence_*` agents: `key=value` lines on stdin, and exit codes.
  *
- * Decides what is sent and what an answer means. An action is only ever taken to have succeeded on the
- * agent's own word, exit code 0.
+ * Builds the agent's input and interprets its reply. An action counts as successful only if the agent confirms it with
+ * exit code 0.
  */
 import type { FenceAction, FenceRequest, FenceResult } from '../contract.ts';
 import type { AgentMetadata } from './agent-metadata.ts';
 
-/** The parameters that the executor gives by itself, so a device need not configure them. */
+/** The parameters that the executor supplies, so a fence device need not configure them. */
 export const FENCE_PARAMETERS_BY_EXECUTOR: readonly string[] = ['action', 'nodename', 'plug', 'port'];
 
-/** The most bytes that are passed: agents read their input as a whole, and more than this is a mistake. */
+/**
+ * The maximum size of the agent's input. Agents read their input all at once, and a larger input indicates an error.
+ */
 export const FENCE_INPUT_BYTES_MAX = 60_000;
 
 const POWER_ON = 0;
 const POWER_OFF = 2;
 const UNPRINTABLE_IN_PROTOCOL = /[\n\r\0]/;
 
-/** The name that `agent` has for its target: `port` where it advertises that and not the newer `plug`. */
+/** Returns the parameter that names the target: `port` if the agent advertises `port` but not the newer `plug`. */
 export function plugParameter(metadata: AgentMetadata | null): 'plug' | 'port' {
   const names = metadata?.parameters.map((parameter) => parameter.name) ?? [];
   return names.includes('port') && !names.includes('plug') ? 'port' : 'plug';
 }
 
-/** Whether the agent knows nodes by keys of persistent reservations. Else fence_scsi asks Corosync for one. */
+/**
+ * True if the agent identifies nodes by SCSI persistent reservation keys. Without a key, fence_scsi would query
+ * Corosync.
+ */
 const wantsKey = (metadata: AgentMetadata | null): boolean =>
   metadata?.parameters.some(({ name }) => name === 'key') ?? false;
 
-/** The action as the agent has it: one that cannot switch a node off isolates it by a reboot. */
+/** Returns the action to send to the agent: `reboot` instead of `off` if the agent cannot power a node off. */
 function spelledAction(action: FenceAction, metadata: AgentMetadata | null): string {
   const names = metadata?.actions.map(({ name }) => name) ?? [];
   return action === 'off' && names.includes('reboot') && !names.includes('off') ? 'reboot' : action;
 }
 
 /**
- * The text for the agent's standard input, or a sentence saying why there can be none. A target's own name is
- * always sent as `nodename`; `plug` (or `port`) is sent unless the device has a fixed one.
+ * Returns the text for the agent's stdin, or the reason why the request cannot be encoded. The target's name is always
+ * sent as `nodename`; `plug` (or `port`) is sent unless the device has a fixed value for it.
  */
 export function fenceInput(
   request: FenceRequest,
@@ -64,16 +69,16 @@ export function fenceInput(
     : { text };
 }
 
-/** Whether the agent ended as it does when `action` has succeeded. */
+/** True if the exit code means that `action` succeeded. */
 export const fenceSucceeded = (action: FenceAction, exitCode: number): boolean =>
   exitCode === 0 || (action === 'status' && exitCode === POWER_OFF);
 
-/** What the library of the fence agents prints; `fence_virt` and its like do the same. */
+/** The "off" reply printed by the fence agents' shared library, and by `fence_virt` and similar agents. */
 const SAYS_OFF = /^\s*status:\s*off\s*$/im;
 
 /**
- * Whether the agent's `status` tells of the host's power. One that cuts its targets off from a disk or a network cannot reboot them, or has to
- * let them in again; such a host can run without its port.
+ * True if the agent's `status` reports the host's power state. A fabric fencing agent (no `reboot` action, or automatic
+ * unfencing) reports only a disk or network port, and the host may run while that port is off.
  */
 function tellsOfPower(metadata: AgentMetadata | null): boolean {
   const actions = metadata?.actions ?? [];
@@ -82,8 +87,9 @@ function tellsOfPower(metadata: AgentMetadata | null): boolean {
 }
 
 /**
- * What the answer to the action `status` says of the target's power. Others take over by the word *off*, so the exit code alone is none: shells and
- * agents end with the same one where they were called wrongly.
+ * Returns the target's power state from the reply to `status`. Other nodes take over resources when the result is
+ * "off", so exit code 2 is not enough and the agent must also print "off": shells and agents exit with 2 on usage
+ * errors too.
  */
 export function fencePower(
   { action }: Pick<FenceRequest, 'action'>,

@@ -15,8 +15,9 @@ const BY_TAG = /^(?:(?<uuid>-U|--uuid|UUID(?==))|-L|--label|LABEL(?==))[\s=]*(?<
 export const directoryOf = ({ directory = '' }: Parameters): string => directory.replace(/(?<=.)\/+$/, '');
 
 /**
- * The path of the block device that the resource mounts as a whole, and that must not be mounted on two hosts. `null` for bind mounts, btrfs
- * subvolumes, and memory, network and cluster file systems. A label or UUID gives the link that udev maintains for it.
+ * Returns the path of the block device that the resource mounts as a whole and that must not be mounted on two hosts.
+ * Returns `null` for bind mounts, btrfs subvolumes, and memory, network and cluster file systems. A label or UUID maps
+ * to its udev link in `/dev/disk`.
  */
 export function exclusiveDeviceOf({ device = '', fstype = '', options = '' }: Parameters): string | null {
   if (NOT_EXCLUSIVE.test(fstype) || PARTIAL.test(options)) return null;

@@ -1,4 +1,4 @@
 import type { AlertNews } from '../contract.ts';
 
-/** What the event means is all that it says: nobody need know its kind to understand it. */
+/** True if the alert's text is self-explanatory, so the message need not show the alert kind. */
 export const isForPeople = ({ kind }: AlertNews): boolean => ['service', 'redundancy', 'test'].includes(kind);

@@ -1,14 +1,15 @@
 /**
- * What agents need of a host beside their own file, and what there would be in their way: one table for both, by Debian's names.
+ * A table of the programs that each agent needs and the systemd units that would conflict with it, using Debian's
+ * names.
  *
- * Agents do not describe it: `ocf:heartbeat:nginx` runs a program that comes with a unit of its own, and a package that
- * is installed enables its units.
+ * Agent metadata does not contain this information. For example, `ocf:heartbeat:nginx` needs the nginx package, and
+ * installing that package enables a unit that starts nginx outside the cluster.
  */
 import { NyxError, parseAgentName } from '@nyx/foundation';
 import type { NeededProgram } from '../contract.ts';
 
 export interface HostNeeds {
-  /** The units by which the host would start the same by itself. */
+  /** The systemd units that would start the same service outside the cluster. */
   readonly units: readonly string[];
   readonly programs: readonly NeededProgram[];
 }
@@ -34,7 +35,7 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
   'heartbeat:named': needs(['named'], ['named', 'bind9']),
   'heartbeat:nfsserver': needs(['nfs-server'], ['exportfs', 'nfs-kernel-server']),
   'heartbeat:nginx': needs(['nginx'], ['nginx', 'nginx']),
-  // Its programs are those of a version, in a directory of their own.
+  // No programs are listed, because PostgreSQL installs them in a version-specific directory.
   'heartbeat:pgsql': needs(['postgresql']),
   'heartbeat:podman': needs([], ['podman', 'podman']),
   'heartbeat:postfix': needs(['postfix'], ['postfix', 'postfix']),
@@ -60,7 +61,9 @@ const FENCE_AGENTS: readonly (readonly [agents: RegExp, needs: HostNeeds])[] = [
 
 const NOTHING: HostNeeds = { units: [], programs: [] };
 
-/** Of the agent with this name; nothing where the table does not have it. */
+/**
+ * Returns the agent's required programs and conflicting units; both are empty for an agent that is not in the table.
+ */
 export function hostNeeds(agent: string): HostNeeds {
   const name = parseAgentName(agent);
   if (name instanceof NyxError) return NOTHING;

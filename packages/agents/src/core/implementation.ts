@@ -1,34 +1,32 @@
 /**
- * Decides whether an agent of the field runs as its script or as what Nyx has built in for it.
+ * Chooses between the OCF script of a standard agent and Nyx's built-in version of it.
  *
- * The built-in one runs where it covers every parameter that is used, in the way in which it is used; everything else is the script's. Each sees
- * and stops what the other has started, because both go by the kernel's tables and the program's own files. So an answer that changes
- * (another setting, a new version of either) disturbs nothing that runs.
+ * The built-in version runs only if it supports every configured parameter and value. Each version can monitor and stop
+ * a resource that the other started, because both rely on kernel state and the service's own files. The choice can
+ * therefore change (after a configuration change or an upgrade) without disturbing a running resource.
  */
 import type { OperationRequest } from '../contract.ts';
 import { FILESYSTEM_AGENT } from './filesystem-parameters.ts';
 
-/** The setting of a resource by which its script always runs, as a meta attribute. */
+/** The name of the resource meta attribute that forces the OCF script when set to `false`. */
 export const BUILT_IN = 'built-in';
 
-/**
- * What is known of the agent's script: it is as its package brought it, somebody has changed it or nobody can say, or there is none.
- */
+/** The state of the agent's OCF script: identical to the packaged file, modified (or not verifiable), or missing. */
 export type ScriptState = 'packaged' | 'changed' | 'missing';
 
 export type Implementation =
   | { readonly runs: 'built-in' }
-  /** `because` is a word or two: a parameter's name, never its value. */
+  /** `because` is a short reason, such as a parameter name. It never contains a parameter value. */
   | { readonly runs: 'script'; readonly because: string };
 
 type Parameters = Readonly<Record<string, string>>;
-/** Whether the value is covered. A parameter that is not given, or empty, always is. */
+/** Returns true if the built-in agent supports the value. Missing and empty parameters are always supported. */
 type Rule = (value: string, all: Parameters) => boolean;
 
 interface Coverage {
   readonly parameters: Readonly<Record<string, Rule>>;
   readonly needed: readonly string[];
-  /** Whether instances of a clone are covered. */
+  /** True if the built-in agent supports clone instances. */
   readonly clones: boolean;
 }
 
@@ -44,14 +42,14 @@ const path = matches(/^\/[^\s"'\\]*$/);
 
 const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/;
 const isIpv6 = (value: string): boolean => /^[0-9a-f:]+$/i.test(value) && URL.canParse(`http://[${value}]/`);
-/** The longest name of an interface, with its label. */
+/** The maximum length of an interface name, including its label. */
 const LABEL_MAX = 15;
 
 const ADDRESS: Coverage = {
   needed: ['ip'],
   clones: false,
   parameters: {
-    // One that holds on a single link needs more care.
+    // Link-local IPv6 addresses need special handling, so they use the script.
     ip: (value) => IPV4.test(value) || (isIpv6(value) && !/^fe[89ab]/i.test(value)),
     nic: matches(/^[^\s:/]{1,15}$/),
     cidr_netmask: (value, { ip = '' }) => whole(value, {}) && Number(value) <= (ip.includes(':') ? 128 : 32),
@@ -75,7 +73,7 @@ const ADDRESS: Coverage = {
   },
 };
 
-/** Those that need no check before they are mounted, and nothing beside `mount`. */
+/** File system types that need no fsck before mounting and no program other than `mount`. */
 const PLAIN_FILE_SYSTEMS: ReadonlySet<string> = new Set(['ext3', 'ext4', 'xfs']);
 
 const MOUNT: Coverage = {
@@ -104,7 +102,7 @@ const WEB_SERVER: Coverage = {
   parameters: {
     configfile: path,
     httpd: matches(/^\/usr\/sbin\/nginx$/),
-    // These are about monitors that look deeper.
+    // These parameters affect only deep monitors, which the script runs anyway.
     ...Object.fromEntries(
       [
         ...['port', 'testclient', 'status10url', 'status10regex', 'external_monitor30_cmd'],
@@ -124,7 +122,7 @@ const BUILT_IN_ACTIONS: ReadonlySet<string> = new Set(['start', 'stop', 'monitor
 
 type Asked = Pick<OperationRequest, 'agent' | 'resource' | 'parameters' | 'secretParameters' | 'meta' | 'clone'>;
 
-/** `null` for an agent that exists in one form only. */
+/** Returns the implementation to use, or `null` for an agent that has only one. */
 export function implementationOf(request: Asked, script: ScriptState): Implementation | null {
   const { agent, resource, parameters, secretParameters = [], meta = {}, clone } = request;
   const coverage = Object.hasOwn(COVERAGE, agent) ? COVERAGE[agent] : undefined;
@@ -132,9 +130,9 @@ export function implementationOf(request: Asked, script: ScriptState): Implement
   const because = (reason: string): Implementation => ({ runs: 'script', because: reason });
   if (meta[BUILT_IN] === 'false') return because(`${BUILT_IN}: false`);
   if (script !== 'packaged') return because(script);
-  // Of a clone that is gone from the configuration, the number of its instance is left.
+  // An instance of a clone that was removed from the configuration is recognizable only by its `:N` suffix.
   if ((clone !== undefined || /:\d+$/.test(resource)) && !coverage.clones) return because('clone');
-  // Programs would be given it as an argument, for everybody to read.
+  // The built-in agent would put the secret on a command line, where every user can read it.
   const [secret] = secretParameters;
   if (secret !== undefined) return because(secret);
   const given = Object.entries(parameters).filter(([, value]) => value !== '');
@@ -149,17 +147,18 @@ export function implementationOf(request: Asked, script: ScriptState): Implement
 }
 
 /**
- * Whether the script does the action although the resource is run by what is built in: it alone looks deeper than whether the resource is there, and
- * has actions that nobody waits for.
+ * True if the OCF script must run this action even though the resource uses the built-in agent. This applies to deep
+ * monitors and to all actions other than start, stop and monitor, which are not time-critical.
  */
 export const isLeftToScript = ({ action, checkLevel = 0 }: Pick<OperationRequest, 'action' | 'checkLevel'>): boolean =>
   !BUILT_IN_ACTIONS.has(action) || checkLevel > 0;
 
 /**
- * The parameters for the script when the built-in agent hands an operation over.
+ * Returns the parameters for the OCF script when the built-in agent falls back to it.
  *
- * By default the Filesystem script frees a bind mount by killing every user of the file system that it comes from, unless that is `/`. For a
- * directory of `/var` this includes the manager. With `force_unmount=safe` it kills only the processes that use the mount point.
+ * By default the Filesystem script frees a bind mount by killing every process that uses the source file system, unless
+ * that is `/`. For a directory on `/var` this includes the manager. With `force_unmount=safe` the script kills only the
+ * processes that use the mount point.
  */
 export const handOverParameters = ({
   agent,
@@ -169,6 +168,6 @@ export const handOverParameters = ({
     ? { ...parameters, force_unmount: 'safe' }
     : parameters;
 
-/** The implementation in the words of `status`. */
+/** Formats the implementation as shown by `nyxctl status`. */
 export const implementationInWords = (implementation: Implementation): string =>
   implementation.runs === 'built-in' ? 'built-in' : `script (${implementation.because})`;

@@ -1,28 +1,31 @@
 /**
- * What the kernel tells about that a resource without processes consists of: an address, a mount. Reads the lines that
- * `ip -oneline monitor link address` and `findmnt --poll` print, as their manual pages describe them.
+ * Kernel events for resources that have no processes: IP addresses and mounts. Parses the output of
+ * `ip -oneline monitor link address` and `findmnt --poll`, as described in their manual pages.
  */
 import type { OperationRequest } from '../contract.ts';
 import { directoryOf, FILESYSTEM_AGENT } from './filesystem-parameters.ts';
 
-/** What there is to watch of a resource that no process belongs to. */
+/** The kernel object to watch for a resource that has no processes. */
 export type WatchedPart =
   | { readonly kind: 'address'; readonly address: string; readonly interfaceName: string | null }
   | { readonly kind: 'mount'; readonly directory: string };
 
 const ADDRESS_AGENTS: ReadonlySet<string> = new Set(['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr']);
 
-/** Where an IPv6 address can be written in several ways, the kernel's. */
+/** Normalizes an IPv6 address to the notation that the kernel prints. */
 function asTheKernelWrites(address: string): string {
   if (!address.includes(':')) return address;
   return URL.parse(`http://[${address}]/`)?.hostname.slice(1, -1) ?? address;
 }
 
-/** The same whether the agent's script runs or what is built in; `null` for agents of which nothing of the kind is known. */
+/**
+ * Returns the address or mount to watch for a resource, or `null` for other agents. The result is the same for the OCF
+ * script and the built-in agent.
+ */
 export function watchedPart({ agent, parameters }: Pick<OperationRequest, 'agent' | 'parameters'>): WatchedPart | null {
   const { ip, nic, directory } = parameters;
   if (ADDRESS_AGENTS.has(agent) && ip) {
-    // A label behind the interface's name (`eth0:web`) is none of its name.
+    // Strip the label from the interface name (`eth0:web`).
     const [interfaceName = ''] = (nic ?? '').split(':', 1);
     return { kind: 'address', address: asTheKernelWrites(ip), interfaceName: interfaceName || null };
   }
@@ -34,7 +37,7 @@ export type NetworkNotice =
   | { readonly kind: 'address-removed'; readonly address: string }
   | { readonly kind: 'link'; readonly interfaceName: string; readonly isUsable: boolean };
 
-/** `null` for a line about something else. */
+/** Parses one line of `ip monitor`. Returns `null` unless it reports an address removal or a link state. */
 export function readNetworkNotice(line: string): NetworkNotice | null {
   const removed = /^Deleted \d+: \S+\s+inet6? ([^\s/]+)/.exec(line);
   if (removed?.[1]) return { kind: 'address-removed', address: removed[1] };

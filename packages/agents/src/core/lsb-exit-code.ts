@@ -1,8 +1,8 @@
 /**
- * What the exit codes of LSB init scripts mean, as exit codes of the OCF.
+ * Maps the exit codes of LSB init scripts to OCF exit codes.
  *
- * Follows "Init Script Actions" of the Linux Standard Base 5.0: `status` has codes of its own, and the others are those
- * that the OCF has taken over.
+ * Follows "Init Script Actions" in the Linux Standard Base 5.0: `status` has its own codes, and the other actions use
+ * the same codes as OCF.
  */
 import type { OperationAction } from '../contract.ts';
 import { OCF_EXIT } from './ocf-exit-code.ts';
@@ -11,7 +11,7 @@ const STATUS = { running: 0, deadWithPidFile: 1, deadWithLockFile: 2, notRunning
 
 export function lsbExitCode(action: OperationAction, exitCode: number): number {
   if (action !== 'monitor') {
-    // Scripts that find nothing to stop may say so, and it is what was wanted.
+    // Some scripts exit with "not running" when the service is already stopped, which is a successful stop.
     return action === 'stop' && exitCode === OCF_EXIT.notRunning ? OCF_EXIT.success : exitCode;
   }
   switch (exitCode) {

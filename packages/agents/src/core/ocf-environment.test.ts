@@ -38,7 +38,7 @@ const none: NotifyContext = {
 };
 const agent = { ocfRoot: '/usr/lib/ocf', provider: 'linbit', type: 'drbd' };
 
-/** The CRM_meta variables alone, without their prefix. */
+/** Returns only the CRM_meta variables, without their prefix. */
 function meta(rest: Partial<OperationRequest>): Record<string, string> {
   const prefix = 'OCF_RESKEY_CRM_meta_';
   const entries = Object.entries(ocfEnvironment(request(rest), agent, { HOME: '/root' }));

@@ -1,21 +1,21 @@
 /**
- * The environment that an OCF agent is run with.
+ * Builds the environment of an OCF agent.
  *
- * Decides the variables that the manager sets, by the OCF resource agent API 1.1 and by what the agents of
- * the field read beyond it (clone and notification variables in their old and new spellings, the version of
- * the configuration's feature set). Not what the host gives: that is the `base`.
+ * Sets the variables of the OCF resource agent API 1.1, and others that common agents read: clone and notification
+ * variables under their current and legacy names, and the CRM feature set. Variables from the host are passed in as
+ * `base`.
  */
 import type { CloneContext, InstanceOnNode, NotifyContext, OperationRequest } from '../contract.ts';
 
 /**
- * The feature set that agents compare to choose between old and new spellings of the cluster's tools.
- * From 3.19.7 up to below 4 every agent takes its newest path.
+ * The CRM feature set. Agents check it to choose between the old and new syntax of Pacemaker's tools. For versions from
+ * 3.19.7 to below 4, all agents use their newest syntax.
  */
 export const FEATURE_SET = '3.20.5';
 
 const PARAMETER = 'OCF_RESKEY_';
 const META = 'OCF_RESKEY_CRM_meta_';
-// Agents compare an empty list with a single space.
+// Agents expect an empty list to be a single space.
 const EMPTY_LIST = ' ';
 
 const wordList = (words: readonly string[]): string => (words.length === 0 ? EMPTY_LIST : words.join(' '));
@@ -31,7 +31,7 @@ function cloneMeta(clone: CloneContext): Record<string, string> {
     promotable: flag(clone.promotable),
   };
   if (!clone.promotable) return meta;
-  // Agents tell a promotable clone by the old names alone, so these are set for no other clone.
+  // Agents detect a promotable clone only by the legacy master_* variables, so other clones must not set them.
   const [max, nodeMax] = [String(clone.promotedMax), String(clone.promotedNodeMax)];
   return { ...meta, promoted_max: max, promoted_node_max: nodeMax, master_max: max, master_node_max: nodeMax };
 }
@@ -62,15 +62,15 @@ function notifyMeta(notify: NotifyContext): Record<string, string> {
 }
 
 /**
- * The name under which the agent knows its resource: an instance of a clone carries its number only where the
- * instances are distinct.
+ * Returns the value of `OCF_RESOURCE_INSTANCE`. A clone instance keeps its `:N` suffix only if the clone is globally
+ * unique.
  */
 export function ocfInstanceName(request: Pick<OperationRequest, 'resource' | 'clone'>): string {
   const numbered = request.clone !== undefined && !request.clone.globallyUnique;
   return numbered ? request.resource.replace(/:\d+$/, '') : request.resource;
 }
 
-/** The whole environment of one run: `base` first, then what the contract demands. */
+/** Returns the complete environment for one operation: `base`, overridden by the OCF variables. */
 export function ocfEnvironment(
   request: OperationRequest,
   agent: { readonly ocfRoot: string; readonly provider: string; readonly type: string },

@@ -1,4 +1,4 @@
-/** The exit codes of OCF resource agents, by the names that the OCF resource agent API 1.1 gives them. */
+/** The exit codes of OCF resource agents, named as in the OCF resource agent API 1.1. */
 export const OCF_EXIT = {
   success: 0,
   genericError: 1,
@@ -29,5 +29,5 @@ const MEANINGS: Readonly<Record<number, string>> = {
   [OCF_EXIT.degradedPromoted]: 'promoted (degraded)',
 };
 
-/** What an agent's exit code says, in words for people. */
+/** Returns a human-readable description of an OCF exit code. */
 export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode] ?? `unknown exit code ${exitCode}`;

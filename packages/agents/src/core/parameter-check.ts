@@ -1,8 +1,8 @@
 /**
- * Compares the parameters that a configuration gives with those that the agent describes.
+ * Validates configured parameters against the agent's metadata.
  *
- * Decides which parameters are unknown, missing, out of use or of the wrong form. An unknown or missing one
- * is an error; a form that Nyx finds odd is a warning, because the agent itself decides what it accepts.
+ * An unknown or missing parameter is an error. A deprecated parameter or a value of the wrong type is only a warning,
+ * because the agent itself decides what it accepts.
  */
 import { nearestWord } from '@nyx/foundation';
 import type { AgentProblem } from '../contract.ts';
@@ -10,10 +10,10 @@ import type { AgentMetadata, ParameterDescription } from './agent-metadata.ts';
 
 const INTEGER = /^[+-]?\d+$/;
 const BOOLEAN = /^(yes|no|true|false|on|off|1|0|y|n)$/i;
-// Known to the agents' common shell library, whichever agent it is.
+// The OCF shell library handles these parameters for every agent.
 const LIBRARY_PARAMETERS: ReadonlySet<string> = new Set(['trace_ra', 'trace_file', 'trace_dir']);
 
-/** `-` and `_` are the same in the names of fence agents' parameters. */
+/** Normalizes a parameter name: fence agents treat `-` and `_` as equal. */
 const comparable = (name: string, isFenceAgent: boolean): string => (isFenceAgent ? name.replaceAll('-', '_') : name);
 
 function valueFlaw(parameter: ParameterDescription, value: string): string | null {
@@ -69,8 +69,8 @@ function flawsOfGiven(
 }
 
 /**
- * The problems of giving `parameters` to `agent`, in the order of the parameters, missing ones last. A `null`
- * value is present but not known here (a secret). `suppliedByExecutor` are names that need not be configured.
+ * Returns the problems with passing `parameters` to `agent`, in parameter order, with missing parameters last. A `null`
+ * value is a secret, which counts as present. The names in `suppliedByExecutor` need not be configured.
  */
 export function checkParameters(
   agent: string,

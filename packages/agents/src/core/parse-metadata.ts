@@ -1,10 +1,9 @@
 /**
- * Reads the XML in which resource agents and fence agents describe themselves.
+ * Parses the XML metadata of resource agents (OCF API 1.1) and fence agents.
  *
- * Follows the metadata format of the OCF resource agent API 1.1 and of the fence agents, and tolerates what
- * agents in use really print: text before and after the document, ampersands that are no entities, the
- * roles Master and Slave, `1` and `true` alike, timeouts with and without a unit (seconds then), missing
- * attributes. Anything with a root element is metadata; nothing that is printed makes the reader throw.
+ * Tolerates what real agents print: text before and after the document, unescaped ampersands, the roles Master and
+ * Slave, `1` for `true`, timeouts without a unit (seconds), and missing attributes. Any output with a root element is
+ * accepted, and no input makes the parser throw.
  */
 import { NyxError } from '@nyx/foundation';
 import { SaxesParser, type SaxesTagPlain } from 'saxes';
@@ -57,7 +56,10 @@ const ROLES: Readonly<Record<string, AdvertisedRole>> = {
   slave: 'Unpromoted',
 };
 
-/** Milliseconds of a duration as agents write it: `20`, `20s`, `500ms`, `1min`. `null` of anything else. */
+/**
+ * Converts a duration from agent metadata (`20`, `20s`, `500ms`, `1min`) to milliseconds. Returns `null` if it is
+ * invalid.
+ */
 export function agentDurationMs(text: string | undefined): number | null {
   const match = DURATION.exec(text ?? '');
   const unitMs = UNIT_MS[(match?.[2] ?? '?').toLowerCase()];
@@ -98,14 +100,14 @@ function actionFrom(attributes: Attributes): AdvertisedAction {
   };
 }
 
-/** Collects one document. Elements are told by their names and by whether a parameter is open, not by a schema. */
+/** Collects the metadata from SAX events. It uses no schema, only element names and whether a `<parameter>` is open. */
 class MetadataReader {
   root: SaxesTagPlain | null = null;
   version = '';
   shortDescription = '';
   readonly parameters: Mutable<ParameterDescription>[] = [];
   readonly actions: AdvertisedAction[] = [];
-  /** Old parameter names, by the new parameter that says it obsoletes them. */
+  /** Maps each obsolete parameter name to the parameter that replaces it. */
   readonly replacements = new Map<string, string>();
   #parameter: Mutable<ParameterDescription> | null = null;
   #textOf: string | null = null;
@@ -166,17 +168,17 @@ class MetadataReader {
   }
 }
 
-/** The document within what the agent printed, or `null` where there is none. */
+/** Extracts the XML document from the agent's output, or returns `null` if there is none. */
 function documentIn(output: string): string | null {
   const start = output.indexOf('<resource-agent');
   const endTag = '</resource-agent>';
   const end = output.lastIndexOf(endTag);
   if (start < 0 || end < start) return null;
-  // An ampersand that begins no entity would make the parser take all that follows for the entity's name.
+  // Escape bare ampersands, or the parser would read the rest of the document as an entity name.
   return output.slice(start, end + endTag.length).replaceAll(BARE_AMPERSAND, '&amp;');
 }
 
-/** The metadata in `output`, or the error that says that there is none. `agent` is named in the error. */
+/** Returns the metadata in `output`, or an error that names `agent` if there is none. */
 export function parseAgentMetadata(agent: string, output: string): AgentMetadata | NyxError {
   const document = documentIn(output);
   if (document === null) {
@@ -188,7 +190,7 @@ export function parseAgentMetadata(agent: string, output: string): AgentMetadata
   }
   const reader = new MetadataReader();
   const parser = new SaxesParser();
-  // Flaws of form are the rule rather than the exception; the parser goes on behind them.
+  // Malformed XML is common in agent metadata, so ignore errors and continue parsing.
   parser.on('error', () => {});
   parser.on('opentag', (tag) => reader.open(tag));
   parser.on('text', (text) => reader.text(text));

@@ -1,17 +1,17 @@
 /**
- * Makes an agent's output fit for people: whatever bytes come in, what goes out is text that changes
- * neither a terminal's state nor the order in which it is read, of bounded length, without secrets.
+ * Sanitizes agent output for display. For any input bytes, the result has a bounded length and contains no secrets, no
+ * terminal escape sequences and no characters that change the text direction.
  */
 
 const ESCAPE_SEQUENCE = new RegExp(
   [
-    '\\u001b\\[[0-9;?]*[ -/]*[@-~]', // colours and cursor moves
+    '\\u001b\\[[0-9;?]*[ -/]*[@-~]', // colors and cursor movement
     '\\u001b\\][^\\u0007\\u001b]*(?:\\u0007|\\u001b\\\\)', // window titles, links
     '\\u001b[@-_]?',
   ].join('|'),
   'g',
 );
-// Control characters, line separators, and marks that reverse the reading direction.
+// Control characters, line separators, and bidirectional text controls.
 const CONTROL = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 const PRINTABLE_CONTROL: ReadonlySet<string> = new Set(['\n', '\t']);
 const SECRET_LENGTH_MIN = 4;
@@ -19,34 +19,37 @@ const BLANK = '********';
 const EXIT_REASON_PREFIX = 'ocf-exit-reason:';
 const EXIT_REASON_MAX = 300;
 
-/** `text` without terminal control; each other unprintable character becomes U+FFFD. */
+/** Removes terminal escape sequences from `text` and replaces other unprintable characters with U+FFFD. */
 export const printableOutput = (text: string): string =>
   text
     .replaceAll('\r\n', '\n')
     .replace(ESCAPE_SEQUENCE, '')
     .replace(CONTROL, (mark) => (PRINTABLE_CONTROL.has(mark) ? mark : '\ufffd'));
 
-/** `text` with every occurrence of each of `secrets` blanked. Values of under four characters would blank half the text and are left. */
+/**
+ * Redacts every occurrence of `secrets` in `text`. Secrets shorter than four characters are not redacted, because they
+ * would match too much ordinary text.
+ */
 export function withoutSecrets(text: string, secrets: readonly string[]): string {
-  // The longest first, so that a secret that contains another leaves no remainder of itself.
+  // Redact the longest secret first, so that a secret that contains another is not left partly visible.
   const ordered = secrets.filter((secret) => secret.length >= SECRET_LENGTH_MIN).sort((a, b) => b.length - a.length);
   return ordered.reduce((result, secret) => result.replaceAll(secret, BLANK), text);
 }
 
-/** The last `charactersMax` characters of an agent's output, trimmed, printable and without `secrets`. */
+/** Returns the last `charactersMax` characters of an agent's output, trimmed, printable and with `secrets` redacted. */
 export function printableTail(output: Uint8Array, charactersMax: number, secrets: readonly string[] = []): string {
-  // Secrets go before the cut: half a secret at the beginning of the tail would not be recognised.
+  // Redact before truncating: a secret that is cut in half would no longer match.
   const text = printableOutput(withoutSecrets(new TextDecoder().decode(output), secrets)).trim();
   return text.length <= charactersMax ? text : `…${text.slice(text.length - charactersMax + 1)}`;
 }
 
-/** `text`, cut to the length of a reason. */
+/** Truncates `text` to the maximum length of an exit reason. */
 export const oneLine = (text: string): string =>
   text.length <= EXIT_REASON_MAX ? text : `${text.slice(0, EXIT_REASON_MAX - 1)}…`;
 
 /**
- * The reason that an OCF agent gave for its exit code: the text after the last `ocf-exit-reason:` of its
- * standard error, up to the end of that line. Empty where it gave none.
+ * Returns an OCF agent's exit reason: the rest of the line after the last `ocf-exit-reason:` on stderr. Empty if there
+ * is none.
  */
 export function ocfExitReason(stderr: Uint8Array, secrets: readonly string[] = []): string {
   const text = printableOutput(withoutSecrets(new TextDecoder().decode(stderr), secrets));

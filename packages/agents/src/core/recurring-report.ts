@@ -1,6 +1,6 @@
 /**
- * Decides which results of a recurring operation the controller has to know: the first, each that differs
- * from the one reported before, and each failure. A service that is well costs nothing but its monitor.
+ * Decides which results of a recurring operation are reported to the controller: the first result, each change, and
+ * each failure. A healthy resource therefore causes no work beyond running its monitor.
  */
 import type { OperationRequest, OperationResult, RecurringReportCause } from '../contract.ts';
 import { OCF_EXIT } from './ocf-exit-code.ts';
@@ -8,13 +8,15 @@ import { OCF_EXIT } from './ocf-exit-code.ts';
 const EXPECTED: readonly number[] = [OCF_EXIT.success];
 const DEGRADED: ReadonlySet<number> = new Set([OCF_EXIT.degraded, OCF_EXIT.degradedPromoted]);
 
-/** Whether `result` says that the resource is not as it should be. Degraded is: it works, and is reported as a change. */
+/**
+ * True if `result` is a failure. A degraded resource still works, so it is reported as a change and not as a failure.
+ */
 export function isRecurringFailure(request: OperationRequest, result: OperationResult): boolean {
   if (result.status !== 'done') return true;
   return !(request.expectedExitCodes ?? EXPECTED).includes(result.exitCode) && !DEGRADED.has(result.exitCode);
 }
 
-/** Why `result` is reported, or `null` where it need not be. `previous` is the one reported before. */
+/** Returns why `result` must be reported, or `null` if it need not be. `previous` is the last reported result. */
 export function recurringReportCause(
   request: OperationRequest,
   previous: OperationResult | null,

@@ -1,12 +1,12 @@
 /**
- * The order of one resource's operations: one at a time, single ones in the order of their calls, recurring
- * ones whenever no single one waits or runs.
+ * The operation queue of one resource. Operations run one at a time: one-time operations in call order, and recurring
+ * operations only when no one-time operation is queued.
  *
- * Decides what runs next and when a recurring operation under way has to make room. Runs nothing itself.
+ * The queue only decides what runs next and when a running recurring operation must yield. It executes nothing.
  */
 import { assert } from '@nyx/foundation';
 
-/** A single operation, by the caller's id, or a recurring one, by its key. */
+/** A one-time operation (identified by the caller's ID) or a recurring operation (identified by its key). */
 export interface QueueEntry {
   readonly id: string;
   readonly recurring: boolean;
@@ -15,7 +15,9 @@ export interface QueueEntry {
 export class ResourceQueue {
   #running: QueueEntry | null = null;
   readonly #waiting: QueueEntry[] = [];
-  /** Keys of the recurring operations that have come due and wait for quiet, in the order in which they came. */
+  /**
+   * The keys of recurring operations that are due and wait for the resource to be idle, in the order they became due.
+   */
   readonly #due = new Set<string>();
 
   get running(): QueueEntry | null {
@@ -26,7 +28,7 @@ export class ResourceQueue {
     return this.#running === null && this.#waiting.length === 0 && this.#due.size === 0;
   }
 
-  /** Whether a recurring operation is all that keeps a single one from running. */
+  /** True if a running recurring operation is blocking a one-time operation. */
   get mustMakeRoom(): boolean {
     return this.#running?.recurring === true && this.#waiting.length > 0;
   }
@@ -35,12 +37,12 @@ export class ResourceQueue {
     this.#waiting.push({ id, recurring: false });
   }
 
-  /** Notes that a recurring operation has come due. A second time before it ran adds nothing. */
+  /** Marks a recurring operation as due. Has no effect if it is already due. */
   addDue(key: string): void {
     this.#due.add(key);
   }
 
-  /** Takes back what does not run yet. False where it runs already or is not known. */
+  /** Removes a queued operation. Returns false if it is already running or unknown. */
   remove(id: string): boolean {
     const index = this.#waiting.findIndex((entry) => entry.id === id);
     if (index < 0) return false;
@@ -52,7 +54,10 @@ export class ResourceQueue {
     this.#due.delete(key);
   }
 
-  /** What to run now; it then counts as running until {@link finish}. `null` where something runs or nothing waits. */
+  /**
+   * Returns the next operation and marks it as running until {@link finish}. Returns `null` if an operation is already
+   * running or the queue is empty.
+   */
   next(): QueueEntry | null {
     if (this.#running !== null) return null;
     const single = this.#waiting.shift();

@@ -1,6 +1,6 @@
 /**
- * Finds the network that an address belongs to in the kernel's tables of routes, as `/proc/net/route` and `/proc/net/ipv6_route` print them
- * (proc(5)): a route without a gateway leads to a network that an interface is on.
+ * Finds the local network that contains an IP address, using the routing tables in `/proc/net/route` and
+ * `/proc/net/ipv6_route` (proc(5)). A route without a gateway is a directly connected network.
  */
 
 export interface InterfaceNetwork {
@@ -11,7 +11,7 @@ export interface InterfaceNetwork {
 const RTF_LOCAL = 0x80000000;
 const NOWHERE = '0'.repeat(32);
 
-/** The bytes of an address in hexadecimal digits: 8 of IPv4, 32 of IPv6. `address` must be one. */
+/** Returns an IP address as hexadecimal digits: 8 for IPv4, 32 for IPv6. `address` must be valid. */
 export function addressDigits(address: string): string {
   const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');
   if (!address.includes(':')) {
@@ -20,7 +20,7 @@ export function addressDigits(address: string): string {
       .map((byte) => hex(Number(byte), 2))
       .join('');
   }
-  // The host of a URL is written in one way alone, without dots.
+  // The URL parser normalizes the IPv6 address and converts an embedded dotted IPv4 part to hexadecimal.
   const plain = new URL(`http://[${address}]/`).hostname.slice(1, -1);
   const [before = '', after = ''] = plain.split('::');
   const groups = (text: string): string[] => (text === '' ? [] : text.split(':').map((each) => each.padStart(4, '0')));
@@ -34,12 +34,12 @@ const bitsOf = (digits: string, length: number): string =>
     .join('')
     .slice(0, length);
 
-/** IPv4 numbers stand there in the order of a little-endian machine. */
+/** Reverses the byte order: `/proc/net/route` prints IPv4 addresses in little-endian order. */
 const reversed = (digits: string): string => (digits.match(/../g) ?? []).toReversed().join('');
 
 const rows = (table: string): readonly string[][] => table.split('\n').map((line) => line.trim().split(/\s+/));
 
-/** The networks of interfaces, as the kernel lists them: those with more addresses in them first. */
+/** Returns the directly connected networks in the kernel's order, larger networks first. */
 function networksIn(table: string, isIpv6: boolean): readonly (InterfaceNetwork & { readonly digits: string })[] {
   return rows(table).flatMap((row) => {
     if (!isIpv6) {
@@ -56,7 +56,10 @@ function networksIn(table: string, isIpv6: boolean): readonly (InterfaceNetwork 
   });
 }
 
-/** The smallest network with the address, on the interface where one is given; of equal ones the last. */
+/**
+ * Returns the most specific network that contains the address, limited to `interfaceName` if given. On a tie, the last
+ * one wins.
+ */
 export function networkWith(table: string, address: string, interfaceName: string | null): InterfaceNetwork | null {
   const digits = addressDigits(address);
   const found = networksIn(table, address.includes(':')).filter(
@@ -71,7 +74,7 @@ export function networkWith(table: string, address: string, interfaceName: strin
   );
 }
 
-/** The default gateway on the interface, in dotted form; of IPv4 alone. */
+/** Returns the interface's default IPv4 gateway in dotted notation, or `null`. */
 export function gatewayOn(table: string, interfaceName: string): string | null {
   const row = rows(table).find(
     ([on, destination, gateway]) => on === interfaceName && destination === '00000000' && gateway !== '00000000',

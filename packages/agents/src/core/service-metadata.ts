@@ -1,15 +1,15 @@
 /**
- * The metadata of units and init scripts, which do not describe themselves.
+ * Generates agent metadata for systemd units and init scripts, which have none of their own.
  *
- * They take no parameters. A unit's timeouts are those that systemd gives it, and a little more: it is systemd that ends
- * what takes too long, and then knows that it has ended.
+ * They take no parameters. A unit's timeouts are slightly longer than systemd's own, so that systemd is the one to kill
+ * a slow unit and knows its final state.
  */
 import type { AdvertisedAction, AgentMetadata } from './agent-metadata.ts';
 import type { UnitState } from './unit-state.ts';
 
-/** For systemd to kill what did not end in time, and to say so. */
+/** Extra time for systemd to kill a unit that timed out and to report the result. */
 const BEYOND_LIMIT_MS = 10_000;
-/** Of units that systemd waits for without end. */
+/** The timeout for units that have no timeout in systemd. */
 const WITHOUT_LIMIT_MS = 600_000;
 const SCRIPT_TIMEOUT_MS = 100_000;
 const MONITOR_TIMEOUT_MS = 20_000;
@@ -46,7 +46,7 @@ const serviceMetadata = (
 
 const beyond = (limitMs: number | null): number => (limitMs === null ? WITHOUT_LIMIT_MS : limitMs + BEYOND_LIMIT_MS);
 
-/** `isEnabled`: the host starts it at boot. */
+/** Returns the metadata for a systemd unit. `isEnabled` is true if the host starts the unit at boot. */
 export const unitMetadata = (unit: string, state: UnitState, isEnabled: boolean): AgentMetadata =>
   serviceMetadata(
     unit,
@@ -55,6 +55,8 @@ export const unitMetadata = (unit: string, state: UnitState, isEnabled: boolean)
     isEnabled ? `systemctl disable ${unit}` : null,
   );
 
-/** `disableCommand` is `null` where the host does not start it at boot. */
+/**
+ * Returns the metadata for an init script. `disableCommand` is `null` if the host does not start the script at boot.
+ */
 export const scriptMetadata = (script: string, disableCommand: string | null): AgentMetadata =>
   serviceMetadata(script, `the init script ${script}`, [SCRIPT_TIMEOUT_MS, SCRIPT_TIMEOUT_MS], disableCommand);

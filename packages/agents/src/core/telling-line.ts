@@ -1,9 +1,9 @@
 /**
- * Finds, in what a program printed before it failed, the one line that a person needs.
+ * Picks the line of a failed program's output that best explains the failure.
  *
- * Agents without exit reasons say what is wrong somewhere on their standard error, between notes of what they do and hints on their
- * usage. The first line that calls itself critical is the cause, else the first that calls itself an error; what follows are its
- * consequences. Where no line calls itself anything, the last one says why it ended.
+ * Agents that set no exit reason print the error somewhere on stderr, among progress messages and usage hints. The
+ * first line marked as critical is taken as the cause, otherwise the first line marked as an error; later lines are
+ * usually consequences. If no line is marked, the last line is used.
  */
 import { oneLine } from './printable-text.ts';
 
@@ -11,10 +11,10 @@ const CRITICAL = /\[(?:emerg|alert|crit)\]|\b(?:EMERG|ALERT|CRIT|CRITICAL|FATAL|
 const ERROR = /\[error\]|\b(?:ERROR|ERR)\b|(?:^|\s)(?:[Ee]rror|[Ff]atal):/;
 const NOTE = /(?:^|\s)\[?(?:INFO|DEBUG|NOTICE)\]?:/i;
 const USAGE = /^usage\b|\b(?:use|try|see|run)\b.*(?:\s|['"`])(?:-h|--help)\b/i;
-/** What a shell says of a command that was ended with it, when its time was up. */
+/** Matches a shell's message about a command that was killed at the timeout. */
 const ENDED = /\b(?:Terminated|Killed)\b/;
 
-/** What loggers put before a message: times, tags with process ids, severities. */
+/** Matches log prefixes: timestamps, tags with process IDs, and severities. */
 const PREFIX = new RegExp(
   [
     '^(?:',
@@ -39,7 +39,10 @@ function withoutPrefixes(line: string): string {
   }
 }
 
-/** One bounded line of `text`, which must be printable already; empty where nothing in it speaks of a failure. */
+/**
+ * Returns the most informative line of `text`, truncated, or an empty string if there is none. `text` must already be
+ * printable.
+ */
 export function tellingLine(text: string): string {
   const lines = text
     .split('\n')

@@ -1,9 +1,9 @@
 /**
- * The file by which a unit follows the cluster while the cluster runs it.
+ * The systemd drop-in file that Nyx installs for a unit while the cluster runs it.
  *
- * systemd ends units in the reverse order of their start: what has to start before nyxd is stopped after it, so at a shutdown
- * nyxd stops its resources itself, in their own order, and moves them away. And a failure is the cluster's to answer:
- * systemd restarts nothing.
+ * systemd stops units in the reverse of their start order, so `Before=nyxd.service` keeps the unit running at shutdown
+ * until nyxd has stopped or moved its resources in the right order. `Restart=no` leaves failure recovery to the
+ * cluster.
  */
 export const CLUSTER_UNIT = 'nyxd.service';
 

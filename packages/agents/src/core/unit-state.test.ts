@@ -10,7 +10,7 @@ import {
   unusable,
 } from './unit-state.ts';
 
-/** As `systemctl show` of systemd 252 prints them. */
+/** Sample output of `systemctl show` from systemd 252. */
 const SHOWN = `TimeoutStartUSec=1min 30s
 TimeoutStopUSec=infinity
 Result=exit-code

@@ -1,8 +1,8 @@
 /**
- * What systemd says of a unit, and what that means for the cluster.
+ * Parses the unit properties printed by `systemctl show`, decides whether a unit is running, and explains why it is
+ * not.
  *
- * Decides how the properties that `systemctl show` prints are read, whether a unit runs, and which words tell why it does
- * not. The properties are those of org.freedesktop.systemd1(5).
+ * The properties are documented in org.freedesktop.systemd1(5).
  */
 import { OCF_EXIT } from './ocf-exit-code.ts';
 
@@ -12,21 +12,21 @@ export interface UnitState {
   readonly loadError: string;
   /** `active`, `reloading`, `refreshing`, `activating`, `deactivating`, `inactive`, `failed`, `maintenance`. */
   readonly activeState: string;
-  /** Why it ended: `success`, `exit-code`, `signal`, `timeout` and others. */
+  /** How the unit ended: `success`, `exit-code`, `signal`, `timeout` and others. */
   readonly result: string;
   readonly exitStatus: string;
-  /** The id of its last run, by which the journal knows what it said. */
+  /** The invocation ID of the unit's last run, used to find its output in the systemd journal. */
   readonly invocation: string;
-  /** Its control group within the hierarchy; empty where it has none. */
+  /** The path of the unit's cgroup; empty if it has none. */
   readonly controlGroup: string;
   /** `enabled`, `disabled`, `static`, `generated` and others. */
   readonly fileState: string;
   readonly description: string;
   readonly dropIns: readonly string[];
-  /** How long systemd lets a start and a stop take; `null` for ever. */
+  /** systemd's start and stop timeouts for the unit; `null` means no timeout. */
   readonly startLimitMs: number | null;
   readonly stopLimitMs: number | null;
-  /** Whether something waits or is under way that changes it. */
+  /** True if systemd has a queued or running job for the unit. */
   readonly hasJob: boolean;
 }
 
@@ -43,12 +43,15 @@ export const UNIT_PROPERTIES = [
   'DropInPaths',
   'TimeoutStartUSec',
   'TimeoutStopUSec',
-  // What sockets and mounts have in place of the two.
+  // Socket and mount units have this property instead of separate start and stop timeouts.
   'TimeoutUSec',
   'Job',
 ].join(',');
 
-/** The units that `systemctl show --property=UNIT_PROPERTIES UNIT...` has printed, in the order in which they were named. */
+/**
+ * Parses the output of `systemctl show --property=UNIT_PROPERTIES UNIT...`. The units are in the order of the
+ * arguments.
+ */
 export const readUnitStates = (printed: string): readonly UnitState[] => printed.trim().split(/\n\n+/).map(unitState);
 
 function unitState(printed: string): UnitState {
@@ -61,7 +64,7 @@ function unitState(printed: string): UnitState {
   const text = (name: string): string => properties.get(name) ?? '';
   return {
     loadState: text('LoadState'),
-    // An error is printed with its name on D-Bus before its words.
+    // Strip the D-Bus error name that precedes the message.
     loadError: text('LoadError').replace(/^[\w.]+ "(.*)"$/, '$1'),
     activeState: text('ActiveState'),
     result: text('Result'),
@@ -87,7 +90,9 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   w: 604_800_000,
 };
 
-/** Milliseconds of a time span as systemd prints it, `1min 30s`; `null` of `infinity` and of what is none. */
+/**
+ * Converts a systemd time span such as `1min 30s` to milliseconds. Returns `null` for `infinity` and for invalid input.
+ */
 export function timeSpanMs(text: string): number | null {
   const parts = text.split(' ').map((part) => /^([\d.]+)([a-z]+)$/.exec(part));
   const milliseconds = parts.map((part) => Number(part?.[1]) * (UNIT_MS[part?.[2] ?? ''] ?? Number.NaN));
@@ -95,13 +100,15 @@ export function timeSpanMs(text: string): number | null {
   return Number.isSafeInteger(sum) ? sum : null;
 }
 
-/** Whether it runs; `null` while that is about to change. A reload does not interrupt what runs. */
+/**
+ * Returns whether the unit is running, or `null` while it is starting or stopping. A reloading unit counts as running.
+ */
 export function runs({ activeState }: UnitState): boolean | null {
   if (activeState === 'activating' || activeState === 'deactivating') return null;
   return activeState === 'active' || activeState === 'reloading' || activeState === 'refreshing';
 }
 
-/** Why this host cannot start the unit at all, or `null`. */
+/** Returns why this host cannot start the unit at all, or `null` if the unit is loaded. */
 export function unusable(unit: string, { loadState, loadError }: UnitState): string | null {
   switch (loadState) {
     case 'loaded':
@@ -126,22 +133,27 @@ const RESULTS: Readonly<Record<string, string>> = {
   'start-limit-hit': 'it was started too often in a short time',
 };
 
-/** Why a unit does not run that has just been started without a failure. `told` is what systemd has logged of it last. */
+/**
+ * Explains why a unit is not running although its start succeeded. The argument is systemd's most recent log output
+ * about the unit.
+ */
 export function startWithoutEffect(told: string): string {
-  // The name of the condition is in no property: systemd forgets a unit that does not run.
+  // Only the log names the unmet condition: systemd unloads an inactive unit, so no property has it.
   const skipped = told.split('\n').findLast((line) => line.includes('skipped'));
   if (skipped !== undefined) return skipped.trim();
   return 'it ended by itself, and only what keeps running can be watched (a oneshot unit needs RemainAfterExit=yes)';
 }
 
-/** Why a unit does not run that did, from its properties and from `said`, the telling line of what it has printed. */
+/**
+ * Explains why a unit stopped running, from its properties and from `said`, the most informative line of its output.
+ */
 export function unitFailure({ activeState, result, exitStatus }: UnitState, said: string): string {
   if (activeState !== 'failed') return 'the unit is inactive: it ended by itself, or somebody has stopped it';
   const what = result === 'exit-code' ? `its process ended with exit code ${exitStatus}` : (RESULTS[result] ?? result);
   return said === '' ? what : `${said} (${what})`;
 }
 
-/** What a monitor answers for a unit that is not about to change. */
+/** Returns the OCF monitor exit code for a unit that is neither starting nor stopping. */
 export const monitorExitCode = (state: UnitState): number => {
   if (runs(state)) return OCF_EXIT.success;
   return state.activeState === 'maintenance' ? OCF_EXIT.genericError : OCF_EXIT.notRunning;

@@ -1,5 +1,6 @@
 /**
- * What a class of resource agents provides: how one operation of it is run. One file a class lies beside this one.
+ * The interface of a resource agent class (OCF, systemd, LSB, built-in), which runs one operation. Each class has its
+ * own file in this directory.
  */
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { OperationRequest, OperationResult, OperationStatus } from '../contract.ts';
@@ -7,7 +8,7 @@ import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail } from '../core/printable-text.ts';
 
-/** How one operation ended, before it is joined with its request into a result. */
+/** How one operation ended. It is combined with the request to form an `OperationResult`. */
 export interface RunOutcome {
   readonly status: OperationStatus;
   readonly exitCode: number;
@@ -21,7 +22,7 @@ export interface RunOutcome {
   readonly handedOver?: string;
 }
 
-/** One operation under way. `outcome` never rejects. */
+/** An operation in progress. `outcome` never rejects. */
 export interface OperationRun {
   readonly outcome: Promise<RunOutcome>;
   cancel(): void;
@@ -33,7 +34,7 @@ export interface ResourceAgentClass {
 
 const NOTHING = new Uint8Array();
 
-/** The outcome of an operation for which no agent ran. */
+/** Returns the outcome of an operation for which no agent process ran. */
 export function withoutRun(
   status: OperationStatus,
   exitReason: string,
@@ -45,13 +46,13 @@ export function withoutRun(
   return errorCode === undefined ? outcome : { ...outcome, errorCode };
 }
 
-/** The outcome of an action that agents of its class do not have. */
+/** Returns the outcome of an action that the agent class does not implement. */
 export const unimplemented = ({ agent, action }: OperationRequest, startedAtMs: number): RunOutcome => ({
   ...withoutRun('done', `${agent} has no action ${action}`, startedAtMs),
   exitCode: OCF_EXIT.unimplemented,
 });
 
-/** The values in `parameters` that must not be shown. */
+/** Returns the values of the request's secret parameters, which must be redacted. */
 export const secretValues = (request: {
   readonly parameters: Readonly<Record<string, string>>;
   readonly secretParameters?: readonly string[];

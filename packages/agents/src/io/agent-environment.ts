@@ -1,8 +1,8 @@
-/** The environment that every agent's process gets from the host, whatever its class. */
+/** The base environment of every agent process, for all agent classes. */
 
 const SYSTEM_DIRECTORIES = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
-// Everything else of the manager's environment is its own: its notification socket above all, through which
-// an agent could speak to systemd in its name.
+// Agents inherit only these variables from the manager. In particular they must not get the manager's notification
+// socket, which would let them send messages to systemd on its behalf.
 const INHERITED = [
   'LANG',
   'TZ',
@@ -14,22 +14,27 @@ const INHERITED = [
   'OCF_TRACE_FILE',
 ];
 
-/** Where agents find the programs by which they talk to the cluster, under the names that they have in Pacemaker. */
+/**
+ * The location of the Pacemaker-compatible programs (such as `crm_attribute`) that agents call to talk to the cluster.
+ */
 export interface ClusterPrograms {
   readonly directory: string;
-  /** The manager's socket, which these programs call. */
+  /** The manager's socket, to which these programs connect. */
   readonly socket: string;
 }
 
-/** What agents look these programs up by: some take them from `HA_SBIN_DIR`, others from the search path. */
+/**
+ * Returns the variables for the Pacemaker-compatible programs. Some agents find them through `HA_SBIN_DIR`, others
+ * through `PATH`.
+ */
 export const programVariables = ({ directory, socket }: ClusterPrograms): Readonly<Record<string, string>> => ({
   HA_SBIN_DIR: directory,
   NYX_PROGRAM_SOCKET: socket,
 });
 
 /**
- * A search path with the system's directories, the home directory, what agents' logging reads, and `additions`. The directory of the
- * cluster's programs comes first: where Pacemaker is installed too, its own are in `/usr/sbin`.
+ * Returns `PATH` (including the system directories), `HOME`, the agents' logging variables and `additions`. Nyx's
+ * Pacemaker-compatible programs come first in `PATH`, because Pacemaker's own may be installed in `/usr/sbin`.
  */
 export function agentBaseEnvironment(additions: Readonly<Record<string, string>>): Record<string, string> {
   const searched = `${additions.HA_SBIN_DIR ?? ''}:${process.env.PATH ?? ''}`;

@@ -1,20 +1,20 @@
-/** Finds agents' programs on this host: OCF agents under the OCF roots, fence agents on their search path. */
+/** Finds agent executables on this host: OCF agents under the OCF roots, and fence agents on their search path. */
 import { constants } from 'node:fs';
 import { access, readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { agentBaseEnvironment } from './agent-environment.ts';
 
-/** Where init scripts are. */
+/** The directory of LSB init scripts. */
 export const INIT_SCRIPTS = '/etc/init.d';
-/** Where Debian and every other distribution have OCF agents. */
+/** The standard location of OCF agents on all distributions. */
 export const DEFAULT_OCF_ROOT = '/usr/lib/ocf';
-/** The administrator's own agents come before the distribution's. */
+/** Locally installed fence agents take precedence over the distribution's. */
 const DEFAULT_FENCE_DIRECTORIES = ['/usr/local/sbin', '/usr/sbin'];
 const FENCE_PATH_VARIABLE = 'NYX_FENCE_AGENT_PATH';
 const FIRST_LINE_MAX = 256;
 const FENCE_AGENT = /^fence_[A-Za-z0-9_.-]+$/;
 
-/** An agent's program, and of an OCF agent the OCF root that it belongs to. */
+/** The path of an agent's executable and, for an OCF agent, its OCF root. */
 export interface AgentFile {
   readonly path: string;
   readonly ocfRoot: string | null;
@@ -23,8 +23,8 @@ export interface AgentFile {
 export type AgentFileOrMissing = AgentFile | { readonly missing: string };
 
 /**
- * The directories in which fence agents are looked for: `configured` ones, then those of the environment
- * variable NYX_FENCE_AGENT_PATH (separated by colons), then `/usr/local/sbin` and `/usr/sbin`.
+ * Returns the search path for fence agents: the `configured` directories, then those in the colon-separated environment
+ * variable NYX_FENCE_AGENT_PATH, then `/usr/local/sbin` and `/usr/sbin`.
  */
 export function fenceSearchPath(configured: readonly string[] = []): string[] {
   const fromEnvironment = (process.env[FENCE_PATH_VARIABLE] ?? '').split(':').filter((path) => path.startsWith('/'));
@@ -45,7 +45,7 @@ async function firstExecutable(candidates: readonly AgentFile[], missing: string
   return { missing: reason };
 }
 
-/** The first of `ocfRoots` that has the agent as an executable file, or why none has. */
+/** Returns the first executable for the OCF agent under `ocfRoots`, or the reason why none was found. */
 export const findOcfAgent = (
   ocfRoots: readonly string[],
   provider: string,
@@ -56,7 +56,7 @@ export const findOcfAgent = (
     `there is no agent ${type} of the provider ${provider} under ${ocfRoots.join(', ')}`,
   );
 
-/** The first directory of `searchPath` that has the fence agent as an executable file, or why none has. */
+/** Returns the first executable for the fence agent on `searchPath`, or the reason why none was found. */
 export const findFenceAgent = (searchPath: readonly string[], agent: string): Promise<AgentFileOrMissing> =>
   FENCE_AGENT.test(agent)
     ? firstExecutable(
@@ -65,31 +65,31 @@ export const findFenceAgent = (searchPath: readonly string[], agent: string): Pr
       )
     : Promise.resolve({ missing: `${JSON.stringify(agent)} does not name a fence agent` });
 
-/** Whether an agent would find the program on its search path. */
+/** True if the program is on the `PATH` that agents get. */
 export async function hasProgram(program: string): Promise<boolean> {
   const directories = (agentBaseEnvironment({}).PATH ?? '').split(':');
   const found = await Promise.all(directories.map((directory) => isExecutableFile(join(directory, program))));
   return found.includes(true);
 }
 
-/** The init script `name`, or why there is none. */
+/** Returns the init script `name`, or the reason why it was not found. */
 export const findInitScript = (directory: string, name: string): Promise<AgentFileOrMissing> =>
   firstExecutable([{ path: join(directory, name), ocfRoot: null }], `there is no init script ${join(directory, name)}`);
 
-/** Every init script in `directory`, by its name. */
+/** Returns the names of all init scripts in `directory`. */
 export async function listInitScripts(directory: string): Promise<string[]> {
   const names = await namesIn(directory);
   const isScript = await Promise.all(names.map((name) => isExecutableFile(join(directory, name))));
   return names.filter((_, index) => isScript[index]);
 }
 
-/** Whether the init script is started at boot: a link in the directory of a run level says so. */
+/** True if the init script starts at boot, that is, if a runlevel directory has a start link for it. */
 export async function isInitScriptEnabled(directory: string, script: string): Promise<boolean> {
   const levels = ['rcS.d', 'rc2.d', 'rc3.d', 'rc4.d', 'rc5.d'].map((level) => namesIn(join(dirname(directory), level)));
   return (await Promise.all(levels)).flat().some((link) => /^S\d\d/.test(link) && link.slice(3) === script);
 }
 
-/** Why the script at `path` could not be executed: its interpreter is missing. `null` where nothing speaks against it. */
+/** Returns an error message if the interpreter of the script at `path` is missing, otherwise `null`. */
 export async function interpreterFlaw(path: string): Promise<string | null> {
   const [firstLine = ''] = (await readFile(path, 'latin1')).slice(0, FIRST_LINE_MAX).split('\n', 1);
   const interpreter = /^#!\s*(\S+)/.exec(firstLine)?.[1];
@@ -114,7 +114,7 @@ async function isExecutableFile(path: string): Promise<boolean> {
   return !('missing' in (await firstExecutable([{ path, ocfRoot: null }], '')));
 }
 
-/** Every OCF agent under `ocfRoots`, as `ocf:PROVIDER:TYPE`. */
+/** Returns all OCF agents under `ocfRoots`, as `ocf:PROVIDER:TYPE`. */
 export async function listOcfAgents(ocfRoots: readonly string[]): Promise<string[]> {
   const found = new Set<string>();
   for (const ocfRoot of ocfRoots) {
@@ -128,7 +128,7 @@ export async function listOcfAgents(ocfRoots: readonly string[]): Promise<string
   return [...found].sort();
 }
 
-/** Every fence agent on `searchPath`. */
+/** Returns the names of all fence agents on `searchPath`. */
 export async function listFenceAgents(searchPath: readonly string[]): Promise<string[]> {
   const found = new Set<string>();
   for (const directory of searchPath) {

@@ -1,10 +1,10 @@
 /**
- * Runs one process of an agent to its end, and never waits longer than its time allows.
+ * Runs one agent process and enforces its timeout.
  *
- * Decides how an agent's process is started (own session, ordinary scheduling, no standard input or a given
- * one, output into bounded memory), and how it is ended: SIGTERM to its group a little before its time is up, or then where it
- * reckons with that time, and SIGKILL after a grace. The process's own end counts, not that of its output: a daemon that it leaves behind may
- * hold the pipes for good.
+ * The process gets its own session, normal scheduling priority, optional stdin, and bounded output buffers. On timeout
+ * its process group gets SIGTERM and, after a grace period, SIGKILL. SIGTERM comes shortly before the timeout, or
+ * exactly at it if the agent knows its timeout. The run ends when the process exits, not when its output closes,
+ * because a daemon that it started may keep the pipes open forever.
  */
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
@@ -15,33 +15,36 @@ import { hasOrdinaryScheduling } from './process-identity.ts';
 import type { Pipe, ProcessEnd, StartProcess } from './start-process.ts';
 
 const GRACE_MAX_MS = 2000;
-/** How long a killed process may take to be gone before its run is given up. */
+/** How long to wait for a process to exit after SIGKILL before reporting it as stuck. */
 const KILL_WAIT_MS = 5000;
-/** Output beyond this is read slowly, so that an agent that prints without end does not busy the manager. */
+/** Output beyond this size is read slowly, so that an agent that prints endlessly cannot keep the manager busy. */
 const EAGER_BYTES_MAX = 1 << 20;
 const SLOW_READ_MS = 10;
 const DRAIN_BYTES_MAX = 1 << 20;
 const READ_BYTES = 65_536;
 const DEFAULT_OUTPUT_BYTES_MAX = 65_536;
 
-// The shell puts itself into the control group and then becomes the agent: no moment lies between.
+// The shell joins the cgroup and then execs the agent, so the agent never runs outside the cgroup.
 const JOIN_GROUP_SCRIPT = '{ echo 0 >"$0"; } 2>/dev/null; exec "$@"';
 
 export interface AgentProcessRequest {
   readonly file: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Given to the process as its standard input; without it that is `/dev/null`. */
+  /** The text for the process's stdin. If omitted, stdin is `/dev/null`. */
   readonly input?: string;
   readonly timeoutMs: number;
-  /** It is told its timeout and may use all of it: agents begin to stop by force a few seconds before its end. The grace comes on top. */
+  /**
+   * True if the agent knows its timeout and may use all of it; such agents escalate to a forced stop shortly before the
+   * timeout. The grace period then begins after the timeout.
+   */
   readonly knowsTimeout?: boolean;
   readonly stdoutBytesMax?: number;
-  /** The `cgroup.procs` file of the control group in which the process and all it starts shall be. */
+  /** The `cgroup.procs` file of the cgroup for the process and all its descendants. */
   readonly joinGroup?: string;
 }
 
-/** How the process ended. `stuck`: it was killed and did not go away. */
+/** How the process ended. `stuck` means that it survived SIGKILL. */
 export type AgentProcessEnd =
   | { readonly kind: 'exited'; readonly exitCode: number }
   | { readonly kind: 'signalled'; readonly signal: string }
@@ -57,7 +60,7 @@ export interface AgentProcessOutcome {
   readonly durationMs: number;
 }
 
-/** What every run needs of its surroundings. */
+/** The dependencies needed to run an agent process. */
 export interface AgentProcessSurroundings {
   readonly pipes: PipePool;
   readonly startProcess: StartProcess;
@@ -65,10 +68,10 @@ export interface AgentProcessSurroundings {
   readonly wallClock: WallClock;
 }
 
-/** A process under way. */
+/** A running agent process. */
 export interface AgentProcess {
   readonly outcome: Promise<AgentProcessOutcome>;
-  /** Ends it: SIGTERM, and SIGKILL after a grace. */
+  /** Sends SIGTERM, then SIGKILL after a grace period. */
   cancel(): void;
 }
 
@@ -85,11 +88,11 @@ function signalGroup(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(-pid, signal);
   } catch {
-    // Nothing is left of the group.
+    // The process group no longer exists.
   }
 }
 
-/** One of the child's output streams, read into a bounded tail. */
+/** The child's stdout or stderr, of which a bounded tail is kept. */
 class CapturedStream {
   readonly tail: OutputTail;
   readonly #fd: number;
@@ -111,7 +114,10 @@ class CapturedStream {
     });
   }
 
-  /** Takes what the process had written before its end, without waiting for anyone else who holds the pipe. */
+  /**
+   * Reads the output that the process wrote before it exited, without waiting for other processes that have the pipe
+   * open.
+   */
   drainAndClose(): void {
     if (this.#slowRead) clearTimeout(this.#slowRead);
     if (this.#socket.destroyed) return;
@@ -125,13 +131,13 @@ class CapturedStream {
         drained += byteCount;
       }
     } catch {
-      // Empty for now (EAGAIN): whoever still holds the pipe is not the process that was waited for.
+      // EAGAIN: the pipe is empty. Any remaining writer is another process, such as a daemon that the agent started.
     }
     this.#socket.destroy();
   }
 }
 
-/** Waits for the end of a process and enforces its time. */
+/** Waits for a process to exit and enforces its timeout. */
 class RunningProcess implements AgentProcess {
   readonly outcome: Promise<AgentProcessOutcome>;
   readonly #pid: number | undefined;
@@ -192,7 +198,7 @@ class RunningProcess implements AgentProcess {
   #ended(end: ProcessEnd): void {
     if (end.error !== null) this.#finish(notStarted(end.error));
     else if (this.#ending !== null) {
-      // The rest of the group goes with it: what it would still do has been given up.
+      // The operation timed out or was canceled, so kill the rest of the process group too.
       if (this.#pid !== undefined) signalGroup(this.#pid, 'SIGKILL');
       this.#finish({ kind: this.#ending, stuck: false });
     } else if (end.exitCode !== null) this.#finish({ kind: 'exited', exitCode: end.exitCode });
@@ -231,8 +237,8 @@ function neverRan(end: AgentProcessEnd, surroundings: AgentProcessSurroundings):
 }
 
 /**
- * Starts the process. Never rejects: what could not be started has an outcome that says so. `onStarted` is
- * called with the process id as soon as that is known.
+ * Starts the process. Never rejects: a failure to start is reported in the outcome. `onStarted` is called as soon as
+ * the pid is known.
  */
 export async function startAgentProcess(
   request: AgentProcessRequest,

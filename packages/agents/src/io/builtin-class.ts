@@ -1,4 +1,4 @@
-/** Runs the agents that are part of Nyx, with the same limits and results as those that are programs. */
+/** Runs built-in agents with the same timeouts and result format as external agents. */
 import { BUILTIN_PROVIDER, type BuiltinAgent, NotPlain } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_TWINS } from '../builtin/builtin-agents.ts';
 import type { OperationRequest } from '../contract.ts';
@@ -76,7 +76,8 @@ export class BuiltinAgentClass implements ResourceAgentClass {
     };
     const ended = (ending: Ending, stuck = false): Ending =>
       stopped === null ? ending : describeEnd({ kind: stopped, stuck }, request);
-    // The operation lasts until the agent returns, which every wait of an agent bounds. Otherwise the next operation could overtake it.
+    // Wait for the agent to return even after a timeout, or the next operation could overlap with this one. Every wait
+    // inside a built-in agent is bounded.
     const ran = agent.run(call).then(
       (answer) => ended({ status: 'done', ...answer }),
       (error: unknown) => ended(failure(request, error), isStuck(error)),

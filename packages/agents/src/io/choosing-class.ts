@@ -1,13 +1,13 @@
 /**
- * An agent that this host can run in more than one way: which one it is, is found out anew for each operation. That is so of agents that
- * are built in and have a script as well.
+ * An agent class for agents that have both a built-in version and an OCF script. It chooses the implementation again
+ * for each operation.
  */
 import type { OperationRequest } from '../contract.ts';
 import type { OperationRun, ResourceAgentClass } from './agent-class.ts';
 
 export interface ChosenClass {
   readonly agentClass: ResourceAgentClass;
-  /** What people are told of the choice, where it makes a difference to them. */
+  /** The chosen implementation as shown to the operator, if relevant. */
   readonly implementation?: string;
 }
 

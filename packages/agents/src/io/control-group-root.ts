@@ -1,18 +1,18 @@
 /**
- * Where this process may make control groups of its own: below the group that it is in, of the cgroup2
- * hierarchy, as cgroups(7) describes it. That is the part of the hierarchy which systemd delegates to a service.
+ * Finds the directory in which this process may create cgroups: below its own cgroup in the cgroup2 hierarchy
+ * (cgroups(7)). systemd delegates that subtree to the service.
  */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** The directory, or a sentence that says why there is none. */
+/** The cgroup directory, or the reason why it is unavailable. */
 export type ControlGroupRoot = { readonly directory: string } | { readonly missing: string };
 
 const unescapeOctal = (text: string): string =>
   text.replaceAll(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 8)));
 
-/** The first mount of cgroup2 in the text of `/proc/self/mounts`, or `null`. */
+/** Returns the first cgroup2 mount point in the text of `/proc/self/mounts`, or `null`. */
 export function controlGroupMount(mounts: string): string | null {
   for (const line of mounts.split('\n')) {
     const [, mountPoint, type] = line.split(' ');
@@ -21,13 +21,16 @@ export function controlGroupMount(mounts: string): string | null {
   return null;
 }
 
-/** The path of the process's own group within cgroup2, in the text of `/proc/self/cgroup`, or `null`. */
+/** Returns this process's cgroup2 path from the text of `/proc/self/cgroup`, or `null`. */
 export function ownControlGroup(groups: string): string | null {
   const line = groups.split('\n').find((entry) => entry.startsWith('0::/'));
   return line?.slice('0::'.length) ?? null;
 }
 
-/** Where the cgroup2 hierarchy is mounted, in which systemd has a group for each unit; `null` where it is not. */
+/**
+ * Returns the mount point of the cgroup2 hierarchy, which has a cgroup for each systemd unit; `null` if it is not
+ * mounted.
+ */
 export async function controlGroupHierarchy(): Promise<string | null> {
   try {
     return controlGroupMount(await readFile('/proc/self/mounts', 'utf8'));
@@ -36,7 +39,7 @@ export async function controlGroupHierarchy(): Promise<string | null> {
   }
 }
 
-/** Makes the directory `name` below this process's own group. */
+/** Creates the cgroup `name` below this process's own cgroup. */
 export function makeControlGroupRoot(name: string): ControlGroupRoot {
   let directory = '';
   try {
@@ -45,8 +48,8 @@ export function makeControlGroupRoot(name: string): ControlGroupRoot {
     const own = ownControlGroup(readFileSync('/proc/self/cgroup', 'utf8'));
     if (own === null) return { missing: 'this process is in no group of the cgroup2 hierarchy' };
     directory = join(mountPoint, own, name);
-    // Not recursively: the mount table may name a hierarchy that another mount hides, and where a parent is
-    // missing, a control group cannot be made.
+    // Do not create parents: another mount may hide the hierarchy, and the result would then be an ordinary directory
+    // and not a cgroup.
     mkdirSync(directory);
     return { directory };
   } catch (error) {
