@@ -1,6 +1,4 @@
-/**
- * Sets a cluster option by the name that people write (`no-quorum-policy`), and refuses what it cannot be.
- */
+/** Sets a cluster option by its configuration name (`no-quorum-policy`) and rejects invalid values. */
 import { NyxError, parseDurationMs } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { type ClusterOptions, DEFAULT_OPTIONS } from '../model/options.ts';
@@ -15,11 +13,11 @@ const WORDS: Partial<Readonly<Record<keyof ClusterOptions, readonly string[]>>> 
   nodeHealthStrategy: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
 };
 
-/** The name of an option as people write it. */
+/** Converts an option's key in the model (`noQuorumPolicy`) to its configuration name (`no-quorum-policy`). */
 export const optionName = (key: string): string =>
   key.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
-/** The model with the option set. Throws `NYX_SCHEDULER_UNKNOWN_NAME` or `NYX_SCHEDULER_ASSUMPTION`. */
+/** Returns the model with the cluster option set. Throws `NYX_SCHEDULER_UNKNOWN_NAME` or `NYX_SCHEDULER_ASSUMPTION`. */
 export function withOption(model: ClusterModel, name: string, text: string): ClusterModel {
   const keys = Object.keys(DEFAULT_OPTIONS) as (keyof ClusterOptions)[];
   const key = keys.find((each) => optionName(each) === nameInModel(name));

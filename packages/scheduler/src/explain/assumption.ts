@@ -1,6 +1,4 @@
-/**
- * Understands what a person assumes in words (`node nyx-primary down`), and makes the model as it would be then.
- */
+/** Parses a `what-if` assumption such as `node nyx-primary down` and applies it to the cluster model. */
 import { NyxError, nearestWord } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConstraintsModel } from '../model/constraint.ts';
@@ -12,14 +10,14 @@ import { withOption } from './assumed-options.ts';
 import { changeResource, configuredTree } from './facts/fact.ts';
 import { nameInModel } from './setting-names.ts';
 
-/** The model as assumed, and what was understood. */
+/** The model with an assumption applied, and a sentence that describes the assumption. */
 export interface Assumed {
   readonly model: ClusterModel;
   readonly sentence: string;
 }
 
 interface Form {
-  /** How it is written, for people. */
+  /** The syntax of the assumption, as shown in help and error messages. */
   readonly usage: string;
   readonly pattern: RegExp;
   readonly apply: (model: ClusterModel, words: Readonly<Record<string, string>>) => Assumed;
@@ -109,13 +107,12 @@ const FORMS: readonly Form[] = [
   },
 ];
 
-/** How assumptions are written, one form each. */
+/** The syntax of each supported assumption. */
 export const ASSUMPTION_FORMS: readonly string[] = FORMS.map(({ usage }) => usage);
 
 /**
- * The model as it would be under the assumptions, one after the other.
- * Throws `NYX_SCHEDULER_ASSUMPTION` for words that mean nothing here, `NYX_SCHEDULER_UNKNOWN_NAME` for a name that the
- * model has not.
+ * Applies the assumptions to the model in order. Throws `NYX_SCHEDULER_ASSUMPTION` if an assumption cannot be parsed,
+ * and `NYX_SCHEDULER_UNKNOWN_NAME` if it uses a name that is not in the model.
  */
 export function assume(
   model: ClusterModel,
@@ -149,7 +146,7 @@ function unknownWord(what: string, word: string, known: readonly string[]): NyxE
   });
 }
 
-/** A monitor that found the resource dead, or a single operation that did not succeed. */
+/** Injects a failed operation: a monitor returns "not running", any other operation a generic error. */
 function assumeFailure(model: ClusterModel, resource: string, operation: string, node: string): Assumed {
   const monitors = findPrimitive(model, resource)?.primitive.operations ?? [];
   const intervalMs = monitors.find((each) => each.name === operation && each.intervalMs > 0)?.intervalMs ?? 0;
@@ -164,7 +161,7 @@ function assumeFailure(model: ClusterModel, resource: string, operation: string,
 function assumeMove(model: ClusterModel, resource: string, node: string): Assumed {
   requireClusterNode(model, node);
   requireConfigured(model, resource);
-  // Of what can be promoted it is the promotion that moves: instances are wherever they can be.
+  // Moving a promotable clone moves only the promoted role. Its instances already run on every allowed node.
   const clone = model.resources.find((each) => configuredTree(each).some(({ id }) => id === resource));
   const isPromotable = clone?.kind === 'clone' && clone.meta.promotable === 'true';
   const role = isPromotable ? { role: 'Promoted' as const } : {};

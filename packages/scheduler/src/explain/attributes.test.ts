@@ -1,4 +1,7 @@
-/** Rules that read what an agent writes: what is told first is whether the agent runs there, and a plan knows what goes with it. */
+/**
+ * Tests location rules that read a node attribute set by a resource agent. The explanation first says whether that
+ * agent runs on the node, and a dry run accounts for attributes that disappear with their agent.
+ */
 import { describe, expect, it } from 'vitest';
 import { dummy, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
 import { type CloneModel, type ClusterModel, consequences, INFINITY, readCondition, why } from '../index.ts';
@@ -18,7 +21,10 @@ const gateway = (meta: CloneModel['meta'] = {}): CloneModel => ({
   },
 });
 
-/** The service may run where the gateway answers; `pingd` is what either node has heard, `runsOn` where that is measured. */
+/**
+ * Returns a cluster whose service may run only where the gateway answers pings. `pingd` gives the attribute value on
+ * each node, and `runsOn` lists the nodes that run the ping resource.
+ */
 function connected(
   pingd: readonly [here: string | null, there: string | null],
   runsOn: readonly string[],
@@ -93,7 +99,7 @@ describe('the plan of a change', () => {
   it('gives each restart in a group the member that it follows as its reason', () => {
     const { resources } = twoNodes();
     const before = twoNodes({ history: serviceOn(HERE), holds: [] });
-    // What the agent was started with, as a digest of other parameters than those of now.
+    // Record a start digest that differs from the configured parameters.
     const history = before.history.map((entry) => ({
       ...entry,
       operations: entry.operations.map((each) =>

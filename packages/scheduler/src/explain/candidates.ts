@@ -1,5 +1,6 @@
 /**
- * Says how each node stands as a place for a resource, or for its promotion: the score, and its parts in words.
+ * Describes each candidate node for running or promoting a resource: its total score and the contributions to that
+ * score.
  */
 import { addScores, INFINITY } from '../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../plan/schedule.ts';
@@ -17,7 +18,7 @@ const bestFirst = (candidates: readonly CandidateReasons[]): readonly CandidateR
       RANKS[right.verdict] - RANKS[left.verdict] || right.score - left.score || (left.node < right.node ? -1 : 1),
   );
 
-/** The parts with those of one source put together. */
+/** Sums the score contributions that have the same description. */
 function partsOf(contributions: readonly ScoreContribution[], words = contributionWords): readonly ScorePart[] {
   const parts = new Map<string, ScorePart>();
   for (const part of contributions) {
@@ -28,7 +29,7 @@ function partsOf(contributions: readonly ScoreContribution[], words = contributi
   return [...parts.values()];
 }
 
-/** One primitive or instance of the plan with all its candidates, the best first. */
+/** Describes one primitive or clone instance with all its candidate nodes, best first. */
 export function memberReasons(member: ResourceAssignment): MemberReasons {
   const { resource, currentRole, currentNodes, nextRole, nextNode, managed } = member;
   const candidates = bestFirst(member.candidates.map((candidate) => standing(candidate, nextNode)));
@@ -41,7 +42,7 @@ function standing({ node, score, contributions, available }: Candidate, chosen: 
   return { node, verdict, score, parts: partsOf(contributions) };
 }
 
-/** How the instances of a promotable clone stand for promotion; empty for all else. */
+/** Returns the promotion candidates of a promotable clone, best first. Empty for other resources. */
 export function promotionReasons(survey: Survey, members: readonly ResourceAssignment[]): readonly CandidateReasons[] {
   const seen = new Set<string>();
   const words = (part: ScoreContribution): string => {

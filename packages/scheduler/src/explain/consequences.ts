@@ -1,6 +1,4 @@
-/**
- * Says what would be done because something is about to change: the plan with the change, beside the plan without it.
- */
+/** Predicts the effect of a change by comparing the plan with the change against the plan without it. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
@@ -13,14 +11,14 @@ import { configuredTree } from './facts/fact.ts';
 import { changeWords, reasonWords } from './words.ts';
 
 export interface Consequences {
-  /** What would be done and would not be done otherwise, fencing first. */
+  /** The actions that are scheduled only because of the change, fencing first. */
   readonly changes: readonly {
-    /** `restart web on a: its parameters have changed`. */
+    /** For example `restart web on a: its parameters have changed`. */
     readonly sentence: string;
-    /** Whether something that runs would end, if only for a moment. */
+    /** True if the action interrupts a running resource or node, even briefly. */
     readonly interrupts: boolean;
   }[];
-  /** What would be wanted and could not be done, and is not so already. */
+  /** The resources that the change would newly block, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
 }
 
@@ -34,7 +32,7 @@ const INTERRUPTING: ReadonlySet<SummaryVerb> = new Set<SummaryVerb>([
   'Fence',
 ]);
 
-/** What follows where the cluster becomes `changed` and was `before`. Throws what `schedule` throws. */
+/** Returns the effects of changing the cluster from `before` to `changed`. Throws the same errors as `schedule`. */
 export function consequences(before: ClusterModel, changed: ClusterModel): Consequences {
   const after = withoutAttributes(changed, attributesSet(before), attributesSet(changed));
   const without = schedule(before);
@@ -57,7 +55,10 @@ export function consequences(before: ClusterModel, changed: ClusterModel): Conse
 const blockedIn = (plan: Schedule): Consequences['blocked'] =>
   plan.blocked.map(({ resource, reason }) => ({ resource, sentence: reasonWords(reason) }));
 
-/** The model as it is once the agents have stopped that set attributes `before` and not `after`: they take them away. */
+/**
+ * Removes the transient attributes that are in `before` but not in `after`. A resource agent deletes its node attribute
+ * when it stops.
+ */
 function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, after: ReadonlySet<string>): ClusterModel {
   const left = (attributes: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
     Object.fromEntries(Object.entries(attributes).filter(([name]) => !before.has(name) || after.has(name)));
@@ -65,7 +66,7 @@ function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, aft
   return { ...model, nodes };
 }
 
-/** What is done, and for what reason something that runs is touched. */
+/** Describes a planned change and, if it interrupts a running resource, its cause. */
 function sentenceOf(survey: Survey, entry: SummaryEntry, configured: ReadonlySet<string>): string {
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && !configured.has(stripInstance(resource));

@@ -1,9 +1,9 @@
 /**
- * Finds what a decision rests on: a set of facts without which it would be another, and none of which can be left out.
+ * Finds the facts that determine a scheduling decision: a minimal set of facts whose removal changes the decision.
  *
- * It asks the scheduler itself: facts are thought away and the rest is planned anew, so what is named decisive is so by
- * construction. A plan is not monotone in its facts (a ban may matter only while another does), therefore a set counts as
- * minimal only after every proper subset of it was tried.
+ * The search removes facts from the model and runs the scheduler again, so every reported set is verified. Scheduling
+ * is not monotonic (one ban may matter only while another exists), so a set is known to be minimal only after all its
+ * proper subsets have been tried.
  */
 import { assert } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -14,51 +14,51 @@ import type { Members } from './members.ts';
 import type { Paused } from './paused.ts';
 import { answer, type Question } from './question.ts';
 
-/** A set of facts on which a decision rests. */
+/** A set of facts whose removal changes a scheduling decision. */
 export interface DecisiveSet {
   readonly facts: readonly Fact[];
-  /** What the answer would be without them. */
+  /** The plan that results when these facts are removed. */
   readonly otherwise: Schedule;
   /**
-   * `every-subset`: no proper subset of the facts changes the decision. `each-fact`: the set was too large to try every
-   * subset; no single fact can be left out of it.
+   * `every-subset`: removing any proper subset of the facts leaves the decision unchanged. `each-fact`: the set was too
+   * large to try every subset, but no single fact can be dropped from it.
    */
   readonly minimal: 'every-subset' | 'each-fact';
 }
 
 export interface Decisive {
-  /** Sets of one size, any of which alone decides. Empty: nothing was found that could be thought away. */
+  /** Sets of equal size, each of which alone determines the decision. Empty if the search found none. */
   readonly sets: readonly DecisiveSet[];
-  /** Whether everything was tried that the search tries; false where the plans ran out. */
+  /** False if the search stopped early because it reached its limit of scheduler runs. */
   readonly complete: boolean;
 }
 
-/** How much may be tried. */
+/** Limits on the search for decisive facts. */
 export interface SearchLimits {
-  /** How many plans may be made. */
+  /** The maximum number of scheduler runs. */
   readonly plans: number;
-  /** How many sets of one fact are looked for. */
+  /** The maximum number of single-fact sets to report. */
   readonly sets: number;
 }
 
 export const DEFAULT_LIMITS: SearchLimits = { plans: 1000, sets: 3 };
 
-/** Above so many facts the subsets of a set are too many to try them all. */
+/** The largest set of facts for which every subset is tried. */
 const SUBSETS_OF_MAX = 9;
 
 export interface Inquiry {
   readonly model: ClusterModel;
-  /** The model's plan. */
+  /** The plan for the unmodified model. */
   readonly plan: Schedule;
   readonly question: Question;
   readonly members: Members;
-  /** In the order in which they are taken away; all that may be named. */
+  /** All facts that may be reported, in the order in which they are removed from the model. */
   readonly facts: readonly Fact[];
-  /** The same facts, the most telling first. */
+  /** The same facts as `facts`, most relevant first. */
   readonly ranked: readonly Fact[];
 }
 
-/** What the answer to the question rests on. Pauses before each plan that it makes. */
+/** Searches for the facts that determine the answer to the question. Yields before each scheduler run. */
 export function* findDecisive(inquiry: Inquiry, limits: SearchLimits = DEFAULT_LIMITS): Paused<Decisive> {
   const search = new Search(inquiry, limits.plans);
   const single = yield* search.singles(limits.sets);
@@ -81,12 +81,12 @@ class Search {
     this.#place = new Map(inquiry.facts.map((fact, place) => [fact, place]));
   }
 
-  /** Whether no more plans may be made. */
+  /** True once the limit of scheduler runs is reached. */
   get isSpent(): boolean {
     return this.#plansLeft <= 0;
   }
 
-  /** The plan without the facts where it decides otherwise, else `null`. */
+  /** Returns the plan without the given facts if its decision differs from the original, otherwise `null`. */
   *#otherwise(facts: readonly Fact[]): Paused<Schedule | null> {
     const { model, question, members } = this.#inquiry;
     const placeOf = (fact: Fact): number => this.#place.get(fact) ?? 0;
@@ -103,11 +103,12 @@ class Search {
     return other;
   }
 
-  /** Facts each of which alone decides, up to `wanted`. */
+  /** Returns up to `wanted` facts that each determine the decision alone. */
   *singles(wanted: number): Paused<readonly DecisiveSet[]> {
     const isPlain = ({ kind }: Fact): boolean => PLAIN.includes(kind);
     const { ranked } = this.#inquiry;
-    // What a resource is, and that it is active somewhere, is in nearly every decision, and says little beside others.
+    // A resource's type and the nodes where it is active affect almost every decision, so report such facts only if no
+    // other fact is decisive.
     const telling = yield* this.#deciding(
       ranked.filter((fact) => !isPlain(fact)),
       wanted,
@@ -126,7 +127,7 @@ class Search {
     return found;
   }
 
-  /** A minimal set of more than one fact, or `null` where none was found. */
+  /** Returns a minimal decisive set of two or more facts, or `null` if none is found. */
   *several(): Paused<DecisiveSet | null> {
     let facts: readonly Fact[] | null = yield* this.#changingSet();
     if (facts === null) return null;
@@ -146,7 +147,7 @@ class Search {
     };
   }
 
-  /** Some set that changes the decision: the most telling facts, as few of them as halving finds. */
+  /** Finds some set of facts whose removal changes the decision, by trying the 2, 4, 8, ... most relevant facts. */
   *#changingSet(): Paused<readonly Fact[] | null> {
     const { ranked } = this.#inquiry;
     for (let size = 2; ; size *= 2) {
@@ -157,7 +158,10 @@ class Search {
     return yield* this.#pair();
   }
 
-  /** Where thinking away much changes nothing, two facts still may: what is taken away can also make up for each other. */
+  /**
+   * Tries pairs of facts. Removing many facts can have effects that cancel out, while removing just two changes the
+   * decision.
+   */
   *#pair(): Paused<readonly Fact[] | null> {
     const likely = this.#inquiry.ranked.slice(0, PAIRS_OF);
     for (const [place, left] of likely.entries()) {
@@ -166,7 +170,10 @@ class Search {
     return null;
   }
 
-  /** Leaves out what can be left out, the least telling first, in ever smaller pieces. */
+  /**
+   * Reduces a decisive set by dropping ever smaller chunks of facts, least relevant first, as long as the rest stays
+   * decisive.
+   */
   *#shrink(facts: readonly Fact[]): Paused<readonly Fact[]> {
     let kept = facts;
     for (let size = Math.ceil(kept.length / 2); ; size = size > 1 ? Math.ceil(size / 2) : 1) {
@@ -179,7 +186,7 @@ class Search {
     }
   }
 
-  /** A proper subset that changes the decision, the smallest first, or `null`. */
+  /** Returns the smallest proper subset of the facts whose removal changes the decision, or `null`. */
   *#changingSubset(facts: readonly Fact[]): Paused<readonly Fact[] | null> {
     for (let size = 1; size < facts.length; size += 1) {
       for (const subset of subsetsOf(facts, size)) if (yield* this.#otherwise(subset)) return subset;
@@ -188,13 +195,13 @@ class Search {
   }
 }
 
-/** What is part of nearly every decision about a resource. */
+/** The kinds of facts that affect almost every decision about a resource. */
 const PLAIN: readonly FactKind[] = ['active', 'promoted', 'shape', 'unknown-state'];
 
-/** Among so many of the most telling facts pairs are tried. */
+/** Pairs are formed only from this many of the most relevant facts. */
 const PAIRS_OF = 16;
 
-/** Every subset of that size, each in the order of the whole. */
+/** Yields every subset of the given size, preserving the order of the elements. */
 export function* subsetsOf<Element>(elements: readonly Element[], size: number): Generator<readonly Element[]> {
   if (size === 0) {
     yield [];

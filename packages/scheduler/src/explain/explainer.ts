@@ -1,6 +1,4 @@
-/**
- * What every explanation of one model needs: its plan, its facts, and the search among them.
- */
+/** Holds the data shared by all explanations of one model: its plan, its facts, and the search for decisive facts. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
@@ -25,7 +23,7 @@ export class Explainer {
   readonly #limits: SearchLimits;
   #facts: readonly Fact[] | null = null;
 
-  /** Plans the model once. Throws as `schedule` does. */
+  /** Runs the scheduler once on the model. Throws the same errors as `schedule`. */
   constructor(written: ClusterModel, limits: SearchLimits = limitsFor(written)) {
     const model = withPresentSettings(written);
     this.model = model;
@@ -35,20 +33,22 @@ export class Explainer {
     this.#limits = limits;
   }
 
-  /** All that may be named as decisive. */
+  /** All facts that may be reported as decisive. */
   get facts(): readonly Fact[] {
     this.#facts ??= factsOf(this.model, this.plan);
     return this.#facts;
   }
 
-  /** What the plan's answer to the question rests on. `subject` is the resource whose surroundings are looked at first. */
+  /**
+   * Finds the facts that determine the answer to the question. Facts related to the resource `subject` are tried first.
+   */
   *decisive(question: Question, subject: string | null): Paused<Decisive> {
     const { model, plan, members, facts } = this;
     const ranked = byRelevance(model, facts, subject);
     return yield* findDecisive({ model, plan, question, members, facts, ranked }, this.#limits);
   }
 
-  /** As {@link decisive}, in words about the subject. */
+  /** Like {@link decisive}, but returns sentences about the resource `subject`. */
   *because(question: Question, subject: string): Paused<Because> {
     const { sets, complete } = yield* this.decisive(question, subject);
     return {
@@ -61,7 +61,10 @@ export class Explainer {
     };
   }
 
-  /** The place of the subject in the other plan; where it is the same, the actions that differ. */
+  /**
+   * Describes the subject's placement in the alternative plan or, if the placement is unchanged, its actions in that
+   * plan.
+   */
   #otherwise(other: Schedule, subject: string): string {
     const ids = this.members(other, subject);
     const words = fateWords(new Survey(this.model, other), subject);
@@ -79,7 +82,10 @@ const asReason = ({ id, kind, sentence, resources, nodes }: Fact): ReasonFact =>
   nodes,
 });
 
-/** The larger the cluster, the longer each plan takes, and the fewer are tried: a person waits for the answer. */
+/**
+ * Allows fewer scheduler runs for larger clusters, because each run takes longer and an operator is waiting for the
+ * answer.
+ */
 function limitsFor(model: ClusterModel): SearchLimits {
   const size = Math.max(1, model.nodes.length * (model.history.length / Math.max(1, model.nodes.length) + 1));
   const plans = Math.floor(PLANS_TIMES_SIZE / size);

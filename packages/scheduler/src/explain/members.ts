@@ -1,15 +1,13 @@
-/**
- * Says which primitives and instances of a plan belong to a resource, by the id that the configuration gives it.
- */
+/** Maps a configured resource ID to the primitives and instances that represent it in a plan. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import { configuredTree } from './facts/fact.ts';
 
-/** The ids, as the plan has them, of the primitives and instances that make up a resource; empty where it has none. */
+/** Returns the plan's IDs for the primitives and instances that make up a resource. Empty if there are none. */
 export type Members = (plan: Schedule, resource: string) => ReadonlySet<string>;
 
-/** Finds members by the tree of the model. An instance (`web:1`) is its own member. */
+/** Creates a member lookup from the model's resource tree. An instance such as `web:1` is its own only member. */
 export function membersIn(model: ClusterModel): Members {
   const below = new Map<string, ReadonlySet<string>>();
   for (const resource of model.resources.flatMap(configuredTree)) {

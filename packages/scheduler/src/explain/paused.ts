@@ -1,11 +1,11 @@
 /**
- * Work that pauses, so that whoever must answer to others meanwhile can carry it out in pieces. Decides nothing.
+ * Defines pausable computations, which let the caller run a long search in steps and serve other requests in between.
  */
 
-/** A computation that yields before each of its longer steps and returns its outcome. */
+/** A computation that yields before each expensive step and finally returns its result. */
 export type Paused<Outcome> = Generator<void, Outcome, void>;
 
-/** The outcome, without any pause. */
+/** Runs a pausable computation to completion and returns its result. */
 export function atOnce<Outcome>(work: Paused<Outcome>): Outcome {
   for (;;) {
     const step = work.next();

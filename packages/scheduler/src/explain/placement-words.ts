@@ -1,6 +1,6 @@
 /**
- * Says in one sentence why a plan has a resource where it has it. A status shows it for every resource at once, so it goes by the
- * parts of the scores alone; `why.ts` searches for what decides, which takes many plans.
+ * Explains the placement of a resource in one sentence. The status display needs this for every resource, so it uses
+ * only the existing plan. `why.ts` gives a fuller answer that may take many scheduler runs.
  */
 import { listed } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -15,7 +15,10 @@ import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { Survey } from './diagnosis/survey.ts';
 import { contributionWords, resultWords } from './words.ts';
 
-/** Why the primitive or instance is where it is in the plan of `model`, or why it is nowhere. The id of what is cloned means all instances. */
+/**
+ * Explains why the plan assigns the primitive or instance to its node, or to no node. The ID of a cloned primitive
+ * stands for all its instances.
+ */
 export function placementWords(model: ClusterModel, plan: Schedule, resource: string): string {
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
@@ -35,7 +38,10 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
     : `${nextNode} is preferred: ${parts.join(', ')}`;
 }
 
-/** Why what has a node does not start there, or is not promoted, because of what must come before; `null` where nothing is known to hold it. */
+/**
+ * Explains why an assigned resource cannot start or be promoted because a prerequisite is blocked. Returns `null` if no
+ * such cause is known.
+ */
 function heldBackWords(
   model: ClusterModel,
   plan: Schedule,
@@ -53,14 +59,17 @@ function heldBackWords(
 
 const NO_QUORUM = 'it is not started, because the nodes that are here have no quorum';
 
-/** Without a quorum a plan still assigns a node to what it cannot start. */
+/** True if the start is blocked by loss of quorum. The scheduler still assigns a node in that case. */
 const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNodes }: ResourceAssignment): boolean =>
   !model.quorate &&
   model.options.noQuorumPolicy !== 'ignore' &&
   currentNodes.length === 0 &&
   plan.blocked.some((each) => each.resource === resource);
 
-/** Where the instances of a primitive are to be, and why none is promoted where one could be. */
+/**
+ * Describes where the instances of a cloned primitive are assigned and, for a promotable clone, where it is promoted or
+ * why it is not.
+ */
 function instancesWords(model: ClusterModel, plan: Schedule, primitive: string): string {
   const instances = plan.assignment.resources.filter(({ resource }) => stripInstance(resource) === primitive);
   const [first] = instances;
@@ -86,7 +95,7 @@ function withCauses(fate: string, causes: readonly Cause[]): string {
   return reasons.length === 0 ? fate : `${fate}: ${reasons.join('; ')}`;
 }
 
-/** A failure that nothing has made good: `monitor failed on alpha: not running`. */
+/** Describes a failure that has not been recovered, such as `monitor failed on alpha: not running`. */
 export function failureWords({ node, operation, ignored }: PresentFailure): string {
   const words = `${operation.operation} failed on ${node}: ${resultWords(operation)}`;
   return ignored ? `${words}, which is ignored (on-fail is ignore)` : words;
@@ -101,7 +110,7 @@ function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: Resourc
   return reasons.length === 0 ? 'there is no node for it' : `it runs nowhere: ${reasons.join('; ')}`;
 }
 
-/** The member of its group that the primitive follows, or `null`. */
+/** Returns the group member that precedes the primitive, or `null`. */
 function memberBefore(model: ClusterModel, resource: string): string | null {
   const id = stripInstance(resource);
   for (const top of model.resources) {

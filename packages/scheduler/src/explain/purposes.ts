@@ -1,12 +1,12 @@
 /**
- * Says what each action of a plan is for: the change that it is a part of, or what made it necessary.
+ * Describes the purpose of each planned action: the change that it belongs to, or the condition that requires it.
  *
- * What a change itself rests on is found by `decisive.ts`.
+ * `decisive.ts` finds the causes of the change itself.
  */
 import type { GraphAction, Schedule } from '../plan/schedule.ts';
 import { changeWords, intervalWords, reasonWords } from './words.ts';
 
-/** What the action is for, as a clause. */
+/** Returns the purpose of the action as a clause. */
 export function purposeOf(plan: Schedule, action: GraphAction): string {
   const { resource, node, reason } = action;
   switch (action.kind) {

@@ -1,16 +1,18 @@
 /**
- * What can be asked of a plan, and the plan's answer. Two plans decide alike in a question if their answers are equal.
+ * Defines the questions that can be asked about a plan. Two plans make the same decision if their answers to a question
+ * are equal.
  */
 import type { Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import type { Members } from './members.ts';
 
 /**
- * - `placement`: where and in which role the resource (with all that it contains) is to be.
- * - `change`: what is done about it, as the summary tells.
- * - `presence`: whether it is to be on the node, where `role` is given in that role.
- * - `blocked`: whether something is wanted of it that cannot be done.
- * - `action`: whether the plan has the action of that id.
+ * A question about a plan:
+ * - `placement`: the node and role assigned to the resource and each of its members.
+ * - `change`: the changes that the plan summary lists for the resource.
+ * - `presence`: whether the resource is assigned to the node, in `role` if given.
+ * - `blocked`: whether the resource is blocked or has a required action that is not runnable.
+ * - `action`: whether the plan contains the action with this ID.
  */
 export type Question =
   | { readonly about: 'placement'; readonly resource: string }
@@ -19,7 +21,7 @@ export type Question =
   | { readonly about: 'blocked'; readonly resource: string }
   | { readonly about: 'action'; readonly action: string };
 
-/** The plan's answer, as text to be compared. */
+/** Returns the plan's answer to the question as a string for comparison. */
 export function answer(plan: Schedule, question: Question, members: Members): string {
   switch (question.about) {
     case 'placement':
@@ -50,7 +52,7 @@ const isBlocked = (plan: Schedule, ids: ReadonlySet<string>): boolean =>
   plan.blocked.some(({ resource }) => ids.has(resource)) ||
   plan.assignment.resources.some(({ resource, blocked }) => blocked && ids.has(resource));
 
-// Which of several equal instances is where makes no difference to anyone.
+// Clone instances are interchangeable, so ignore the instance numbers.
 function places(plan: Schedule, ids: ReadonlySet<string>): string {
   return plan.assignment.resources
     .filter(({ resource }) => ids.has(resource))

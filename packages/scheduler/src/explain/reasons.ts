@@ -1,53 +1,53 @@
 /**
- * What the scheduler says about its decisions. Plain data, made to be shown and to be sent: sentences are in the
- * configuration's own names and end without a full stop.
+ * The result types of `why`, `why-not` and `what-if`. They are plain data for display and serialization. Sentences use
+ * the configured names and have no final period.
  */
 import type { ActionKind, AssignedRole, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
 import type { FactKind } from './facts/fact.ts';
 
-/** One fact on which something rests. */
+/** A fact that contributes to a scheduling decision. */
 export interface ReasonFact {
   readonly id: string;
   readonly kind: FactKind;
-  /** What is so: `nyx-primary is in standby`. */
+  /** The fact as a clause, such as `nyx-primary is in standby`. */
   readonly sentence: string;
   readonly resources: readonly string[];
   readonly nodes: readonly string[];
 }
 
-/** Facts that decide together: without all of them the decision would be another, and none of them can be left out. */
+/** A minimal set of facts that together determine a decision: removing all of them changes the decision. */
 export interface ReasonSet {
   readonly facts: readonly ReasonFact[];
-  /** What would be so without them: `res_nginx stays on nyx-primary`. */
+  /** The outcome without these facts, such as `res_nginx runs on nyx-primary`. */
   readonly otherwise: string;
-  /** `each-fact` where the set was too large to make sure that no smaller part of it decides too. */
+  /** `each-fact` if the set was too large to verify that none of its subsets is also decisive. */
   readonly minimal: 'every-subset' | 'each-fact';
 }
 
-/** What a decision rests on. */
+/** The facts that determine a scheduling decision. */
 export interface Because {
-  /** Each set alone decides. Empty where nothing could be found that would have to be different. */
+  /** Each set alone determines the decision. Empty if the search found no such set. */
   readonly sets: readonly ReasonSet[];
-  /** False where the search was ended early, because the cluster is large. */
+  /** False if the search stopped early because the cluster is large. */
   readonly complete: boolean;
 }
 
-/** One part of a score in words. */
+/** One contribution to a score, with its description. */
 export interface ScorePart extends ScoreContribution {
   readonly sentence: string;
 }
 
-/** How a node stands as a place for one primitive or instance, or for its promotion. */
+/** The evaluation of one candidate node for running or promoting a primitive or instance. */
 export interface CandidateReasons {
   readonly node: string;
-  /** `possible`: it could run there, another node is preferred. */
+  /** `possible` means that the resource could run on this node, but another node is preferred. */
   readonly verdict: 'chosen' | 'possible' | 'forbidden' | 'unavailable';
-  /** The sum of the parts; it saturates at INFINITY, and -INFINITY beats all. */
+  /** The sum of the contributions. It saturates at INFINITY, and -INFINITY overrides everything else. */
   readonly score: number;
   readonly parts: readonly ScorePart[];
 }
 
-/** Where one primitive or instance (`id:N`) is, shall be, and could be. */
+/** The current node, assigned node and candidate nodes of one primitive or instance (`id:N`). */
 export interface MemberReasons {
   readonly resource: string;
   readonly currentRole: AssignedRole;
@@ -58,74 +58,77 @@ export interface MemberReasons {
   readonly candidates: readonly CandidateReasons[];
 }
 
-/** An action of the plan. */
+/** A planned action, with its purpose and prerequisites. */
 export interface ActionReason {
   readonly action: string;
   readonly kind: ActionKind;
-  /** What is done: `stop web on alpha`. */
+  /** The action as text, such as `stop web on alpha`. */
   readonly sentence: string;
-  /** What it is done for. */
+  /** Why the action is scheduled. */
   readonly purpose: string;
-  /** What must have ended before; empty where it begins at once. */
+  /** The actions that must finish first. Empty if this action can start immediately. */
   readonly waitsFor: readonly string[];
 }
 
 /** One sentence of an explanation. */
 export interface Reason {
   readonly sentence: string;
-  /** 0 for what explains the matter itself; 1 for what explains the reason above it, and so on. */
+  /** The nesting level: 0 for a direct reason, 1 for a reason that explains the preceding direct reason, and so on. */
   readonly depth: number;
 }
 
-/** What a person can do next. */
+/** A suggested next step for the operator. */
 export interface Remedy {
-  /** What has to be done where no command does it all, or `null`. */
+  /** Instructions for any manual steps, or `null`. */
   readonly instructions: string | null;
-  /** The arguments of `nyxctl` that do it in a live cluster, or `null`. */
+  /** The `nyxctl` arguments that apply the fix in a live cluster, or `null`. */
   readonly command: string | null;
-  /** The assumption with which `what-if` shows what would follow, or `null`. */
+  /** A `what-if` assumption that previews the effect of the fix, or `null`. */
   readonly assumption: string | null;
 }
 
-/** What both questions are answered with. */
+/** The fields shared by the answers to `why` and `why-not`. */
 interface Explanation {
   readonly resource: string;
-  /** Where it is and what becomes of it, or whether it could be on the node. Where all is well, this is the whole answer. */
+  /**
+   * The summary: the resource's placement and planned changes, or whether it could run on the node. For a healthy
+   * resource this is the whole answer.
+   */
   readonly sentence: string;
   readonly reasons: readonly Reason[];
-  /** What the decision was found to rest on, where no reason can be named; else `null`. */
+  /** The result of the search for decisive facts, which runs only if no direct reason was found. Otherwise `null`. */
   readonly because: Because | null;
-  /** What else one should know: constraints on the resource that have no effect. */
+  /** Warnings about constraints on the resource that have no effect. */
   readonly remarks: readonly string[];
   readonly suggestion: Remedy | null;
-  /** Whether scores decide, so that they are worth a look. */
+  /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isDecidedByScore: boolean;
   readonly members: readonly MemberReasons[];
-  /** What the promotion of each instance of a promotable clone is decided by, the best first; empty for all else. */
+  /** The promotion scores of a promotable clone's instances, best first. Empty for other resources. */
   readonly promotions: readonly CandidateReasons[];
 }
 
-/** Why a resource is where it is, and what is done about it. */
+/** The answer to `why`: the reasons for a resource's placement and its planned actions. */
 export interface WhyAnswer extends Explanation {
-  /** Fencing that its actions wait for, then the actions on it. */
+  /** The fencing actions that the resource waits for, followed by its own actions. */
   readonly actions: readonly ActionReason[];
-  /** What the order constraints that name it ask for. */
+  /** Descriptions of the ordering constraints that apply to the resource. */
   readonly orders: readonly string[];
 }
 
-/** Why a resource is not to be on a node (or, where it is, why it is). */
+/** The answer to `why-not`: why a resource is not assigned to a node or, if it is assigned there, why it is. */
 export interface WhyNotAnswer extends Explanation {
   readonly node: string;
-  /** The role asked about; `null`: any in which it is active. */
+  /** The role in question, or `null` for any active role. */
   readonly role: 'Promoted' | null;
   readonly isAssigned: boolean;
 }
 
-/** What would follow if something were different. */
+/** The answer to `what-if`: what the cluster would do under the given assumptions. */
 export interface WhatIfAnswer {
-  /** The assumptions as they were understood. */
+  /** The parsed assumptions, one sentence each. */
   readonly assumed: readonly string[];
-  /** What would change for resources, compared with the plan of the cluster as it is. */
+  /** The resources whose placement would differ from the plan for the actual cluster state. */
   readonly differences: readonly {
     readonly resource: string;
     readonly before: string;
@@ -135,9 +138,9 @@ export interface WhatIfAnswer {
     /** True if every member runs on some node with the assumptions. */
     readonly runsAfter: boolean;
   }[];
-  /** Everything that the plan would do, as one sentence each, fencing first. */
+  /** Every change in the resulting plan, one sentence each, fencing first. */
   readonly changes: readonly string[];
   readonly summary: readonly SummaryEntry[];
-  /** What would be wanted and could not be done. */
+  /** The resources whose required actions would be blocked, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
 }

@@ -1,11 +1,12 @@
 /**
- * Decides which facts are looked at first: events before settings. Of each kind those about the resource in question go first, then those
- * about nodes and the whole cluster, then those about resources that constraints connect with it, the nearest first.
+ * Ranks facts for the search. Events come before settings. Within each of the two classes, facts about the resource in
+ * question, the nodes and the cluster come first, followed by facts about resources linked to it by constraints,
+ * nearest first.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { configuredTree, type Fact, type FactKind } from './facts/fact.ts';
 
-/** Kinds of facts that pass by themselves: events and requests. */
+/** The kinds of facts that describe events and requests rather than configuration. */
 const HAPPENED: ReadonlySet<FactKind> = new Set([
   'failure',
   'presence',
@@ -18,7 +19,9 @@ const HAPPENED: ReadonlySet<FactKind> = new Set([
   'in-flight',
 ]);
 
-/** The facts by their distance from the resource; facts equally far keep their order. */
+/**
+ * Sorts facts by relevance to the resource: events first, then by distance in the constraint graph. The sort is stable.
+ */
 export function byRelevance(model: ClusterModel, facts: readonly Fact[], resource: string | null): readonly Fact[] {
   if (resource === null) return facts;
   const distances = distancesFrom(model, resource);
@@ -34,7 +37,10 @@ export function byRelevance(model: ClusterModel, facts: readonly Fact[], resourc
     .map(({ fact }) => fact);
 }
 
-/** The distance of each resource in constraints. Resources of one group, clone or bundle are at the same distance. */
+/**
+ * Returns the number of constraints between the given resource and each reachable resource. Members of one group, clone
+ * or bundle have the same distance.
+ */
 function distancesFrom(model: ClusterModel, resource: string): ReadonlyMap<string, number> {
   const families = model.resources.map((each) => configuredTree(each).map(({ id }) => id));
   const familyOf = new Map(families.flatMap((family) => family.map((id) => [id, family] as const)));

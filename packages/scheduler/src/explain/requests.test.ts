@@ -1,6 +1,7 @@
 /**
- * What people have asked for and what follows from it for others: who, when and why is said, with the command that ends it. What is said of
- * another node is what a plan without this one would do.
+ * Tests the explanations of operator overrides and their effects on other resources: each names the user, time and
+ * reason, and the command that reverts it. Also tests that claims about failover match the plan with the current node
+ * down.
  */
 import { describe, expect, it } from 'vitest';
 import { dummy, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
@@ -28,7 +29,10 @@ const promotedOn = (node: string, resource: string): ResourceHistory => {
 const RUNNING = [promotedOn(HERE, 'data'), runningOn(THERE, 'data'), ...serviceOn(HERE)];
 const RESTING = RUNNING.map(({ node, resource }) => stoppedOn(node, resource));
 
-/** The service runs where `data`, a promotable clone with these settings, is promoted. */
+/**
+ * Returns a cluster whose service is colocated with the promoted instance of the clone `data`, which has the given meta
+ * attributes.
+ */
 function withData(meta: Readonly<Record<string, string>>, overrides: Partial<ClusterModel> = {}): ClusterModel {
   const { resources, constraints } = twoNodes();
   const nodes = [member(HERE, '1'), member(THERE, '2')];

@@ -1,4 +1,4 @@
-/** Settings that `nyx.yaml` calls otherwise than Pacemaker and the model do. */
+/** The settings whose `nyx.yaml` names differ from the Pacemaker names that the model uses. */
 const FILE_NAMES: Readonly<Record<string, string>> = {
   'resource-stickiness': 'stickiness',
   'allow-migrate': 'live-migration',
@@ -6,9 +6,9 @@ const FILE_NAMES: Readonly<Record<string, string>> = {
   'no-quorum-policy': 'without-quorum',
 };
 
-/** What the file calls the setting. */
+/** Returns the `nyx.yaml` name of a setting. */
 export const nameInFile = (name: string): string => FILE_NAMES[name] ?? name;
 
-/** What the model calls the setting, which may be named as in the file. */
+/** Returns the model's name for a setting, given either that name or the `nyx.yaml` name. */
 export const nameInModel = (name: string): string =>
   Object.keys(FILE_NAMES).find((each) => FILE_NAMES[each] === name) ?? name;

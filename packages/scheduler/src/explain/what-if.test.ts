@@ -1,4 +1,4 @@
-/** What if: assumptions in words, what follows from them, and errors that help. */
+/** Tests `what-if`: parsing of assumptions, their predicted effects, and error messages. */
 import { describe, expect, it } from 'vitest';
 import { serviceOn, twoNodes } from '../../test/models.ts';
 import { whatIf } from '../index.ts';

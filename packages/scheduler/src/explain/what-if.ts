@@ -1,6 +1,4 @@
-/**
- * Answers "what would follow if something were different?": the plan under assumptions, beside the plan as things are.
- */
+/** Implements `what-if`: compares the plan under a set of assumptions with the plan for the actual cluster state. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
@@ -10,7 +8,9 @@ import { type Members, membersIn } from './members.ts';
 import type { WhatIfAnswer } from './reasons.ts';
 import { changeWords, nextWords, reasonWords, runsAfterPlan } from './words.ts';
 
-/** What the plan would be under the assumptions, each as `assumption.ts` understands it. Throws as that does. */
+/**
+ * Returns what the cluster would do under the assumptions. See `assumption.ts` for their syntax and the errors thrown.
+ */
 export function whatIf(written: ClusterModel, assumptions: readonly string[]): WhatIfAnswer {
   const model = withPresentSettings(written);
   const { model: assumed, sentences } = assume(model, assumptions);

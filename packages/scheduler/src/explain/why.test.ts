@@ -1,6 +1,4 @@
-/**
- * Why and why not, on the reference deployment: the reason given is the one that a person would name.
- */
+/** Tests that `why` and `why-not` give the reason that an operator would give, on the two-node reference cluster. */
 import { describe, expect, it } from 'vitest';
 import { MEMBERS, member, serviceOn, twoNodes } from '../../test/models.ts';
 import { addScores, type ClusterModel, why, whyNot } from '../index.ts';

@@ -1,9 +1,9 @@
 /**
- * Answers "why is this resource where it is?" and "why is it not there?": with where a person has to look, and with nothing where all
- * is well.
+ * Implements `why` and `why-not`. The answer points the operator to the root cause, and gives no reasons if the
+ * resource is healthy.
  *
- * The reasons are read off the plan, which keeps the named parts of every score. Only where they say nothing the scheduler is asked
- * again and again what would change its mind (`decisive.ts`).
+ * Reasons are derived from the plan, which records every contribution to each score. Only if that yields no reason is
+ * the scheduler run repeatedly to find the facts that change its decision (`decisive.ts`).
  */
 import { NyxError } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -22,12 +22,12 @@ import type { Question } from './question.ts';
 import type { WhyAnswer, WhyNotAnswer } from './reasons.ts';
 
 /**
- * Why the resource (of any kind, or an instance `id:N`) is where it is and what becomes of it.
- * Throws `NYX_SCHEDULER_UNKNOWN_NAME` where the plan knows no such resource.
+ * Explains the placement and planned actions of a resource of any kind, or of an instance (`id:N`). Throws
+ * `NYX_SCHEDULER_UNKNOWN_NAME` if the resource does not exist.
  */
 export const why = (model: ClusterModel, resource: string): WhyAnswer => atOnce(askWhy(model, resource));
 
-/** As {@link why}, with pauses. */
+/** The pausable form of {@link why}. */
 export function* askWhy(model: ClusterModel, resource: string): Paused<WhyAnswer> {
   const explainer = new Explainer(model);
   const members = requireResource(explainer, resource);
@@ -41,8 +41,8 @@ export function* askWhy(model: ClusterModel, resource: string): Paused<WhyAnswer
 }
 
 /**
- * Why the resource is not to be on the node, with `role` in that role; where it is, why it is.
- * Throws `NYX_SCHEDULER_UNKNOWN_NAME` for a resource or a node that is not there.
+ * Explains why the resource is not assigned to the node (in `role`, if given) or, if it is assigned there, why it is.
+ * Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the resource or node does not exist.
  */
 export const whyNot = (
   model: ClusterModel,
@@ -51,7 +51,7 @@ export const whyNot = (
   role: 'Promoted' | null = null,
 ): WhyNotAnswer => atOnce(askWhyNot(model, resource, node, role));
 
-/** As {@link whyNot}, with pauses. */
+/** The pausable form of {@link whyNot}. */
 export function* askWhyNot(
   model: ClusterModel,
   resource: string,
@@ -93,7 +93,7 @@ function* explained(
   };
 }
 
-/** The members of the resource, or an error that offers the nearest name. */
+/** Returns the members of the resource. If it does not exist, throws an error that suggests the closest name. */
 function requireResource({ model, survey }: Explainer, resource: string): readonly ResourceAssignment[] {
   const members = survey.members(resource);
   if (members.length > 0) return members;

@@ -1,4 +1,4 @@
-/** How results are said. */
+/** Tests the descriptions of operation results. */
 import { describe, expect, it } from 'vitest';
 import { resultWords } from './words.ts';
 

@@ -1,6 +1,4 @@
-/**
- * Puts parts of plans into plain words. Decides nothing.
- */
+/** Formats parts of a plan as text for operators. */
 import { formatDuration, listed } from '@nyx/foundation';
 import { OCF } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
@@ -9,27 +7,28 @@ import { calendarFields } from '../rules/calendar.ts';
 import { stripInstance } from '../state/names.ts';
 
 /**
- * How often a recurring monitor runs, as it was configured: two of one interval are told apart by a few milliseconds, which are no news.
+ * Formats the configured interval of a recurring monitor. Drops the few milliseconds that are added to distinguish two
+ * monitors with the same interval.
  */
 export const intervalWords = (intervalMs: number): string =>
   formatDuration(intervalMs % 1000 < 10 ? Math.max(1000, intervalMs - (intervalMs % 1000)) : intervalMs);
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
-/** `2026-01-01 12:00 UTC`. */
+/** Formats a timestamp as `2026-01-01 12:00 UTC`. */
 export function momentWords(epochMs: number): string {
   const { year, month, day, hours, minutes } = calendarFields(epochMs);
   return `${year}-${two(month)}-${two(day)} ${two(hours)}:${two(minutes)} UTC`;
 }
 
-/** The same of a moment that is a text already, such as `2026-01-01T12:00:00.000Z`. */
+/** Formats an ISO 8601 timestamp such as `2026-01-01T12:00:00.000Z` as `2026-01-01 12:00 UTC`. */
 export const writtenMomentWords = (at: string): string => `${at.slice(0, 16).replace('T', ' ')} UTC`;
 
-/** The part of a score in words. */
+/** Describes one contribution to a score. */
 export function contributionWords({ kind, source, score }: ScoreContribution): string {
   switch (kind) {
     case 'location':
-      // The cluster's own constraints, which no document has, are called by what they say.
+      // Constraints that the cluster generates have descriptive IDs that contain spaces, such as `move of web`.
       return source.includes(' ') ? source : `constraint ${source}`;
     case 'node-score':
       return `the score of ${source} itself`;
@@ -76,7 +75,10 @@ const STATUS_WORDS: Readonly<Record<string, string>> = {
   'not-connected': 'no connection',
 };
 
-/** How an operation ended that did not end as expected, with the agent's own reason: `exit code 1, the port is in use`. */
+/**
+ * Describes the unexpected result of an operation, including the agent's exit reason:
+ * `exit code 1, the port is in use`.
+ */
 export function resultWords({
   status,
   exitCode,
@@ -84,12 +86,12 @@ export function resultWords({
   exitReason,
 }: Pick<OperationRecord, 'status' | 'exitCode' | 'expectedExitCode' | 'exitReason'>): string {
   const how = STATUS_WORDS[status] ?? exitCodeWords(exitCode, expectedExitCode);
-  // An agent without a reason of its own says what its exit code means.
+  // If the agent gave no reason, the exit reason already starts with the meaning of the exit code. Do not repeat it.
   if (exitReason?.startsWith(how)) return exitReason;
   return exitReason ? `${how}, ${exitReason}` : how;
 }
 
-/** A monitor fails also by finding a healthy resource in another role than it is to have. */
+/** Describes an exit code. A monitor also fails if it finds a healthy resource in the wrong role. */
 function exitCodeWords(exitCode: number, expected: number): string {
   if (exitCode === OCF.notRunning) return 'not running';
   if (exitCode === expected || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return `exit code ${exitCode}`;
@@ -100,8 +102,8 @@ function exitCodeWords(exitCode: number, expected: number): string {
 type Place = { readonly role: string; readonly nodes: readonly string[] };
 
 /**
- * What is not managed stays assigned to its node, also while that is fenced: then it has ended there. What a partition without quorum stops
- * stays assigned too.
+ * Returns where a resource will really be. Two kinds of resources keep their assigned node although they will not run:
+ * an unmanaged resource whose node is fenced, and a resource that is stopped for loss of quorum.
  */
 const nextPlace =
   (fenced: ReadonlySet<string | null>, stopped: ReadonlySet<string | null>) =>
@@ -115,7 +117,10 @@ function placeWords({ role, nodes }: Place): string {
   return `${role === 'Promoted' || role === 'Unpromoted' ? `${role} ` : ''}on ${listed(nodes)}`;
 }
 
-/** Where the members of a resource are, together: `on nyx-primary`, `Promoted on a, Unpromoted on b`, `x on a, y nowhere`. */
+/**
+ * Summarizes where the members of a resource are: `on nyx-primary`, `Promoted on a, Unpromoted on b`,
+ * `x on a, y nowhere`.
+ */
 function placesWords(members: readonly ResourceAssignment[], place: (member: ResourceAssignment) => Place): string {
   const bases = [...new Set(members.map(({ resource }) => stripInstance(resource)))];
   const words = bases.map((base) => {
@@ -131,7 +136,7 @@ function placesWords(members: readonly ResourceAssignment[], place: (member: Res
   return words.map(({ base, where }) => `${base} ${where}`).join(', ');
 }
 
-/** `on a` and `on b` are `on a and b`. */
+/** Merges `on a` and `on b` into `on a and b`. */
 function joinPlaces(places: readonly string[]): string {
   const byRole = new Map<string, string[]>();
   for (const place of places) {
@@ -162,7 +167,7 @@ export function runsAfterPlan(plan: Schedule, ids: ReadonlySet<string>): boolean
   return members.length > 0 && members.every(({ resource }) => running.has(stripInstance(resource)));
 }
 
-/** Where the members are to be once the plan is carried out. */
+/** Describes where the given primitives and instances will be after the plan is executed. */
 export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
   const members = plan.assignment.resources.filter(({ resource }) => ids.has(resource));
   const { fenced, stopped } = removedBy(plan);
@@ -174,7 +179,7 @@ export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
 const fencingWords = (node: string | null, operation: string | null): string =>
   operation === 'on' ? `unfence ${node}` : `fence ${node} (${operation})`;
 
-/** A line of the summary as a sentence. */
+/** Formats an entry of the plan summary as a sentence. */
 export function changeWords(entry: SummaryEntry): string {
   const { verb, resource, node, fromNode, toNode, fromRole, toRole, blocked, fenceOperation } = entry;
   if (verb === 'Fence') return fencingWords(node, fenceOperation);
@@ -198,7 +203,7 @@ const REASONS: readonly (readonly [RegExp, (match: RegExpExecArray) => string])[
   [/^quorum freeze$/, () => 'this partition has no quorum and only keeps what runs (no-quorum-policy is freeze)'],
 ];
 
-/** What a plan gives as the reason of an action, in words. */
+/** Converts the reason that the scheduler recorded for an action into a clause for operators. */
 export function reasonWords(reason: string): string {
   for (const [pattern, words] of REASONS) {
     const match = pattern.exec(reason);
@@ -207,7 +212,7 @@ export function reasonWords(reason: string): string {
   return reason;
 }
 
-/** The action as people say it: `stop web on node1`, `fence node1 (off)`. */
+/** Describes an action, such as `stop web on node1` or `fence node1 (off)`. */
 export const actionWords = ({ kind, operation, resource, node }: GraphAction): string =>
   kind === 'fence'
     ? fencingWords(node, operation)

@@ -1,6 +1,4 @@
-/**
- * Says in one line a resource what changes for it, in the words that people know.
- */
+/** Summarizes a plan with one entry per changed resource, using the verbs of Pacemaker's transition summary. */
 
 import { actionsOn, has } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
@@ -19,7 +17,7 @@ import { currentNode } from '../state/place.ts';
 const ROLE_NAMES = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted'] as const;
 const roleName = (role: RoleRank): string => ROLE_NAMES[role];
 
-/** The role for whoever is told of it: what is not known to be active is stopped. */
+/** Converts an internal role to the reported role. An unknown role is reported as `Stopped`. */
 export const assignedRole = (role: RoleRank): AssignedRole =>
   role === ROLE.unknown ? 'Stopped' : (ROLE_NAMES[role] as AssignedRole);
 
@@ -118,7 +116,7 @@ function otherRole(change: Change): readonly SummaryEntry[] {
   if (isRequired(stop)) return [entry('Restart', change, current ?? next, next, start, null)];
   if (resource.role === ROLE.promoted) return [entry('Demote', change, current, next, change.demote, null)];
   if (resource.nextRole === ROLE.promoted) {
-    // A resource that cannot start is not promoted either, so that the blocked start is the reason.
+    // A resource that cannot start has no promote action, so report the blocked start as the reason.
     return [entry('Promote', change, current, next, change.promote ?? start, null)];
   }
   if (resource.role === ROLE.stopped && resource.nextRole > ROLE.stopped) {
@@ -135,7 +133,8 @@ function entry(
   action: Action | null,
   source: Action | null,
 ): SummaryEntry {
-  // A start in the unpromoted role is not called a change of the role. A resource that was started without a role and gets one is.
+  // Starting a stopped instance as unpromoted is not shown as a role change. Changing from Started to Unpromoted or
+  // Promoted is.
   const plain = resource.role === ROLE.started && destination ? ROLE.started : ROLE.unpromoted;
   const withRole = resource.role > ROLE.started || resource.nextRole > plain;
   return {

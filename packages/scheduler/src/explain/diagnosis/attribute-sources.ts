@@ -1,6 +1,6 @@
 /**
- * Who sets a node attribute: agents that measure something write what they find there, and rules read it. What is amiss is then that the
- * agent does not run, or what it measures, and not the rule.
+ * Finds the resource agent that sets a node attribute, such as `ping` for `pingd`. If a rule bans a node because of
+ * such an attribute, the real cause is that the agent is not running or that its check fails, not the rule.
  */
 import { listed } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
@@ -13,13 +13,13 @@ import { stoppedOnPurpose } from './requests.ts';
 import type { Survey } from './survey.ts';
 
 interface Measure {
-  /** The name of the attribute that the resource sets. */
+  /** Returns the name of the node attribute that the resource sets. */
   readonly attribute: (resource: PrimitiveModel) => string;
-  /** What it tells, to be said after the name of the resource. */
+  /** Returns a phrase that describes what the agent measures. It is printed after the resource name. */
   readonly tells: (resource: PrimitiveModel) => string;
 }
 
-/** By the type of the agent, as its metadata documents it. */
+/** The node attributes that each agent type sets, according to the agent's metadata. */
 const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
   ping: [
     {
@@ -54,13 +54,13 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
 
 const setBy = (primitive: PrimitiveModel): readonly Measure[] => MEASURES[primitive.agent.type] ?? [];
 
-/** The attributes that the agents of the configured resources set. */
+/** Returns the names of the node attributes that the configured resources are known to set. */
 export const attributesSet = (model: ClusterModel): ReadonlySet<string> =>
   new Set(
     configuredPrimitives(model).flatMap(({ primitive }) => setBy(primitive).map((each) => each.attribute(primitive))),
   );
 
-/** What stands behind the value, or the lack of a value, that the node has; empty where no agent is known to set the attribute. */
+/** Explains why a node attribute has its value, or is unset, on the node. Empty if there is nothing to add. */
 export function attributeCauses(survey: Survey, attribute: string, node: string): readonly Cause[] {
   for (const { primitive } of configuredPrimitives(survey.model)) {
     const measure = setBy(primitive).find((each) => each.attribute(primitive) === attribute);
@@ -83,7 +83,7 @@ export function attributeCauses(survey: Survey, attribute: string, node: string)
   return isSet || attribute.startsWith('#') ? [] : [unset(attribute)];
 }
 
-/** The usual reasons for which an agent that measures does not run on a node. */
+/** Checks the common reasons why the resource that sets an attribute is not running on the node. */
 function whyAbsent(survey: Survey, resource: string, node: string): readonly Cause[] {
   const trouble = nodeTrouble(survey, node);
   if (trouble) return [trouble];
@@ -94,7 +94,7 @@ function whyAbsent(survey: Survey, resource: string, node: string): readonly Cau
   return failuresBehind(survey, member, node);
 }
 
-/** That nobody sets the attribute: the resource that did so may have been removed. */
+/** Returns the cause "no resource sets this attribute", which is typical after the resource was removed. */
 function unset(attribute: string): Cause {
   const types = Object.keys(MEASURES).filter((type) => DEFAULT_NAMES[type] === attribute);
   const such = types.length === 0 ? '' : `, as one of the agent ${types.join(' or ')} does`;
@@ -103,5 +103,5 @@ function unset(attribute: string): Cause {
   });
 }
 
-/** What agents call their attribute where nobody gives it a name. */
+/** The attribute name that each agent uses by default. */
 const DEFAULT_NAMES: Readonly<Record<string, string>> = { ping: 'pingd' };

@@ -1,24 +1,25 @@
 /**
- * A cause: one thing that is so and decides about a resource, with what it follows from in turn. Decides nothing itself.
+ * Defines a cause: a condition that affects a resource, with its own underlying causes. Causes only explain a plan and
+ * never influence it.
  */
 import type { Reason, Remedy } from '../reasons.ts';
 
 export interface Cause {
-  /** Equal for what is one thing on several nodes. */
+  /** Causes with the same key describe the same condition on different nodes, and are merged. */
   readonly key: string;
-  /** The nodes that it speaks of; empty where it is not about nodes. */
+  /** The nodes that the cause applies to. Empty if it is not specific to nodes. */
   readonly nodes: readonly string[];
-  /** What is so, as a whole clause. */
+  /** Returns the cause as a complete clause about the given nodes. */
   readonly say: (nodes: readonly string[]) => string;
   readonly remedy: Remedy | null;
   readonly behind: readonly Cause[];
-  /** It holds whatever the node: where a resource runs nowhere, it says it all. */
+  /** True if the cause applies to every node, so it alone explains why a resource is stopped. */
   readonly isEverywhere?: boolean;
-  /** It says no more than that members of a group go together. */
+  /** True if the cause only states that the members of a group run together. */
   readonly isCompany?: boolean;
-  /** The node would do, and another is better. */
+  /** True if the node is allowed but another node has a better score. */
   readonly isOutdone?: boolean;
-  /** Nodes were weighed against each other, so that scores are worth a look. */
+  /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isWeighed?: boolean;
 }
 
@@ -28,13 +29,13 @@ export const remedy = ({ instructions = null, command = null, assumption = null 
   assumption,
 });
 
-/** A cause that is not about nodes. */
+/** Creates a cause that is not specific to nodes. */
 export const plainCause = (
   sentence: string,
   more: Partial<Pick<Cause, 'remedy' | 'behind' | 'isEverywhere' | 'isCompany' | 'isOutdone' | 'isWeighed'>> = {},
 ): Cause => ({ key: sentence, nodes: [], say: () => sentence, remedy: null, behind: [], ...more });
 
-/** The causes and all that is behind them, each once, what is behind a cause before the cause itself. */
+/** Yields each cause in the tree once, underlying causes first. */
 function* rootsFirst(causes: readonly Cause[], seen = new Set<Cause>()): Generator<Cause> {
   for (const cause of causes) {
     if (seen.has(cause)) continue;
@@ -44,11 +45,11 @@ function* rootsFirst(causes: readonly Cause[], seen = new Set<Cause>()): Generat
   }
 }
 
-/** Whether any of the causes, or what is behind them, is of that sort. */
+/** True if node scores decided any of the causes or their underlying causes. */
 export const anyWeighed = (causes: readonly Cause[]): boolean =>
   [...rootsFirst(causes)].some(({ isWeighed }) => isWeighed);
 
-/** The causes with those of one key put together, in the order in which they were found. */
+/** Merges causes that have the same key, preserving their order. */
 export function together(causes: readonly Cause[]): readonly Cause[] {
   const byKey = new Map<string, Cause>();
   for (const cause of causes) {
@@ -64,10 +65,10 @@ export function together(causes: readonly Cause[]): readonly Cause[] {
   return [...byKey.values()];
 }
 
-/** Of a chain in which each cause has one behind it, so many links are told, the first and the last. */
+/** A long linear chain of causes is shortened to this many links: the first and the last. */
 const LINKS_TOLD = 2;
 
-/** The last link of a chain before its end, and how many links are passed over on the way to it. */
+/** Follows a linear chain of causes to the last link before the root cause, and counts the steps taken. */
 function lastLink(first: Cause): { readonly cause: Cause; readonly passed: number } {
   let cause = first;
   let passed = 0;
@@ -79,7 +80,7 @@ function lastLink(first: Cause): { readonly cause: Cause; readonly passed: numbe
   }
 }
 
-/** The causes in words, each followed by what is behind it. What was said once is not said again, and long chains are shortened. */
+/** Converts causes to sentences, each followed by its underlying causes. Omits duplicates and shortens long chains. */
 export function told(causes: readonly Cause[]): readonly Reason[] {
   const said = new Set<string>();
   const tell = (each: readonly Cause[], depth: number): readonly Reason[] =>
@@ -99,9 +100,9 @@ export function told(causes: readonly Cause[]): readonly Reason[] {
   return [...all.slice(0, SENTENCES_MAX - 1), { sentence: `and ${rest} more things of that sort`, depth: 0 }];
 }
 
-/** More than these nobody reads. */
+/** The maximum number of sentences in an explanation, to keep it readable. */
 const SENTENCES_MAX = 12;
 
-/** The remedy of the deepest cause that has one: what is behind the others has to be mended first. */
+/** Returns the remedy of the deepest cause that has one, because the root cause must be fixed first. */
 export const remedyOf = (causes: readonly Cause[]): Remedy | null =>
   [...rootsFirst(causes)].find(({ remedy: own }) => own !== null)?.remedy ?? null;

@@ -1,4 +1,7 @@
-/** Why something is done about a resource, followed back to what happened: a failure, a node, another resource, a better place. */
+/**
+ * Traces the planned actions on a resource back to their cause: a failure, a node's state, another resource or a better
+ * node.
+ */
 import { listed } from '@nyx/foundation';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution, SummaryEntry } from '../../plan/schedule.ts';
@@ -12,11 +15,11 @@ import { keptOff, telling, whyNotPromoted, whyNowhere } from './places.ts';
 import { plannedNodes } from './refusals.ts';
 import type { Survey } from './survey.ts';
 
-/** The causes of all that is done about the resource; empty where nothing is, or where it simply starts. */
+/** Returns the causes of all planned changes to the resource. Empty if there are none, or only an ordinary start. */
 export function whyChanged(survey: Survey, resource: string): readonly Cause[] {
   return survey.questions.ask(`${resource} changes`, () => {
     const members = new Map(survey.members(resource).map((member) => [member.resource, member]));
-    // What failed says the most, and what others do because of it comes after.
+    // List recoveries first: a failure is the most informative cause, and other changes often follow from it.
     const entries = survey.plan.summary.toSorted(
       (left, right) => Number(right.verb === 'Recover') - Number(left.verb === 'Recover'),
     );
@@ -76,7 +79,7 @@ function activeTwice(survey: Survey, { resource, currentNodes }: ResourceAssignm
   );
 }
 
-/** Where nothing is wrong with the node but that a companion leaves it, what makes the companion leave is the cause. */
+/** If the resource leaves a node only to follow a colocation primary, adds the reason why the primary moves. */
 function followed(survey: Survey, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
   if (kept.some(({ isOutdone, behind }) => !isOutdone || behind.length > 0)) return kept;
   const leaders = survey.model.constraints.colocations.flatMap((each) =>
@@ -86,7 +89,10 @@ function followed(survey: Survey, member: ResourceAssignment, kept: readonly Cau
   return kept.map((cause) => ({ ...cause, behind }));
 }
 
-/** Why what can be migrated live is stopped and started instead: it needs something that does not stay as it is. */
+/**
+ * Explains why a resource that allows live migration is stopped and started instead: it is ordered after a resource
+ * that also changes.
+ */
 function notMigrated(survey: Survey, { resource }: ResourceAssignment): readonly Cause[] {
   if (survey.setting(resource, 'allow-migrate')?.value !== 'true') return [];
   const changing = survey.plan.summary.flatMap((entry) => entry.resource ?? []);
@@ -103,19 +109,22 @@ function notMigrated(survey: Survey, { resource }: ResourceAssignment): readonly
   ];
 }
 
-/** Of a clone an instance may go because there are enough others; all else is stopped because it can be nowhere. */
+/**
+ * Explains a stop. A clone instance may stop because of its own node or the instance limit; any other resource stops
+ * because no node can run it.
+ */
 function whyStopped(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
   const kept = survey.cloneOf(member.resource) ? keptOff(survey, member, node) : [];
   return kept.length > 0 ? kept : whyNowhere(survey, member.resource);
 }
 
-/** What the plan itself gives as the reason of an action. */
+/** Converts the reason that the scheduler recorded for an action into causes. */
 function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): readonly Cause[] {
   const [, how, named = '', task] = /^(required|unrunnable) (\S+) (\S+)$/.exec(reason) ?? [];
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(survey, named)];
   const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
   if (gate !== undefined) return tooFewBefore(survey, member, gate, isClone !== undefined);
-  // That its own stop asks for its start says nothing: something else has made it stop.
+  // "Start required by its own stop" explains nothing. Look for the earlier resource that forced the stop.
   const other = survey.isMeant(named, member.resource) ? forerunner(survey, member) : named || undefined;
   if (other !== undefined) {
     const behind = how === 'required' ? whyChanged(survey, other) : whyNotStarted(survey, other);
@@ -128,7 +137,10 @@ function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): 
   return reason === '' || reason === 'node availability' || named !== '' ? [] : [plainCause(reasonWords(reason))];
 }
 
-/** That an order asks for some of what comes first, and fewer can run. `id` is that of the order for a clone's instances, else that of a set. */
+/**
+ * Explains an ordering that needs a minimum number of `first` resources when too few can run. `id` is the constraint's
+ * ID for a clone, and the resource set's ID otherwise.
+ */
 function tooFewBefore(survey: Survey, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
   const name = stripInstance(member.resource);
   return survey.model.constraints.orders.flatMap((order) => {
@@ -147,7 +159,7 @@ function tooFewBefore(survey: Survey, member: ResourceAssignment, id: string, is
   });
 }
 
-/** That nobody can look yet whether the resource runs somewhere, so that it is not started a second time. */
+/** Returns the cause "the resource cannot be probed yet". Starting it without a probe could make it multiple-active. */
 function notProbed(survey: Survey, resource: string): Cause {
   const away = survey.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
   const where =
@@ -157,7 +169,9 @@ function notProbed(survey: Survey, resource: string): Cause {
   });
 }
 
-/** What comes before the resource, in its group or by an order, and does not stay as it is. */
+/**
+ * Returns a resource with a planned change that precedes the given resource in its group or by an ordering constraint.
+ */
 function forerunner(survey: Survey, { resource }: ResourceAssignment): string | undefined {
   const changing = new Set(survey.plan.summary.map((entry) => entry.resource));
   const [own, group] = survey.lineage(resource);
@@ -197,7 +211,7 @@ function withoutQuorum(survey: Survey): Cause {
   );
 }
 
-/** Which order makes the one wait for the other. */
+/** Describes the ordering constraint or group order that makes `then` wait for `first`. */
 function orderWords(survey: Survey, first: string, then: string): string {
   const order = survey.model.constraints.orders.find((each) =>
     'sets' in each
@@ -211,7 +225,10 @@ function orderWords(survey: Survey, first: string, then: string): string {
   return `${name} starts only after ${other} (constraint ${order.id})`;
 }
 
-/** Clones are ordered as wholes unless `interleave` says otherwise: then one instance's trouble is that of all. */
+/**
+ * Without `interleave`, ordering applies to whole clones, so a change to one instance affects every instance of the
+ * dependent clone.
+ */
 function asWholes(survey: Survey, other: string, { resource, top }: ResourceAssignment): readonly Cause[] {
   const [first, then] = [survey.cloneOf(other), survey.cloneOf(resource)];
   if (!first || !then || first === then || then.meta.interleave === 'true') return [];
@@ -229,7 +246,10 @@ function asWholes(survey: Survey, other: string, { resource, top }: ResourceAssi
   ];
 }
 
-/** Why the resource prefers one node to the other: what counts for the one, and what holds it on the other. */
+/**
+ * Explains why the resource prefers node `to` over node `from`: the scores that favor the move, and the stickiness that
+ * opposes it.
+ */
 export function betterPlace(survey: Survey, member: ResourceAssignment, from: string, to: string): readonly Cause[] {
   const family = survey.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
   const members = survey.members(family);
@@ -253,12 +273,12 @@ export function betterPlace(survey: Survey, member: ResourceAssignment, from: st
   const enough = strongerThan(partsOn(to));
   const setting = `${member.top} ${name}=${enough}`;
   const stay = enough < INFINITY ? remedy({ assumption: `set ${setting}` }) : null;
-  // Against what must be so nothing else is weighed.
+  // No stickiness can outweigh an INFINITY score, so do not mention stickiness.
   if (stay === null && causes.length > 0) return causes;
   return [...causes, plainCause(causes.length === 0 ? tie : weak, { remedy: stay, isWeighed: causes.length > 0 })];
 }
 
-/** Why the resource stays on its node although another could run it, too. */
+/** Explains why the resource stays on its current node although node `other` could also run it. */
 export function whyStays(survey: Survey, member: ResourceAssignment, place: string, other: string): readonly Cause[] {
   const family = survey.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
   const partsOn = (node: string): readonly ScoreContribution[] =>
@@ -287,7 +307,7 @@ export function whyStays(survey: Survey, member: ResourceAssignment, place: stri
   ];
 }
 
-/** The constraints that want a resource on the node where it is to start. */
+/** Returns the location constraints that prefer the node on which the resource will start. */
 function wishesFor(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
   const parts = member.candidates.find((each) => each.node === node)?.contributions ?? [];
   return parts.flatMap((part) =>
@@ -298,7 +318,7 @@ function wishesFor(survey: Survey, member: ResourceAssignment, node: string): re
 const strongerThan = (parts: readonly ScoreContribution[]): number =>
   parts.reduce((sum, { score }) => sum + Math.max(0, score), 1);
 
-/** One part of a score that counts for or against the node, in words. */
+/** Converts one positive or negative contribution to a node's score into causes. */
 export function speaksFor(
   survey: Survey,
   member: ResourceAssignment,
@@ -321,7 +341,7 @@ export function speaksFor(
     const words = `constraint ${source} wants ${dependent} ${tie} ${primary} (${formatScore(constraint.score)})${place}`;
     return [plainCause(words, { behind: whyChanged(survey, primary) })];
   }
-  // The other follows this one, and what it wishes for counts here, too.
+  // This resource is the colocation primary, so the dependent's location preferences add to its scores.
   const behind = survey.members(dependent).flatMap((each) => {
     const parts = each.candidates.find((candidate) => candidate.node === node)?.contributions ?? [];
     return parts.flatMap((part) => (part.kind === 'location' ? speaksFor(survey, each, part, node) : []));

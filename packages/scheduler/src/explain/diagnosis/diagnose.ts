@@ -1,6 +1,4 @@
-/**
- * Finds out what there is to say of a resource: that all is well, or what is amiss, the worst first.
- */
+/** Diagnoses a resource: reports that it is healthy, or reports its most serious problem with the causes. */
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -16,9 +14,9 @@ import { whyNotTakenOver } from './takeover.ts';
 export interface Diagnosis {
   readonly sentence: string;
   readonly causes: readonly Cause[];
-  /** Whether there is nothing to be explained. */
+  /** True if there is no problem to explain. */
   readonly isWell: boolean;
-  /** Whether nodes were weighed against each other, so that scores are worth a look. */
+  /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isDecidedByScore: boolean;
 }
 
@@ -30,7 +28,7 @@ const amiss = (sentence: string, causes: readonly Cause[]): Diagnosis => ({
 });
 const well = (sentence: string): Diagnosis => ({ sentence, causes: [], isWell: true, isDecidedByScore: false });
 
-/** What is to be said of the resource as a whole. */
+/** Returns the diagnosis of the resource as a whole. */
 export function diagnose(survey: Survey, resource: string): Diagnosis {
   const fate = fateWords(survey, resource);
   const idle = leftAlone(survey, resource);
@@ -51,7 +49,10 @@ export function diagnose(survey: Survey, resource: string): Diagnosis {
   return placed(survey, resource, members, fate);
 }
 
-/** What of the resource runs nowhere: of a group the first such member, of a clone what has no instance; `null` where it runs. */
+/**
+ * Returns the ID of the first part of the resource that will not run anywhere: a group member, or a cloned resource
+ * with no instance. Returns `null` if all parts run.
+ */
 function absentOf(survey: Survey, resource: string, members: readonly ResourceAssignment[]): string | null {
   if (survey.cloneOf(resource)) {
     if (plannedNodes(survey, resource).length === 0) return resource;
@@ -66,7 +67,7 @@ const isPromotedNowhere = (survey: Survey, resource: string, members: readonly R
   members.some(({ promotion }) => promotion !== null) &&
   plannedNodes(survey, resource, 'Promoted').length === 0;
 
-/** Where it runs and stays, what matters is whether another node could take it over. */
+/** Diagnoses a resource that is running and stays in place, by checking whether it could fail over to another node. */
 function placed(survey: Survey, resource: string, members: readonly ResourceAssignment[], fate: string): Diagnosis {
   const here = plannedNodes(survey, resource);
   const others = allNodes(survey).filter((node) => !here.includes(node));
@@ -76,7 +77,7 @@ function placed(survey: Survey, resource: string, members: readonly ResourceAssi
   if (free.length > 0) {
     const obstacles = whyNotTakenOver(survey, resource, here);
     if (obstacles === null) return well(`${fate}, and ${listed(free)} could take it over`);
-    // Where nothing can be named, nothing is claimed either.
+    // Failover would not work, but no cause was found, so say nothing about failover.
     if (obstacles.length === 0) return well(fate);
     return amiss(`${fate}, and no other node could take it over`, obstacles);
   }
@@ -85,7 +86,10 @@ function placed(survey: Survey, resource: string, members: readonly ResourceAssi
     : amiss(`${fate}, and no other node could take it over`, [...kept.values()].flat());
 }
 
-/** A clone is on all nodes that may have it. Of a promotable one another node should be fit to take the promotion over. */
+/**
+ * Diagnoses a running clone. It should run on every node, and a promotable clone should have another node that could be
+ * promoted.
+ */
 function clonePlaced(
   survey: Survey,
   clone: string,
@@ -103,7 +107,9 @@ function clonePlaced(
   return causes.length === 0 ? well(fate) : amiss(`${fate}, not on ${listed(missing)}`, causes);
 }
 
-/** What keeps the resource off the node: of a clone, the instance without a node that is the nearest to running there. */
+/**
+ * Explains why the resource is not on the node. For a clone, uses the unassigned instance with the fewest obstacles.
+ */
 function whyNotOn(survey: Survey, members: readonly ResourceAssignment[], node: string): readonly Cause[] {
   const [first] = members;
   if (!first || survey.cloneOf(first.resource) === null) {
@@ -117,7 +123,7 @@ function whyNotOn(survey: Survey, members: readonly ResourceAssignment[], node: 
   );
 }
 
-/** What is to be said of the node on which the resource (in that role) is not to be. */
+/** Explains why the resource will not run on the node, or will not be promoted there if `role` is given. */
 export function diagnoseAbsence(survey: Survey, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
   const members = survey.members(resource);
   const fate = fateWords(survey, resource);
@@ -128,7 +134,7 @@ export function diagnoseAbsence(survey: Survey, resource: string, node: string, 
   }
   const kept = whyNotOn(survey, members, node);
   const [, group] = survey.lineage(resource);
-  // Members that only hold each other explain nothing: the reason is that of their group.
+  // If the only cause is that group members run together, explain the placement of the group instead.
   if (
     group?.kind === 'group' &&
     !survey.cloneOf(resource) &&

@@ -1,4 +1,4 @@
-/** What failed where, how often, and in the agent's own words. */
+/** Explains resource failures: the node, the fail count and the agent's exit reason. */
 import { isProbe, judgeResult, OCF } from '../../history/result.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
@@ -10,18 +10,18 @@ import { type Cause, plainCause, remedy, together } from './cause.ts';
 import type { Survey } from './survey.ts';
 
 export interface NodeFailure {
-  /** As configured, without the number of an instance. */
+  /** The configured resource ID, without an instance number. */
   readonly resource: string;
   readonly node: string;
-  /** What is counted; 0 where nothing is counted. */
+  /** The fail count; 0 if the failure was not counted. */
   readonly count: number;
-  /** The latest failed operation on record. */
+  /** The most recent failed operation in the history. */
   readonly last: OperationRecord | null;
 }
 
 const isBad = (record: OperationRecord): boolean => ['failed', 'cannot-run'].includes(judgeResult(record));
 
-/** The failures of a primitive on a node, or `null` where none is on record. */
+/** Returns the failures of a primitive on a node, or `null` if none is recorded. */
 export function failureOn({ model }: Survey, resource: string, node: string): NodeFailure | null {
   const base = stripInstance(resource);
   const isOwn = (entry: { readonly node: string; readonly resource: string }): boolean =>
@@ -32,7 +32,7 @@ export function failureOn({ model }: Survey, resource: string, node: string): No
   return last === null && count === 0 ? null : { resource: base, node, count, last };
 }
 
-/** `web failed 3 times on alpha (monitor: not running, "port 80 is in use")`. */
+/** Describes a failure, for example `web failed 3 times on alpha (monitor: not running, "port 80 is in use")`. */
 export function failureWords({ resource, node, count, last }: NodeFailure): string {
   const times = count > 1 && count < INFINITY ? ` ${count} times` : '';
   const how = last ? ` (${last.operation}: ${quoted(last)})` : '';
@@ -44,7 +44,7 @@ function quoted({ exitReason, ...record }: OperationRecord): string {
   return exitReason && exitReason !== words ? `${words}, "${exitReason}"` : words;
 }
 
-/** Where the rest is written: the log of that node, from the minute before on. */
+/** Returns a hint with the `journalctl` command that shows the node's log from one minute before the failure. */
 function logOf({ node, last }: NodeFailure): string {
   const at = last?.lastChangeMs;
   return at === undefined ? '' : ` (on ${node}: journalctl --since "${momentWords(at - MINUTE_MS)}")`;
@@ -52,7 +52,7 @@ function logOf({ node, last }: NodeFailure): string {
 
 const MINUTE_MS = 60_000;
 
-/** That it failed there: whoever is asked to forget it must first have mended what was wrong. */
+/** Returns a failure as a cause. The remedy is to fix the problem first and then clear the failure. */
 export const failureCause = (failure: NodeFailure): Cause =>
   plainCause(failureWords(failure), {
     remedy: remedy({
@@ -62,7 +62,7 @@ export const failureCause = (failure: NodeFailure): Cause =>
     }),
   });
 
-/** Why the failures of a primitive keep it off the node. */
+/** Explains that a primitive is banned from a node because its fail count reached the migration threshold. */
 export function tooManyFailures(survey: Survey, failure: NodeFailure): Cause {
   const { resource, node, count } = failure;
   const threshold = parseScore(survey.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
@@ -79,7 +79,7 @@ export function tooManyFailures(survey: Survey, failure: NodeFailure): Cause {
   };
 }
 
-/** A failure on any node after which the primitive is to stay stopped: that bans it from all of them. */
+/** Returns failures of operations with `on-fail=stop`. Such a failure on any node bans the primitive from all nodes. */
 function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
   const [own] = survey.lineage(resource);
   const stopping = own?.kind === 'primitive' ? own.operations.filter(({ onFail }) => onFail === 'stop') : [];
@@ -97,7 +97,7 @@ function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
   );
 }
 
-/** The failures that ban the resource: its own, or those of another part of the clone that is banned as a whole. */
+/** Returns the failures that ban the resource from the node: its own, or those of another member of the same clone. */
 export function failuresBehind(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
   const stopped = stoppedByFailure(survey, member.resource);
   if (stopped.length > 0) return together(stopped);
@@ -107,7 +107,7 @@ export function failuresBehind(survey: Survey, member: ResourceAssignment, node:
   return together(here.length > 0 ? here : bansOfAllNodes(survey, member));
 }
 
-/** What an agent says with the exit codes after which it is not tried on the node again, however seldom it has failed. */
+/** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
 const LACKS: Readonly<Record<number, string>> = {
   [OCF.invalidParameter]: 'its parameters do not fit that node',
   [OCF.unimplemented]: 'its agent cannot do that there',
@@ -123,7 +123,7 @@ function banOfNode(survey: Survey, failure: NodeFailure): readonly Cause[] {
   return [{ ...failureCause(failure), say: () => `${resource} cannot run on ${node}: ${lack} (${how})` }];
 }
 
-/** An agent that finds fault with its configuration says so for every node. */
+/** Returns failures with the OCF exit code "not configured", which bans the resource from every node. */
 function bansOfAllNodes(survey: Survey, { top }: ResourceAssignment): readonly Cause[] {
   return survey
     .members(top)

@@ -1,10 +1,10 @@
-/** Says in one sentence where a resource is and what becomes of it. */
+/** Describes in one sentence where a resource runs and what the plan will do with it. */
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import type { Survey } from './survey.ts';
 
-/** The nodes on which a resource runs, and on which of them it is promoted. */
+/** The nodes on which a resource runs, and the nodes on which it is promoted. */
 interface Places {
   readonly on: readonly string[];
   readonly promoted: readonly string[];
@@ -20,7 +20,7 @@ const placesNow = (members: readonly ResourceAssignment[]): Places => ({
 });
 
 function placesNext(members: readonly ResourceAssignment[]): Places {
-  // A plan has one node for each, also for what it leaves on several.
+  // The plan assigns only one node per resource, but an unmanaged resource may stay active on several.
   if (members.every(({ managed }) => !managed)) return placesNow(members);
   const active = members.filter(({ nextRole }) => nextRole !== 'Stopped');
   return {
@@ -31,7 +31,10 @@ function placesNext(members: readonly ResourceAssignment[]): Places {
   };
 }
 
-/** `runs on alpha`; of what can be promoted also where it is. Of a node that does not answer nobody knows. */
+/**
+ * Describes where a resource is now, such as `runs on alpha`, including where it is promoted. Uses "may run" for
+ * unreachable nodes.
+ */
 function restWords(survey: Survey, { on, promoted }: Places, isPromotable: boolean): string {
   const isSilent = (node: string): boolean => survey.verdict(node)?.online === false;
   const silent = { on: on.filter(isSilent), promoted: promoted.filter(isSilent) };
@@ -49,7 +52,7 @@ function knownWords(places: Places, isPromotable: boolean): string {
   return `runs ${whereWords(places, false)}${isPromotable && on.length > 0 ? ', and is promoted nowhere' : ''}`;
 }
 
-/** `on alpha`; of what can be promoted also where it is. */
+/** Returns a phrase such as `on alpha`, or `promoted on alpha` for a promotable clone. */
 function whereWords({ on, promoted }: Places, isPromotable: boolean): string {
   if (on.length === 0) return 'nowhere';
   if (!isPromotable || promoted.length === 0) return `on ${listed(on)}`;
@@ -72,7 +75,7 @@ const TREATMENTS: Readonly<Record<Exclude<SummaryVerb, 'Fence'>, string>> = {
   'Re-promote': 'demoted and promoted again',
 };
 
-/** What is done where, with the resource staying where it is: `restarted on alpha and beta`. */
+/** Describes actions that leave the resource on the same nodes, such as `restarted on alpha and beta`. */
 function treatmentWords(entries: readonly SummaryEntry[]): string {
   const nodes = new Map<string, string[]>();
   for (const { verb, toNode, fromNode } of entries) {
@@ -99,7 +102,9 @@ function changeOfPlaces(survey: Survey, now: Places, next: Places, isPromotable:
   return `${restWords(survey, now, isPromotable)}, and is to ${listed([...starts, ...stops])}`;
 }
 
-/** What is said of one primitive with all its instances, to be put behind a name. */
+/**
+ * Describes the state and planned changes of one primitive and all its instances. The text follows the resource name.
+ */
 function predicate(survey: Survey, members: readonly ResourceAssignment[]): string {
   const ids = new Set(members.map(({ resource }) => resource));
   const entries = survey.plan.summary.filter(({ resource }) => resource !== null && ids.has(resource));
@@ -107,7 +112,8 @@ function predicate(survey: Survey, members: readonly ResourceAssignment[]): stri
   const now = placesNow(members);
   const next = placesNext(members);
   if (entries.some(({ verb, blocked }) => verb === 'Stop' && blocked)) {
-    // The plan wants nothing on a node whose manager is away, and has it stay there once that is back.
+    // While a node's cluster manager is down, the plan shows a blocked stop there. The resource will in fact stay once
+    // the manager is back, so do not report a stop.
     const isAway = (node: string): boolean =>
       survey.model.nodes.some(({ name, presence }) => name === node && presence === 'joining');
     if (now.on.every(isAway)) return `may run on ${listed(now.on)}, where nobody can be asked at present`;
@@ -120,7 +126,10 @@ function predicate(survey: Survey, members: readonly ResourceAssignment[]): stri
   return entries.length > 0 ? `is to be ${treatmentWords(entries)}` : restWords(survey, now, isPromotable);
 }
 
-/** `web runs on alpha`; of a group with members that fare otherwise: `site runs on alpha, but web runs nowhere`. */
+/**
+ * Returns a sentence such as `web runs on alpha`. Group members that differ are listed as exceptions:
+ * `site runs on alpha, but web runs nowhere`.
+ */
 export function fateWords(survey: Survey, resource: string): string {
   const members = survey.members(resource);
   const bases = [...new Set(members.map((each) => stripInstance(each.resource)))];
@@ -132,7 +141,7 @@ export function fateWords(survey: Survey, resource: string): string {
     );
     byWords.set(words, [...(byWords.get(words) ?? []), base]);
   }
-  // What runs says what the whole does; what does not is the exception.
+  // The running members describe the group; stopped members are always listed as exceptions.
   const weight = ([words, names]: [string, string[]]): number => (words === 'runs nowhere' ? 0 : names.length);
   const [first, ...others] = [...byWords].toSorted((left, right) => weight(right) - weight(left));
   if (first === undefined) return `nothing is known of ${resource}`;

@@ -1,4 +1,4 @@
-/** Why nothing is done about a resource, whatever happens to it: it is not managed, it is blocked, its failure is ignored. */
+/** Explains why the cluster takes no action on a resource: it is unmanaged or blocked, or its failure is ignored. */
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -10,19 +10,22 @@ import { ticketNotHeld } from './refusals.ts';
 import { clusterMaintenance, unmanaged } from './requests.ts';
 import type { Survey } from './survey.ts';
 
-/** A resource that is left as it is. */
+/** The explanation for a resource on which the cluster takes no action. */
 export interface Idle {
-  /** The resource, or its failure, in a clause that ends before the reason. */
+  /** A clause that describes the resource's failure, without the reason. Empty if the resource has not failed. */
   readonly sentence: string;
   readonly causes: readonly Cause[];
 }
 
-/** What is left alone of the resource and why, what has failed before what has not; `null` where all is looked after. */
+/**
+ * Explains why the cluster takes no action on the resource, reporting failed members first. Returns `null` if the
+ * resource is managed normally.
+ */
 export function leftAlone(survey: Survey, resource: string): Idle | null {
   const members = survey.members(resource);
   const idle = members.filter(({ managed, blocked }) => !managed || blocked);
   const activities = idle.length === 0 ? [] : resourceActivity(survey.model);
-  // What failed and runs again has nothing against it.
+  // Ignore past failures of a resource that is running again.
   const isWell = ({ resource: id, currentNodes }: ResourceAssignment): boolean =>
     currentNodes.length > 0 && activities.some((each) => each.resource === id && each.failure === null);
   const failed = idle
@@ -43,13 +46,13 @@ export function leftAlone(survey: Survey, resource: string): Idle | null {
   return { sentence: '', causes: together(idle.flatMap((each) => whyIdle(survey, each))) };
 }
 
-/** The failures where it is active; where it is active nowhere, all of them. */
+/** Returns the resource's failures on the nodes where it is active, or on all nodes if it is stopped. */
 function failuresOf(survey: Survey, { resource, currentNodes }: ResourceAssignment): readonly NodeFailure[] {
   const nodes = currentNodes.length > 0 ? currentNodes : survey.model.nodes.map(({ name }) => name);
   return nodes.flatMap((node) => failureOn(survey, resource, node) ?? []);
 }
 
-/** What the configuration has a failure of that operation lead to; empty where it says nothing. */
+/** Describes the `on-fail` setting of the failed operation. Empty if none is configured. */
 function onFail(survey: Survey, { resource, last }: NodeFailure): string {
   const [own] = survey.lineage(resource);
   const named = own?.kind === 'primitive' ? own.operations.filter(({ name }) => name === last?.operation) : [];
@@ -77,7 +80,7 @@ function ignoredFailure(survey: Survey, members: readonly ResourceAssignment[]):
   return null;
 }
 
-/** Why the cluster leaves the resource alone. */
+/** Returns the reasons why the resource is unmanaged or blocked. */
 export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Cause[] {
   const { model } = survey;
   const { resource, currentNodes, blocked } = member;
@@ -101,7 +104,9 @@ export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Ca
   });
 }
 
-/** That the primitive, or another member of its group, runs on several nodes and a person is to choose. */
+/**
+ * Returns a cause if the primitive or a member of its group is active on several nodes and has `multiple-active=block`.
+ */
 function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null {
   const [, parent] = survey.lineage(member.resource);
   const company = parent?.kind === 'group' ? survey.members(parent.id) : [];

@@ -1,4 +1,4 @@
-/** What a location constraint has to say about a node, for or against it. */
+/** Explains how a location constraint bans or prefers a node. */
 import { listed } from '@nyx/foundation';
 import type { LocationConstraint } from '../../model/constraint.ts';
 import type { Condition } from '../../model/rule.ts';
@@ -9,21 +9,27 @@ import { type Cause, plainCause, remedy } from './cause.ts';
 import { conditionWords, forbiddingRule, groundsWords, holdsOn, isForPromotion } from './rules.ts';
 import type { Survey } from './survey.ts';
 
-/** Constraints of that id that mean the resource: one for each resource of a set. */
+/**
+ * Returns the location constraints with this ID that apply to the resource. A resource set expands to one constraint
+ * per resource.
+ */
 const constraintsOf = (survey: Survey, id: string, resource: string): readonly LocationConstraint[] =>
   survey.model.constraints.locations.filter((each) => each.id === id && survey.isMeant(each.resource, resource));
 
-/** What moves and bans of other tools leave behind: nobody remembers them, and they hold until somebody removes them. */
+/**
+ * Matches the IDs of constraints created by the move and ban commands of other tools. They are easily forgotten and
+ * apply until removed.
+ */
 const LEFT_BEHIND = /^cli-(?:ban|prefer|standby)-/;
 
-/** How such a constraint is undone; `null` for what somebody has configured on purpose. */
+/** Suggests removing a constraint left over from a move or ban. Returns `null` for any other constraint. */
 const undoing = (id: string): Remedy | null =>
   LEFT_BEHIND.test(id)
     ? remedy({ instructions: `remove ${id} unless it is still wanted`, assumption: `remove constraint ${id}` })
     : null;
 const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; a move or a ban has left it behind' : '');
 
-/** Why the constraint forbids the resource the node. */
+/** Explains how the location constraint bans the resource from the node. */
 export function forbiddingLocation(survey: Survey, id: string, resource: string, node: string): readonly Cause[] {
   if (id === 'resource-discovery=exclusive') return notLookedFor(survey, resource, node);
   return constraintsOf(survey, id, resource).flatMap((constraint) => {
@@ -39,7 +45,7 @@ export function forbiddingLocation(survey: Survey, id: string, resource: string,
   });
 }
 
-/** Where nobody looks for a resource, it may not run. */
+/** With `resource-discovery=exclusive`, a resource may run only on the nodes where it is probed. */
 function notLookedFor(survey: Survey, resource: string, node: string): readonly Cause[] {
   return survey.model.constraints.locations
     .filter((each) => each.discovery === 'exclusive' && survey.isMeant(each.resource, resource))
@@ -51,7 +57,10 @@ function notLookedFor(survey: Survey, resource: string, node: string): readonly 
     }));
 }
 
-/** When a ban with a lifetime ends: its rule names one node and a moment, and nothing else. */
+/**
+ * Returns the expiry time of a ban with a lifetime, recognized by a rule that has only a node name and an end date.
+ * Otherwise returns `null`.
+ */
 function endOfBan(condition: Condition, node: string): number | null {
   if (condition.kind !== 'and' || condition.parts.length !== 2) return null;
   const named = condition.parts.find((part) => part.kind === 'attribute');
@@ -61,7 +70,7 @@ function endOfBan(condition: Condition, node: string): number | null {
 }
 
 function banCause({ id, resource, role }: LocationConstraint, node: string, until: string): Cause {
-  // What was asked of a live cluster is no constraint that anybody has written.
+  // These constraints come from a move or ban command, not from the configuration, so describe the command.
   if (id === `move of ${resource}`) return plainCause(`${resource} was asked to move away from ${node}`);
   if (id === `ban of ${resource}`) {
     return plainCause(`${resource} was banned from ${node} with crm_resource --ban, by a person or by its agent`, {
@@ -76,7 +85,7 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, unti
   return plainCause(`constraint ${id} keeps ${resource} ${forbids}${until}${leftBehind(id)}`, { remedy: undoing(id) });
 }
 
-/** What the constraint says for or against the node without deciding alone: `constraint home wants web on alpha (100)`. */
+/** Describes a location preference for or against the node, such as `constraint home prefers alpha for web (100)`. */
 export function preferringLocation(survey: Survey, id: string, resource: string, node: string): readonly Cause[] {
   return constraintsOf(survey, id, resource).flatMap((constraint) => {
     if (!constraint.rules) {

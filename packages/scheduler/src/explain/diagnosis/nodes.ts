@@ -1,4 +1,4 @@
-/** Why a node runs nothing, or nothing new, at present. */
+/** Explains why a node currently cannot run resources, or cannot start new ones. */
 
 import { listed } from '@nyx/foundation';
 import type { Remedy } from '../reasons.ts';
@@ -7,7 +7,7 @@ import { nodeMaintenance } from './requests.ts';
 import type { Survey } from './survey.ts';
 
 interface Trouble {
-  /** What is said of one node; of several `is` becomes `are`, `was` `were`, and `has` `have`. */
+  /** A phrase that follows the node name. For several nodes, a leading `is`, `was` or `has` is made plural. */
   readonly words: string;
   readonly remedy: (node: string) => Remedy;
 }
@@ -46,7 +46,7 @@ function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string
   return { words, remedy: () => end };
 }
 
-/** Why nothing starts on the node, or `null` where it takes part. */
+/** Returns the reason why no resource can start on the node, or `null` if the node is available. */
 export function nodeTrouble(survey: Survey, name: string): Cause | null {
   const trouble = troubleOf(survey, name);
   if (!trouble) return null;

@@ -1,6 +1,6 @@
 /**
- * What keeps a resource off a node, or off all of them, followed back to where it begins: a resource that must be with another is
- * nowhere because of what keeps the other away.
+ * Explains why a resource cannot run on a node, or on any node, down to the root cause. For example, a colocation
+ * dependent is stopped for the same reason as its primary.
  */
 import { listed } from '@nyx/foundation';
 import type { ColocationConstraint, ColocationSetConstraint } from '../../model/constraint.ts';
@@ -27,19 +27,19 @@ import {
 import { stoppedOnPurpose } from './requests.ts';
 import type { Survey } from './survey.ts';
 
-/** Nodes that can run resources at all, present or not. */
+/** Returns the names of all nodes that could run resources, online or not. */
 export const allNodes = ({ model }: Survey): readonly string[] =>
   model.nodes.filter(({ kind }) => kind !== 'ping').map(({ name }) => name);
 
-/** What keeps the primitive or instance off the node; empty where nothing does. */
+/** Returns the causes that prevent the primitive or instance from running on the node. Empty if there are none. */
 export function keptOff(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
   return survey.questions.ask(placeOn(member.resource, node), () => {
     const trouble = nodeTrouble(survey, node);
-    // What else would keep it off an absent node cannot be told: its attributes went with it.
+    // An offline node has lost its transient attributes, so other causes cannot be evaluated.
     if (trouble && survey.verdict(node)?.online !== true) return [trouble];
     const candidate = member.candidates.find((each) => each.node === node);
     if (!candidate) return [...(trouble ? [trouble] : []), notAllowed(survey, member, node)];
-    // What is against the node for the resource itself says more than what others have made of that.
+    // Prefer the resource's own scores. Colocation and clone-limit scores often just reflect them.
     const own = against(survey, member, candidate, isOwn);
     if (trouble) return together([trouble, ...(own ?? []).filter((cause) => !followsFrom(cause, trouble.key))]);
     if (own) return together(own);
@@ -51,7 +51,10 @@ export function keptOff(survey: Survey, member: ResourceAssignment, node: string
 
 const isOwn = ({ kind }: ScoreContribution): boolean => kind !== 'colocation' && kind !== 'clone-limit';
 
-/** What those parts of its score have against the node; `null` where they would leave it to the resource. */
+/**
+ * Returns the causes among the selected score contributions that rule out the node, or `null` if those contributions
+ * allow the node.
+ */
 function against(
   survey: Survey,
   member: ResourceAssignment,
@@ -62,7 +65,7 @@ function against(
   const refusals = parts.filter((part) => part.score <= -INFINITY);
   if (refusals.length > 0) return refusals.flatMap((part) => causeOf(survey, member, node, part));
   const sum = parts.reduce((all, part) => addScores(all, part.score), 0);
-  // What moves away has a better place, and that says more than that it could not stay.
+  // For a resource that is moving away, the better target node is a more useful explanation than the negative score.
   const isLeaving = member.nextNode !== null && member.currentNodes.includes(node);
   if (score >= 0 || sum >= 0 || member.nextNode === node || isLeaving) return null;
   const behind = parts.filter((part) => part.score < 0).flatMap((part) => lowering(survey, member, node, part));
@@ -76,12 +79,15 @@ function lowering(survey: Survey, member: ResourceAssignment, node: string, part
   return [plainCause(`${contributionWords(part)} counts against ${node} (${formatScore(part.score)})`)];
 }
 
-/** A remote node keeps its score although its connection is to end. */
+/** Handles a remote node whose connection is being stopped: the node is unavailable although its score is unchanged. */
 function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
   return member.nextNode === null && !available ? [plainCause(`the connection to ${node} is to be stopped`)] : [];
 }
 
-/** An instance that is interleaved with a clone before it needs an instance of that on its node. No score shows it. */
+/**
+ * An instance of an interleaved clone needs an instance of the clone ordered before it on the same node. The scores do
+ * not show this requirement.
+ */
 function withoutForerunner(survey: Survey, { resource, nextNode }: ResourceAssignment, node: string): readonly Cause[] {
   if (nextNode !== null || survey.cloneOf(resource)?.meta.interleave !== 'true') return [];
   return survey.model.constraints.orders.flatMap((order) => {
@@ -102,7 +108,7 @@ function withoutForerunner(survey: Survey, { resource, nextNode }: ResourceAssig
   });
 }
 
-/** Whether all that is behind the cause is the one of that key. */
+/** True if every chain of underlying causes leads to the cause with the given key. */
 const followsFrom = ({ behind }: Cause, key: string): boolean =>
   behind.length > 0 && behind.every((each) => each.key === key || followsFrom(each, key));
 
@@ -145,7 +151,7 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
   }
 }
 
-/** The members of a group go together: what keeps one of them off the node, keeps all of them off. */
+/** Group members run together, so a cause that bans one member from the node applies to all members. */
 function besideMembers(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
   const [own, group] = survey.lineage(member.resource);
   if (own === undefined || group?.kind !== 'group') return [];
@@ -176,7 +182,10 @@ function byColocation(survey: Survey, member: ResourceAssignment, node: string, 
     );
 }
 
-/** In sets all are tied to all: what keeps any of them off the node keeps this one off. */
+/**
+ * Explains a colocation with resource sets. A cause that bans any resource in the sets from the node is treated as
+ * applying to all of them.
+ */
 function withinSets(
   survey: Survey,
   member: ResourceAssignment,
@@ -205,7 +214,7 @@ function besides(
   { id, dependent, dependentRole, primary, primaryRole, score }: ColocationConstraint,
 ): readonly Cause[] {
   if (!survey.isMeant(dependent, member.resource)) {
-    // Where what must be with it cannot go, it does not go either.
+    // This resource is the primary. It avoids nodes where its mandatory dependent cannot run.
     const behind = hard(survey.members(dependent).flatMap((each) => keptOff(survey, each, node)));
     const how = dependentRole === 'Promoted' ? ' promoted' : '';
     const tie = `${dependent} must be${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
@@ -218,7 +227,7 @@ function besides(
     return [plainCause(words)];
   }
   const isPromotion = primaryRole === 'Promoted';
-  // Whoever asks why the other is not there must not hear of those that follow it.
+  // Avoid a circular explanation: we are already explaining why the primary is not promoted on this node.
   if (survey.questions.isOpen(promotionOn(primary, node))) return [];
   const must = `${dependent} must be where ${other} (constraint ${id})`;
   if (places.length === 0) {
@@ -232,14 +241,17 @@ function besides(
   return [plainCause(`${must}, which is on ${listed(places)}`, { behind, isOutdone })];
 }
 
-/** What keeps the resource from being started on the node, were it not where it is. */
+/** Returns the causes that would prevent the resource from starting on the node, including being unmanaged. */
 const whyNotTaken = (survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] =>
   member.managed ? keptOff(survey, member, node) : whyIdle(survey, member);
 
 const placeOn = (resource: string, node: string): string => `${resource} on ${node}`;
 const promotionOn = (clone: string, node: string): string => `${clone} promoted on ${node}`;
 
-/** Why the resource is on no node at all. What holds everywhere says it all; else each node has its own reason. */
+/**
+ * Explains why the resource is not assigned to any node: one cause that applies to all nodes if there is one, otherwise
+ * the causes for each node.
+ */
 export function whyNowhere(survey: Survey, resource: string): readonly Cause[] {
   return survey.questions.ask(`${resource} nowhere`, () => {
     if (survey.model.options.stopAllResources) {
@@ -258,18 +270,21 @@ export function whyNowhere(survey: Survey, resource: string): readonly Cause[] {
   });
 }
 
-/** Of equal instances the one counts that is the nearest to running there. */
+/**
+ * Returns the shortest list of causes. Clone instances are interchangeable, so the one with the fewest obstacles is
+ * reported.
+ */
 const fewest = (all: readonly (readonly Cause[])[]): readonly Cause[] =>
   all.toSorted((left, right) => left.length - right.length)[0] ?? [];
 
-/** Why no instance of the clone is promoted anywhere. */
+/** Explains why no instance of the clone is promoted. */
 export function whyPromotedNowhere(survey: Survey, clone: string): readonly Cause[] {
   return survey.questions.ask(`${clone} promoted nowhere`, () => {
     return together(allNodes(survey).flatMap((node) => whyNotPromoted(survey, clone, node)));
   });
 }
 
-/** Why the instance of the clone on the node is not promoted there; empty where it is. */
+/** Explains why the clone is not promoted on the node. Empty if it is promoted there. */
 export function whyNotPromoted(survey: Survey, clone: string, node: string): readonly Cause[] {
   return survey.questions.ask(promotionOn(clone, node), () => {
     if (!survey.isPromotable(clone)) return [neverPromoted(survey, clone)];
@@ -295,11 +310,16 @@ function neverPromoted(survey: Survey, resource: string): Cause {
   });
 }
 
-/** What keeps a resource off a node by itself: not that it follows another, nor that another node is better. */
+/**
+ * Returns the causes that rule out a node, omitting those that only say that group members run together or that another
+ * node is better.
+ */
 export const hard = (causes: readonly Cause[]): readonly Cause[] =>
   causes.filter(({ isCompany, isOutdone }) => !isCompany && !isOutdone);
 
-/** The causes that would do by themselves: not those that only say that another node is better, or that repeat what others say. */
+/**
+ * Returns the causes that rule out a node and do not just repeat other causes. Returns all causes if none qualifies.
+ */
 export function telling(causes: readonly Cause[]): readonly Cause[] {
   const opposed = hard(causes);
   const said = new Set(opposed.map(({ key }) => key));
@@ -327,13 +347,13 @@ function againstPromotion(
 }
 
 /**
- * Whether a resource that must be with the promoted instance cannot be on its node. The plan then leaves a last 1 of what spoke for the
- * node, in the name of that resource instead of its constraint.
+ * True if the score contribution means that a dependent of the promoted instance cannot run on the node. The scheduler
+ * then reduces the promotion score to 1 and records the dependent's ID as the source, instead of a constraint ID.
  */
 export const isLeftOut = ({ model }: Survey, { kind, source }: ScoreContribution): boolean =>
   kind === 'colocation' && !source.startsWith('#') && !model.constraints.colocations.some(({ id }) => id === source);
 
-/** What must be with the promoted instance, and cannot be on the node. */
+/** Explains which mandatory dependents of the promoted instance cannot run on the node. */
 function followersKeptOff(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
   return survey.model.constraints.colocations.flatMap((constraint) => {
     if ('sets' in constraint || constraint.score < INFINITY || constraint.primaryRole !== 'Promoted') return [];
@@ -349,7 +369,7 @@ function followersKeptOff(survey: Survey, member: ResourceAssignment, node: stri
   });
 }
 
-/** That the agent has not called the node fit for promotion, or has called it unfit. */
+/** Returns the cause "the agent has set no promotion score on the node, or a negative one". */
 function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node: string): Cause {
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
@@ -375,7 +395,7 @@ function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node
   );
 }
 
-/** That others are promoted, because they are fitter. */
+/** Returns the cause "instances on other nodes rank higher for promotion". */
 function outdone(survey: Survey, clone: string, here: ResourceAssignment): readonly Cause[] {
   const promoted = survey.members(clone).filter(({ nextRole }) => nextRole === 'Promoted');
   if (promoted.length === 0) return [];

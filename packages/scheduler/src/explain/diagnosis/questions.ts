@@ -1,20 +1,20 @@
 /**
- * Remembers what was asked while one thing is explained: no cause is explained by itself, and none twice. Colocations can lead from one
- * resource to the next on more paths than can be followed.
+ * Memoizes the sub-questions of one explanation and breaks cycles among them. Without this, colocations could create
+ * too many paths between resources to follow.
  */
 import type { Cause } from './cause.ts';
 
-/** After so many answers also those are kept that had to leave something out. */
+/** After this many answers, answers that were cut short by a cycle are cached too, to bound the running time. */
 const PATIENCE = 2000;
 
 export class Questions {
   readonly #known = new Map<string, readonly Cause[]>();
   readonly #open = new Set<string>();
-  /** How often a question came up while it was being answered. */
+  /** The number of times a question was asked again while it was being answered. */
   #circles = 0;
   #answered = 0;
 
-  /** The answer to the question; nothing where it is being answered already. */
+  /** Returns the cached or computed answer, or an empty list if the question is already being answered. */
   ask(question: string, answer: () => readonly Cause[]): readonly Cause[] {
     const known = this.#known.get(question);
     if (known) return known;
@@ -24,12 +24,12 @@ export class Questions {
     const causes = answer();
     this.#open.delete(question);
     this.#answered += 1;
-    // What left out a question above it would say more if it were asked by itself.
+    // An answer that was cut short by a cycle may be incomplete in another context, so normally it is not cached.
     if (this.#circles === before || this.#answered > PATIENCE) this.#known.set(question, causes);
     return causes;
   }
 
-  /** Whether the question is being answered, so that whatever follows from it is no news. */
+  /** True if the question is currently being answered, so asking it again would be circular. */
   isOpen(question: string): boolean {
     const isOpen = this.#open.has(question);
     if (isOpen) this.#circles += 1;

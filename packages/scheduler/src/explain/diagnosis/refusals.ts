@@ -1,4 +1,4 @@
-/** Causes that need no further explanation: limits, failures, tickets, room on a node, its health. */
+/** Root causes that rule out a node: instance limits, negative scores, tickets, node capacity and node health. */
 import { listed } from '@nyx/foundation';
 import { formatScore } from '../../model/score.ts';
 import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
@@ -7,7 +7,9 @@ import { contributionWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { Survey } from './survey.ts';
 
-/** Where a resource is to be: in any role, or promoted. */
+/**
+ * Returns the nodes that the resource is assigned to; if `role` is `Promoted`, only those where it will be promoted.
+ */
 export const plannedNodes = (survey: Survey, resource: string, role?: string): readonly string[] => [
   ...new Set(
     survey
@@ -17,7 +19,7 @@ export const plannedNodes = (survey: Survey, resource: string, role?: string): r
   ),
 ];
 
-/** That no constraint allows the resource there, in a cluster where one must. */
+/** Returns the cause "no location constraint allows the resource on the node" in an opt-in cluster. */
 export function notAllowed({ model }: Survey, { resource, top }: ResourceAssignment, node: string): Cause {
   const setting = model.holds === undefined ? 'symmetric-cluster is false' : 'opt-in is true';
   return {
@@ -34,7 +36,10 @@ export function notAllowed({ model }: Survey, { resource, top }: ResourceAssignm
   };
 }
 
-/** That wishes against the node add up to a ban, which is seldom what their author had in mind. */
+/**
+ * Returns the cause "negative preferences add up to a negative total". That bans the node, which operators rarely
+ * intend.
+ */
 export function belowZero(
   { resource }: ResourceAssignment,
   node: string,
@@ -51,7 +56,7 @@ export function belowZero(
   );
 }
 
-/** A ban of which no more is known than the plan has noted. */
+/** The fallback cause for a ban when only its score contribution is known. */
 export const asScored = ({ resource }: ResourceAssignment, node: string, part: ScoreContribution): Cause => ({
   ...plainCause(`${stripInstance(resource)} ${contributionWords(part)}`),
   nodes: [node],
@@ -106,7 +111,7 @@ function neededBy(survey: Survey, resource: string): Readonly<Record<string, num
   return own?.kind === 'primitive' ? (own.utilization ?? {}) : {};
 }
 
-/** That the node's access to what the resource needs was not restored. */
+/** Returns the cause "the node is still fabric-fenced": unfencing has not restored its access. */
 export const cutOff = (node: string, reason: string): Cause =>
   plainCause(`${node} is cut off: ${reason}`, {
     remedy: remedy({

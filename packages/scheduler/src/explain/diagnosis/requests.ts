@@ -1,6 +1,6 @@
 /**
- * Why something is stopped or left alone on purpose: because somebody asked for it with a command, or because the configuration says so. Each
- * has the command that ends it.
+ * Explains why a resource is deliberately stopped or unmanaged, either by an operator's command or by the
+ * configuration. Each cause includes the command that reverts it.
  */
 import type { HoldModel } from '../../model/cluster-model.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -9,24 +9,27 @@ import { writtenMomentWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { type Setting, type Survey, settingWords } from './survey.ts';
 
-/** `by root at 2026-01-01 12:00 UTC ("upgrade")`. */
+/** Describes who set an override, for example `by root at 2026-01-01 12:00 UTC ("upgrade")`. */
 const askedWords = ({ by, at, reason }: HoldModel): string =>
   `by ${by} at ${writtenMomentWords(at)}${reason === '' ? '' : ` ("${reason}")`}`;
 
-/** What was asked of the resource, or of something around it. */
+/** Returns the override of the given kind on the resource or on one of its parents. */
 function holdOf(survey: Survey, kind: HoldModel['kind'], resource: string): HoldModel | undefined {
   return survey.model.holds?.find(
     (hold) => hold.kind === kind && hold.resource !== null && survey.isMeant(hold.resource, resource),
   );
 }
 
-/** How a setting that somebody has written is given another value, or taken out. */
+/**
+ * Returns the remedy for a configured setting: a command that unsets it, and a `what-if` assumption that changes it to
+ * `value`.
+ */
 export function otherSetting({ name, owner }: Setting, value: string): Remedy {
   const command = owner === null ? `defaults unset ${name}` : `resource unset ${owner} ${name}`;
   return remedy({ command, assumption: owner === null ? null : `set ${owner} ${name}=${value}` });
 }
 
-/** That the resource is to be stopped. */
+/** Explains why the resource is deliberately stopped: a stop command, a restart in progress, or its `target-role`. */
 export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
   const hold = holdOf(survey, 'stop', resource);
   if (hold) {
@@ -48,7 +51,9 @@ export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
     : plainCause(`${stripInstance(resource)} is to be stopped`, { isEverywhere: true });
 }
 
-/** What has the resource left alone by its own name or that of something around it; empty where nothing has. */
+/**
+ * Returns the overrides and settings on the resource or its parents that make it unmanaged. Empty if there are none.
+ */
 export function unmanaged(survey: Survey, resource: string): readonly Cause[] {
   const hold = holdOf(survey, 'maintenance', resource);
   const asked = hold && [
@@ -67,7 +72,7 @@ export function unmanaged(survey: Survey, resource: string): readonly Cause[] {
   return [...(asked ?? written('maintenance', true)), ...written('is-managed', false)];
 }
 
-/** That the whole cluster is in maintenance. */
+/** Returns the cause "the cluster is in maintenance mode". */
 export function clusterMaintenance({ model }: Survey): Cause {
   const assumption = 'set cluster maintenance-mode=false';
   const hold = model.holds?.find(({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null);
@@ -85,7 +90,7 @@ export function clusterMaintenance({ model }: Survey): Cause {
       });
 }
 
-/** That a node is in maintenance, to be said after its name, and how that ends. */
+/** Returns a phrase that follows the name of a node in maintenance mode, and the remedy that ends maintenance mode. */
 export function nodeMaintenance({ model }: Pick<Survey, 'model'>, node: string) {
   const assumption = `node ${node} managed`;
   const hold = model.holds?.find((each) => each.kind === 'maintenance' && each.node === node);
@@ -102,8 +107,8 @@ export function nodeMaintenance({ model }: Pick<Survey, 'model'>, node: string) 
 }
 
 /**
- * That the resource is promoted on one node alone, because that has the latest data; `null` where nobody has said so. `away` is why that
- * node takes no part.
+ * Returns the cause "only the node with up-to-date data may be promoted", or `null` if no such restriction is recorded.
+ * `away` gives the reasons why that node is unavailable.
  */
 export function latestData(survey: Survey, resource: string, away: readonly Cause[]): Cause | null {
   const hold = holdOf(survey, 'promotion', resource);

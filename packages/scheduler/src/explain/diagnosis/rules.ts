@@ -1,6 +1,4 @@
-/**
- * Rules of location constraints in words: what they say, and the values by which they hold on a node.
- */
+/** Describes the rules of location constraints: their conditions, and the values that make them match on a node. */
 import { listed } from '@nyx/foundation';
 import type { LocationConstraint, LocationRule } from '../../model/constraint.ts';
 import type {
@@ -50,7 +48,7 @@ function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
   return `it is ${[after, before].filter((words) => words !== null).join(' and ')}`;
 }
 
-/** What the condition asks for, to be said after `where`. */
+/** Describes a rule condition as a clause that can follow "where". */
 export function conditionWords(condition: Condition): string {
   switch (condition.kind) {
     case 'attribute':
@@ -67,7 +65,10 @@ export function conditionWords(condition: Condition): string {
   }
 }
 
-/** Comparisons of one attribute with its name said once: `pingd is less than 1 or not set`, `state is neither a nor b`. */
+/**
+ * Describes several comparisons of the same attribute, naming it once: `pingd is less than 1 or not set`,
+ * `state is neither a nor b`.
+ */
 function oneAttributeWords({ kind, parts }: CombinedCondition): string | null {
   const comparisons = parts.filter((part) => part.kind === 'attribute');
   const [first] = comparisons;
@@ -86,17 +87,20 @@ const contextOn = (survey: Survey, node: string): RuleContext => ({
   nodeAttribute: (name) => survey.attribute(node, name),
 });
 
-/** Whether the condition holds on the node. Values that a rule takes from a resource's parameters are not looked at. */
+/** True if the condition matches on the node. Ignores values that a rule takes from resource parameters. */
 export const holdsOn = (survey: Survey, condition: Condition, node: string): boolean =>
   holds(condition, contextOn(survey, node));
 
-/** The single comparisons and dates by which the condition holds there. */
+/** Returns the individual comparisons and date expressions that make the condition match on the node. */
 function groundsOf(survey: Survey, condition: Condition, node: string): readonly Condition[] {
   if (condition.kind !== 'and' && condition.kind !== 'or') return [condition];
   return condition.parts.filter((part) => holdsOn(survey, part, node)).flatMap((part) => groundsOf(survey, part, node));
 }
 
-/** `pingd is 0 on alpha and beta`, or what the time is: the values by which the condition holds. */
+/**
+ * Describes the attribute values or the current time that make the condition match, such as
+ * `pingd is 0 on alpha and beta`.
+ */
 export function groundsWords(survey: Survey, condition: Condition, nodes: readonly string[]): string {
   const grounds = nodes.flatMap((node) => groundsOf(survey, condition, node));
   const attributes = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
@@ -116,7 +120,9 @@ function valueWords(survey: Survey, attribute: string, nodes: readonly string[])
   return `${attribute} is ${places.join(' and ')}`;
 }
 
-/** The nodes that the condition leaves out by name, where it does nothing else; else `null`. */
+/**
+ * If the condition consists only of `#uname ne NAME` comparisons, returns those node names. Otherwise returns `null`.
+ */
 export function exceptNodes(condition: Condition): readonly string[] | null {
   if (condition.kind === 'attribute') {
     const isName = condition.attribute === '#uname' && condition.comparison === 'ne' && condition.value !== undefined;
@@ -127,11 +133,11 @@ export function exceptNodes(condition: Condition): readonly string[] | null {
   return parts.every((part) => part !== null) ? parts.flat() : null;
 }
 
-/** Whether the rule is for the promoted role alone. */
+/** True if the rule applies only to the promoted role. */
 export const isForPromotion = ({ role }: Pick<LocationConstraint, 'role'>, rule?: LocationRule): boolean =>
   (rule?.role ?? role) === 'Promoted';
 
-/** That a rule forbids the resource some nodes: what it says, and why it holds there. */
+/** Explains a rule that bans the resource from a node: its condition, and why the condition matches there. */
 export function forbiddingRule(
   survey: Survey,
   constraint: LocationConstraint,
@@ -180,7 +186,9 @@ function onlyOn(
   });
 }
 
-/** The value of an attribute with which the rule would not hold on the node: what would follow from it can be asked. */
+/**
+ * Finds an attribute value with which the rule would not match on the node, and offers it as a `what-if` assumption.
+ */
 function otherValue(survey: Survey, condition: Condition, grounds: readonly Condition[], node: string): Remedy | null {
   for (const ground of grounds) {
     if (ground.kind !== 'attribute' || ground.attribute.startsWith('#')) continue;

@@ -1,4 +1,4 @@
-/** The actions of a plan on a resource: what each is for, and what it waits for. */
+/** Lists the planned actions on a resource, each with its purpose and the actions that it waits for. */
 import type { OrderConstraint } from '../../model/constraint.ts';
 import type { GraphAction, Schedule } from '../../plan/schedule.ts';
 import { purposeOf } from '../purposes.ts';
@@ -6,7 +6,7 @@ import type { ActionReason } from '../reasons.ts';
 import { actionWords } from '../words.ts';
 import type { Survey } from './survey.ts';
 
-/** The graph of a plan, to be asked which real actions stand before another. */
+/** An index of the transition graph for finding the real (non-pseudo) actions that precede an action. */
 class Steps {
   readonly #before = new Map<string, string[]>();
   readonly #actions: ReadonlyMap<string, GraphAction>;
@@ -20,7 +20,10 @@ class Steps {
     }
   }
 
-  /** All that must have ended before the action begins; with `stopAtReal` only as far as to the next real actions. */
+  /**
+   * Returns the real actions that must finish before the given action. With `stopAtReal`, follows edges only through
+   * pseudo-actions.
+   */
   #reach(id: string, stopAtReal: boolean): ReadonlySet<GraphAction> {
     const found = new Set<GraphAction>();
     const seen = new Set([id]);
@@ -41,7 +44,7 @@ class Steps {
     return this.#reach(id, false);
   }
 
-  /** The actions that it waits for itself: what another of them waits for already goes without saying. */
+  /** Returns the real actions that the given action directly waits for, omitting those implied by transitivity. */
   direct(id: string): readonly GraphAction[] {
     const next = [...this.#reach(id, true)];
     const implied = new Set(next.flatMap((action) => [...this.all(action.id)]));
@@ -49,7 +52,9 @@ class Steps {
   }
 }
 
-/** Fencing that actions on the resource wait for, then the actions, none before one that it waits for. */
+/**
+ * Returns the fencing actions that the resource waits for, followed by the resource's own actions in dependency order.
+ */
 export function stepsOf(survey: Survey, ids: ReadonlySet<string>): readonly ActionReason[] {
   const { plan } = survey;
   const own = plan.graph.actions.filter(
@@ -70,7 +75,10 @@ export function stepsOf(survey: Survey, ids: ReadonlySet<string>): readonly Acti
   }));
 }
 
-/** What the orders that name the resource ask for, and what they leave open: `start a, then start b`. */
+/**
+ * Describes the ordering constraints that apply to the resource, such as `start a, then start b`, including their
+ * reverse order.
+ */
 export function orderWords(survey: Survey, resource: string): readonly string[] {
   return survey.model.constraints.orders.flatMap((order) => {
     if ('sets' in order) {

@@ -1,5 +1,6 @@
 /**
- * A model and its plan, with what explanations look up in them again and again: members, settings, attributes of nodes.
+ * Wraps a cluster model and its plan with the cached lookups that explanations need: members, settings and node
+ * attributes.
  */
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel } from '../../model/node.ts';
@@ -13,7 +14,9 @@ import { type Members, membersIn } from '../members.ts';
 import { nameInFile } from '../setting-names.ts';
 import { Questions } from './questions.ts';
 
-/** A meta attribute in force, and who sets it: `null` for the defaults of all resources. */
+/**
+ * The effective value of a meta attribute. `owner` is the resource that sets it, or `null` for the resource defaults.
+ */
 export interface Setting {
   readonly name: string;
   readonly value: string;
@@ -25,9 +28,9 @@ export class Survey {
   readonly plan: Schedule;
   readonly questions = new Questions();
   readonly #members: Members;
-  /** What contains each resource, the innermost first, the resource itself before all. */
+  /** For each resource ID: the resource itself, followed by its parents from innermost to outermost. */
   readonly #lineage = new Map<string, readonly ResourceModel[]>();
-  /** The same for primitives alone: a clone may have the id of the one that it copies. */
+  /** Like `#lineage`, but only for primitives, because a clone may have the same ID as its primitive. */
   readonly #ofPrimitives = new Map<string, readonly ResourceModel[]>();
   readonly #found = new Map<string, readonly ResourceAssignment[]>();
   readonly #attributes = new Map<string, ReadonlyMap<string, string>>();
@@ -45,7 +48,7 @@ export class Survey {
     for (const resource of model.resources) add(resource, []);
   }
 
-  /** The primitives and instances that make up the resource. */
+  /** Returns the primitives and instances that make up the resource. */
   members(resource: string): readonly ResourceAssignment[] {
     const known = this.#found.get(resource);
     if (known) return known;
@@ -55,19 +58,24 @@ export class Survey {
     return members;
   }
 
-  /** The configured resource (of an instance: what is copied) and what contains it, the innermost first. */
+  /**
+   * Returns the configured resource (for an instance, the cloned resource), followed by its parents from innermost to
+   * outermost.
+   */
   lineage(resource: string): readonly ResourceModel[] {
     const base = stripInstance(resource);
     const known = base === resource ? this.#lineage : this.#ofPrimitives;
     return known.get(base) ?? this.#lineage.get(base) ?? [];
   }
 
-  /** Whether the constraint that names `id` means the resource, or something around it. */
+  /** True if `id` names the resource or one of its parents, so that a constraint on `id` applies to the resource. */
   isMeant(id: string, resource: string): boolean {
     return id === resource || this.lineage(resource).some((each) => each.id === id);
   }
 
-  /** The colocations of that id that tie the resource to another: one constraint may name several dependents. */
+  /**
+   * Returns the colocations with this ID that involve the resource. One constraint may expand to several dependents.
+   */
   colocations(id: string, resource: string): ClusterModel['constraints']['colocations'] {
     return this.model.constraints.colocations.filter(
       (each) =>
@@ -76,12 +84,12 @@ export class Survey {
     );
   }
 
-  /** The clone that the resource is, or is an instance of. */
+  /** Returns the clone that the resource is or belongs to, or `null`. */
   cloneOf(resource: string): Extract<ResourceModel, { kind: 'clone' }> | null {
     return this.lineage(resource).find((each) => each.kind === 'clone') ?? null;
   }
 
-  /** Whether the resource has instances that can be promoted. */
+  /** True if the resource has instances that can be promoted. */
   isPromotable(resource: string): boolean {
     const isBundled = this.lineage(resource).some((each) => each.kind === 'bundle' && each.container.promotedMax > 0);
     return (
@@ -89,7 +97,7 @@ export class Survey {
     );
   }
 
-  /** The meta attribute that holds for the resource, with who sets it. */
+  /** Returns the effective value of a meta attribute for the resource, and where it is set. */
   setting(resource: string, name: string): Setting | null {
     for (const { id, meta } of this.lineage(resource)) {
       if (Object.hasOwn(meta, name)) return { name, value: meta[name] ?? '', owner: id };
@@ -98,7 +106,10 @@ export class Survey {
     return value === undefined ? null : { name, value, owner: null };
   }
 
-  /** What whoever configures this cluster calls the setting. */
+  /**
+   * Returns the name of a setting as the operator knows it: the `nyx.yaml` name, or Pacemaker's name if the model came
+   * from a CIB.
+   */
   nameOf(setting: string): string {
     return this.model.holds === undefined ? setting : nameInFile(setting);
   }
@@ -111,7 +122,9 @@ export class Survey {
     return this.plan.nodes.find((each) => each.node === name);
   }
 
-  /** The value that rules see of an attribute of the node, built-in ones included; `null` where it has none. */
+  /**
+   * Returns the value of a node attribute as rules see it, including built-in attributes, or `null` if it is not set.
+   */
   attribute(name: string, attribute: string): string | null {
     const node = this.node(name);
     if (!node) return null;
@@ -126,6 +139,6 @@ const isChildOf = (child: ResourceModel, parent: ResourceModel): boolean => {
   return parent.kind === 'group' ? parent.members.some((each) => each === child) : true;
 };
 
-/** A setting as a clause: `is-managed of web is false`. */
+/** Describes a setting as a clause, such as `is-managed of web is false`. */
 export const settingWords = ({ name, value, owner }: Setting): string =>
   owner === null ? `the default of ${name} is ${value}` : `${name} of ${owner} is ${value}`;

@@ -1,6 +1,6 @@
 /**
- * Whether a service would go on without the node on which it runs. No constraint alone tells: what it needs may have no other place. So the
- * cluster is planned as it would be then.
+ * Checks whether a resource could fail over if its node went down. Its own constraints are not enough to decide that,
+ * because a resource it depends on may have no other node, so the scheduler is run with the node down.
  */
 import { schedule } from '../../schedule.ts';
 import { inject } from '../../simulate/inject.ts';
@@ -10,10 +10,13 @@ import { whyNowhere } from './places.ts';
 import { plannedNodes } from './refusals.ts';
 import { Survey } from './survey.ts';
 
-/** Why the resource would run nowhere without the nodes that it is on; `null` where it would be taken over. */
+/**
+ * Explains why the resource would not run anywhere if its current nodes went down. Returns `null` if it would fail
+ * over.
+ */
 export function whyNotTakenOver({ model }: Survey, resource: string, here: readonly string[]): readonly Cause[] | null {
   const known = new Set(model.nodes.map(({ name }) => name));
-  // A guest has no state of its own that could be assumed.
+  // Skip guest nodes: the model has no entry for them, so they cannot be marked as down.
   const gone = here.filter((node) => known.has(node));
   const assumed = inject(
     model,
@@ -28,7 +31,7 @@ export function whyNotTakenOver({ model }: Survey, resource: string, here: reado
   return withoutNodes(causes, new Set(gone), new Map());
 }
 
-/** The causes without those that say no more than that the nodes are gone: that is only assumed. */
+/** Removes the causes that only concern the nodes assumed to be down. */
 function withoutNodes(causes: readonly Cause[], gone: ReadonlySet<string>, known: Map<Cause, Cause>): readonly Cause[] {
   return causes.flatMap((cause) => {
     const nodes = cause.nodes.filter((node) => !gone.has(node));

@@ -1,6 +1,7 @@
 /**
- * Constraints that bind nothing: they name what does not exist, a role that the resource never has, or a rule that holds nowhere. The
- * plan is made as if they were not there, and whoever wrote them expects otherwise.
+ * Finds constraints that have no effect because they refer to a missing resource or node, to a role that the resource
+ * never has, or to a rule that matches no node. The scheduler ignores them, which the operator probably does not
+ * expect.
  */
 import { nearestWord } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
@@ -11,15 +12,15 @@ import { allNodes } from './places.ts';
 import { conditionWords, groundsWords, holdsOn } from './rules.ts';
 import type { Survey } from './survey.ts';
 
-/** A constraint without effect, and why. */
+/** A constraint that has no effect, with the reason. */
 export interface VainConstraint {
   readonly constraint: string;
-  /** The resources that it names and that exist. */
+  /** The existing resources that the constraint refers to. */
   readonly resources: readonly string[];
   readonly sentence: string;
 }
 
-/** All of them, in the order of the configuration within each kind. */
+/** Returns all constraints that have no effect, in configuration order within each kind of problem. */
 export function vainConstraints(survey: Survey): readonly VainConstraint[] {
   const { locations } = survey.model.constraints;
   const seen = new Set<string>();
@@ -56,7 +57,7 @@ function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstr
   };
 }
 
-/** A rule that forbids is meant to hold nowhere while all is well; one that prefers a node is not. */
+/** Reports only rules with a positive score. A ban rule normally matches no node while the cluster is healthy. */
 function ruleThatNeverHolds(survey: Survey, { id, resource, rules }: LocationConstraint): VainConstraint | null {
   const nodes = allNodes(survey).filter((node) => survey.verdict(node)?.online === true);
   if (!rules || rules.some(({ score, scoreAttribute }) => score <= 0 || scoreAttribute !== undefined)) return null;

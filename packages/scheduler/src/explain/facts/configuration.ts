@@ -1,6 +1,6 @@
 /**
- * Facts about settings: a resource's meta attributes, operations and needs, the defaults, the options of the cluster,
- * and that nothing is there that could fence.
+ * Lists the facts about settings: meta attributes, operations, utilization, resource defaults, cluster options, and the
+ * absence of a fence device.
  */
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import { type ClusterOptions, DEFAULT_OPTIONS } from '../../model/options.ts';
@@ -21,7 +21,10 @@ export function configurationFacts(model: ClusterModel): readonly Fact[] {
   ];
 }
 
-/** Meta attributes that define a resource, as `clone-max` does: "because it is a clone" is no helpful reason. */
+/**
+ * Meta attributes that define the type of a resource, such as `clone-max`. They rank low because "it is a clone" is not
+ * a helpful reason.
+ */
 const SHAPE: ReadonlySet<string> = new Set([
   'clone-max',
   'clone-node-max',
@@ -72,7 +75,7 @@ function utilizationFacts(resource: ResourceModel): readonly Fact[] {
   ];
 }
 
-/** What an operation's settings decide beside its timeout. */
+/** The operation settings that affect scheduling, mapped to their configuration names. */
 const SETTINGS = { onFail: 'on-fail', enabled: 'enabled', requires: 'requires', role: 'role' } as const;
 type Setting = keyof typeof SETTINGS;
 
@@ -130,7 +133,10 @@ function optionFacts(model: ClusterModel): readonly Fact[] {
     }));
 }
 
-/** Where fencing is off there is no fence device either, so the model without that fact has both: fencing on, and a device. */
+/**
+ * Resets an option to its default. A cluster with fencing disabled usually has no fence device, so enabling fencing
+ * also adds a placeholder device.
+ */
 function withDefault(model: ClusterModel, name: keyof ClusterOptions): ClusterModel {
   const changed = { ...model, options: { ...model.options, [name]: DEFAULT_OPTIONS[name] } };
   return name === 'fencingEnabled' ? { ...changed, fenceDevices: withSomeDevice(changed) } : changed;

@@ -1,6 +1,4 @@
-/**
- * Facts about constraints and tickets: each constraint is one, a set as a whole.
- */
+/** Lists the facts about constraints and tickets. Each constraint is one fact, even if it has resource sets. */
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type {
   ColocationConstraint,
@@ -40,7 +38,7 @@ function listed<Constraint extends { readonly id: string }>(
 ): readonly Fact[] {
   const seen = new Set<string>();
   return constraints.flatMap((constraint) => {
-    // A document may use one id twice: then both go together.
+    // A configuration may use the same ID twice. Both constraints then form one fact.
     if (seen.has(constraint.id)) return [];
     seen.add(constraint.id);
     return [
@@ -114,7 +112,7 @@ function describeTicket({ id, ticket, resource, role }: TicketConstraint): Descr
   return { sentence: `constraint ${id} ties ${resource}${inRole(role)} to ticket ${ticket}`, resources: [resource] };
 }
 
-/** Tickets that are needed and not held. */
+/** Returns a fact for each required ticket that is not granted or is in standby. */
 function unheldTickets(model: ClusterModel): readonly Fact[] {
   const ids = [...new Set(model.constraints.tickets.map(({ ticket }) => ticket))];
   return ids.flatMap((id) => {

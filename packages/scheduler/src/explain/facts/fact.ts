@@ -1,11 +1,11 @@
 /**
- * A fact: one part of a model, such as a constraint or a failure, that can be left out of it, to see whether the plan changes. Decides
- * nothing.
+ * Defines a fact: a part of the cluster model, such as a constraint or a failure, that can be removed to see whether
+ * the plan changes.
  */
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { CloneModel, ResourceModel } from '../../model/resource.ts';
 
-/** The kinds of facts, in the order in which they are listed and preferred as reasons: events before settings. */
+/** The kinds of facts, in order of preference as explanations: events come before settings. */
 export const FACT_KINDS = [
   'failure',
   'presence',
@@ -37,27 +37,29 @@ export const FACT_KINDS = [
 export type FactKind = (typeof FACT_KINDS)[number];
 
 export interface Fact {
-  /** Unique among the facts of a model, and the same for equal models. */
+  /** Unique within a model, and stable across equal models. */
   readonly id: string;
   readonly kind: FactKind;
-  /** What is so, as a clause in the configuration's own names: `nyx-primary is in standby`. */
+  /** The fact as a clause that uses the configured names, such as `nyx-primary is in standby`. */
   readonly sentence: string;
-  /** The resources that it speaks of, by their configured ids. */
+  /** The configured IDs of the resources that the fact concerns. */
   readonly resources: readonly string[];
-  /** The nodes that it speaks of. */
+  /** The nodes that the fact concerns. */
   readonly nodes: readonly string[];
-  /** The model as it would be if this were not so; all else stays. */
+  /** Returns the model with only this fact removed. */
   readonly without: (model: ClusterModel) => ClusterModel;
 }
 
-/** The model without any of the facts. They are taken away in the order given, which is meant to be that of their listing. */
+/**
+ * Returns the model with the facts removed in the given order. Pass them in the order in which `factsOf` lists them.
+ */
 export const withoutFacts = (model: ClusterModel, facts: Iterable<Fact>): ClusterModel => {
   let changed = model;
   for (const fact of facts) changed = fact.without(changed);
   return changed;
 };
 
-/** The resource and everything configured below it. */
+/** Returns the resource and all its configured descendants. */
 export function configuredTree(resource: ResourceModel): readonly ResourceModel[] {
   switch (resource.kind) {
     case 'primitive':
@@ -73,7 +75,7 @@ export function configuredTree(resource: ResourceModel): readonly ResourceModel[
 
 type Change = <Kind extends ResourceModel>(resource: Kind) => Kind;
 
-/** The model with the resource of that id changed, wherever in the tree it is. */
+/** Returns the model with `change` applied to the resource with the given ID, at any nesting depth. */
 export function changeResource(model: ClusterModel, id: string, change: Change): ClusterModel {
   return { ...model, resources: model.resources.map((resource) => changeWithin(resource, id, change)) };
 }
@@ -92,7 +94,7 @@ function changeWithin(resource: ResourceModel, id: string, change: Change): Reso
   }
 }
 
-/** The record without the entry of that name. */
+/** Returns a copy of the record without the given key. */
 export function withoutKey<Value>(
   record: Readonly<Record<string, Value>>,
   name: string,

@@ -1,5 +1,6 @@
 /**
- * Facts about what happened: failures, where something is active or promoted, what is in flight, what is not known yet.
+ * Lists the facts from the operation history: failures, active and promoted resources, in-flight actions and missing
+ * probes.
  */
 import { judgeResult } from '../../history/result.ts';
 import type { ClusterModel } from '../../model/cluster-model.ts';
@@ -10,7 +11,7 @@ import { stripInstance } from '../../state/names.ts';
 import { resultWords } from '../words.ts';
 import type { Fact } from './fact.ts';
 
-/** The plan tells where the model's history leaves each resource. */
+/** Returns the history facts of the model. `plan` supplies the current state of each resource. */
 export function historyFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
   return [
     ...failureFacts(model),
@@ -21,7 +22,7 @@ export function historyFacts(model: ClusterModel, plan: Schedule): readonly Fact
   ];
 }
 
-/** Whether the record speaks against the node: the operation failed, or a probe said that the resource cannot run there. */
+/** True if the operation failed, or if a probe reported that the resource cannot run on the node. */
 const hasFailed = (record: OperationRecord): boolean => {
   const verdict = judgeResult(record);
   return verdict === 'failed' || verdict === 'cannot-run';
@@ -33,7 +34,7 @@ const isOf = (entry: { readonly node: string; readonly resource: string }, node:
 const asExpected = (record: OperationRecord): OperationRecord =>
   hasFailed(record) ? { ...record, status: 'done', exitCode: record.expectedExitCode } : record;
 
-/** What failed and how often, for each resource and node: the records and the counts belong together. */
+/** Returns one fact per resource and node that covers both its failed operations and its fail counts. */
 function failureFacts(model: ClusterModel): readonly Fact[] {
   const pairs = new Map<string, { node: string; resource: string }>();
   const add = (node: string, id: string): void => {
@@ -85,7 +86,10 @@ function inFlightFact(action: InFlightAction, index: number): Fact {
   };
 }
 
-/** Facts of resources that were started with other parameters than those configured now. */
+/**
+ * Returns a fact for the recorded parameter digests of each resource that the plan changes. Removing the fact hides a
+ * parameter change.
+ */
 function parameterFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
   const changing = new Set(
     plan.summary.flatMap((entry) => (entry.resource === null ? [] : [stripInstance(entry.resource)])),
@@ -129,7 +133,7 @@ const ended = (operation: string, callId: number, exitCode: number): OperationRe
   expectedExitCode: exitCode,
 });
 
-/** Facts of probes that found a resource stopped on a node where it never ran. */
+/** The history of a resource that was probed, found stopped and never started. */
 const FOUND_STOPPED = [ended('monitor', 1, 7)];
 const STARTED = [ended('monitor', 1, 7), ended('start', 2, 0)];
 
@@ -156,7 +160,7 @@ function activeFacts(plan: Schedule): readonly Fact[] {
   );
 }
 
-/** Facts of resources that were not probed on a node yet. */
+/** Returns a fact for each resource and node that has not been probed yet. */
 function unknownFacts(plan: Schedule): readonly Fact[] {
   return plan.graph.actions.flatMap(({ kind, resource, node }) => {
     if (kind !== 'probe' || resource === null || node === null) return [];

@@ -1,5 +1,5 @@
 /**
- * Lists the facts on which a plan may rest, the most telling first. Decides no placement; `decisive.ts` finds out which count.
+ * Lists the facts that may affect a plan, most informative first. `decisive.ts` determines which of them actually do.
  */
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { Schedule } from '../../plan/schedule.ts';
@@ -9,7 +9,7 @@ import { FACT_KINDS, type Fact } from './fact.ts';
 import { historyFacts } from './history.ts';
 import { nodeFacts } from './nodes.ts';
 
-/** Every fact of the model. `plan` is its plan. */
+/** Returns all facts of the model. `plan` must be the plan for that model. */
 export function factsOf(model: ClusterModel, plan: Schedule): readonly Fact[] {
   const facts = [
     ...historyFacts(model, plan),

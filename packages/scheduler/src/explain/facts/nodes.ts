@@ -1,5 +1,6 @@
 /**
- * Facts about nodes: that too few are there, that one is absent, in standby, in maintenance, leaving, or has an attribute that something reads.
+ * Lists the facts about nodes: loss of quorum, absence, standby, maintenance mode, shutdown, and node attributes that
+ * affect scheduling.
  */
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel, NodePresence } from '../../model/node.ts';
@@ -94,7 +95,7 @@ function attributeFacts(node: NodeModel, read: (name: string) => boolean): reado
 
 const PROMOTION_SCORE = 'master-';
 
-/** Which node attributes anything in the model looks at. */
+/** Returns a predicate that is true for the node attributes that can affect scheduling in this model. */
 function attributesRead(model: ClusterModel): (name: string) => boolean {
   const names = new Set<string>();
   const fromCondition = (condition: Condition): void => {
