@@ -1,4 +1,4 @@
-/** What nodes tell of their copies of a replicated disk: what is written down of it, and what the status warns of. */
+/** Tests which DRBD state changes that a node reports are written to the event log. */
 import { expect, test } from 'vitest';
 import type { ApplyContext } from '../../src/controller/replica/context.ts';
 import { applyArrival } from '../../src/controller/replica/manager-restart.ts';
@@ -12,7 +12,7 @@ const copy = (disk: string, connection = 'Connected'): ReplicatedCopy => ({
 
 const RESTART = 'restart';
 
-/** The sentences of the journal after beta has told of these copies, one after the other, or was started again. */
+/** Returns the event messages after beta has reported each replica state in turn. `RESTART` restarts beta. */
 function journalOf(copies: readonly (ReplicatedCopy | typeof RESTART)[]): readonly string[] {
   const state = settledState();
   const context = { state, sender: 'beta', members: ['alpha', 'beta'], writer: { by: 'beta', epochMs: 0 } };

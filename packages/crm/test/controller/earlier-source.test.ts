@@ -1,4 +1,4 @@
-/** In a cluster that is upgraded node by node, the state comes from a member whose version knew less of it. */
+/** During a rolling upgrade, a snapshot may come from an older version that lacks some fields of the state. */
 import { assert } from '@nyx/foundation';
 import type { GroupMember } from '@nyx/membership/client';
 import { expect, it } from 'vitest';

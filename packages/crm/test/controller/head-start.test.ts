@@ -11,7 +11,7 @@ import { document, settledState } from './two-nodes.ts';
 
 const NOT_RUNNING = 7;
 
-/** A DC whose messages are delivered at once, and that has begun to start the group. */
+/** Returns a DC that has begun to start the group. Its messages are delivered immediately. */
 function startingGroup() {
   const reading = readDocument(document(), 'nyx.yaml');
   if (!reading.ok) throw new Error(reading.refusal.message);

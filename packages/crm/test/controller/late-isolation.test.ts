@@ -1,4 +1,4 @@
-/** The late answer of a fence agent is the answer to its own isolation, not to one that was begun since. */
+/** A late result from a fence agent belongs to the fencing operation that ran the agent, not to a later one. */
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
@@ -30,7 +30,7 @@ const operationOn = (incarnation: number): FencingOperation => ({
   startedSeq: null,
 });
 
-/** The duties of alpha, in a cluster of two whose state the test writes. */
+/** Returns the local handlers and the replica of alpha in a two-node cluster. The test sets the state directly. */
 function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Replica } {
   const environment = rememberingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');

@@ -1,4 +1,4 @@
-/** What monitoring is told: what is configured and written down, and which services are away. */
+/** Tests the data for monitoring: configured values, node attributes, and which services are down. */
 import { assert } from '@nyx/foundation';
 import { recordResult } from '@nyx/scheduler';
 import { expect, test } from 'vitest';

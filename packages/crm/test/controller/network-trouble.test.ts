@@ -1,4 +1,4 @@
-/** What failed while the networks of a node were broken does not bar it once they are in order. */
+/** Resource failures during a network failure of a node are cleared when its network recovers. */
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import type { Observed } from '../../src/controller/messages.ts';

@@ -1,4 +1,7 @@
-/** What `why` says of a cluster with a configuration of its own: who asked for what is so, and constraints by the numbers that people know. */
+/**
+ * Tests `why` on a Nyx configuration: it names the user who set an override, and refers to constraints by their numbers
+ * in the configuration.
+ */
 import { assert } from '@nyx/foundation';
 import { type ClusterModel, placementWords, schedule, whatIf, why, whyNot } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
@@ -21,7 +24,7 @@ constraints:
   - { locate: service, avoid: disk = slow, score: must }
 `;
 
-/** The cluster after the commands, of which nothing runs yet. */
+/** Returns the cluster after the commands. No resource is running yet. */
 function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 'state' | 'configuration'> {
   const reading = rememberingEnvironment().readDocument(document(CONSTRAINTS.slice(1)), 'test');
   assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
@@ -115,7 +118,7 @@ describe('a constraint', () => {
 });
 
 describe('what runs and is not as it should be', () => {
-  /** `running`: resources and their nodes. All others were looked for and not found. */
+  /** `running` maps resources to their nodes. Everywhere else, a probe has found the resource stopped. */
   function modelOf(more: string, running: Readonly<Record<string, readonly string[]>>): ClusterModel {
     const reading = rememberingEnvironment().readDocument(document(more), 'test');
     assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);

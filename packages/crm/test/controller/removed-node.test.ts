@@ -1,4 +1,4 @@
-/** A node that alone has the latest data is not taken out of the configuration. */
+/** The only node with up-to-date data cannot be removed from the configuration. */
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { applyChange } from '../../src/controller/replica/changes.ts';

@@ -1,4 +1,4 @@
-/** Which broken fence devices leave a node without anybody to take over from it. */
+/** Tests which failing fence devices make a failover from a node impossible. */
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/news/takeover.ts';

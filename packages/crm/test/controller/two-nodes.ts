@@ -1,7 +1,9 @@
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { type ClusterState, emptyState } from '../../src/controller/state/cluster-state.ts';
 
-/** The document that most tests of the controller run: two nodes, a fence device for each, and a group of three. */
+/**
+ * The configuration that most controller tests use: two nodes, a fence device for each, and a group of three resources.
+ */
 export const TWO_NODES = [
   { name: 'alpha', id: 1 },
   { name: 'beta', id: 2 },
@@ -25,7 +27,7 @@ resources:
       web: { agent: "ocf:heartbeat:nginx" }
 ${extra}`;
 
-/** Both nodes are members, and nothing has run yet. */
+/** Returns a state in which both nodes are online and no resource has run yet. */
 export function settledState(): ClusterState {
   const state = emptyState();
   for (const { name, id } of TWO_NODES) {

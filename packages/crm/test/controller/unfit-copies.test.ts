@@ -1,4 +1,4 @@
-/** A copy that lacks data is no redundancy, though its agent gives it a score. */
+/** A replica with incomplete data provides no redundancy, even if its agent gives it a promotion score. */
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/news/takeover.ts';
@@ -9,7 +9,7 @@ import { document, settledState } from './two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
 
-/** The disk is promoted on alpha, and both nodes have a score. */
+/** Returns the outcomes for a cluster in which the disk is promoted on alpha and both nodes have a promotion score. */
 function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
   const { readDocument, schedule } = rememberingEnvironment();
   const reading = readDocument(

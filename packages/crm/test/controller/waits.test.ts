@@ -1,4 +1,4 @@
-/** What is said of a node that others wait for, while its isolation is under way and nothing has gone wrong with it. */
+/** Tests the status text of a node that is waiting to be fenced. */
 import { expect, it } from 'vitest';
 import type { FencingOperation } from '../../src/controller/state/cluster-state.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';

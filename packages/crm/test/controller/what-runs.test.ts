@@ -1,4 +1,6 @@
-/** Status, simulation, plan and safety say the same of what runs where, whatever has happened to a resource. */
+/**
+ * Status, simulation, the scheduler and the safety checks agree on where a resource runs, for any operation history.
+ */
 import { assert } from '@nyx/foundation';
 import { describeStatus, type EndedOperation, hasSurelyStopped, recordResult, schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
@@ -10,14 +12,16 @@ import { document, settledState } from './two-nodes.ts';
 
 const NOW_MS = 1_700_000_000_000;
 
-/** How an operation may end that the live core records: operation, interval, exit code; 124 stands for no answer in time. */
+/**
+ * The results that the controller can record, as operation, interval and exit code. Exit code 124 stands for a timeout.
+ */
 const PROBES = [0, 1, 5, 7, 124].map((exitCode) => ['monitor', 0, exitCode] as const);
 const LATER = (['start', 'stop'] as const)
   .flatMap((operation) => [0, 1, 124].map((exitCode) => [operation, 0, exitCode] as const))
   .concat([0, 1, 7].map((exitCode) => ['monitor', 10_000, exitCode] as never));
 type Run = readonly [operation: string, intervalMs: number, exitCode: number];
 
-/** Every history of a probe and up to `length` later operations. */
+/** Returns every history that consists of a probe and up to `length` later operations. */
 function shortHistories(length: number): readonly (readonly Run[])[] {
   const histories: (readonly Run[])[] = PROBES.map((probe) => [probe]);
   for (const history of histories) {
@@ -26,7 +30,7 @@ function shortHistories(length: number): readonly (readonly Run[])[] {
   return histories;
 }
 
-/** The state of a settled cluster in which `runs` happened to web on alpha, and beta was only probed. */
+/** Returns the state of a settled cluster in which web has the history `runs` on alpha and was only probed on beta. */
 function stateAfter(runs: readonly Run[], managed: boolean): ClusterState {
   const state = settledState();
   const all = [...runs.map((run) => ['alpha', run] as const), ['beta', ['monitor', 0, 7]] as const];

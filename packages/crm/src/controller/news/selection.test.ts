@@ -32,7 +32,7 @@ const entry = (seq: number, kind: JournalKind, rest: Partial<JournalEntry> = {})
   ...rest,
 });
 
-/** Who is told after each entry, and of which. */
+/** Returns the alerts that the entries cause, each as "recipient sequence-number". */
 const told = (...journal: readonly JournalEntry[]): readonly string[] =>
   journal.flatMap((each) =>
     [people, curious, agent]
@@ -53,7 +53,7 @@ test('alert agents are told how operations and isolations ended, and nobody of t
   expect(told(entry(1, 'operation-finished'))).toEqual(['agent 1']);
   expect(told(entry(1, 'operation-finished', { data: { operation: 'monitor' } }))).toEqual([]);
   expect(told(entry(1, 'operation-failed'), entry(2, 'failure'))).toEqual(['agent 1', 'curious 2']);
-  // The failure of a recurring monitor is all that the journal has of it.
+  // A failed recurring monitor writes only a `failure` entry, with no `operation-failed` entry.
   expect(told(entry(1, 'failure', { data: { trigger: 'interval' } }))).toEqual(['curious 1', 'agent 1']);
   expect(told(entry(1, 'fencing-started'), entry(2, 'fencing-succeeded'))).toEqual([
     'curious 1',

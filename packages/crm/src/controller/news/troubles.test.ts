@@ -16,7 +16,7 @@ const away = (change: Partial<Extract<Sight, { is: 'away' }>> = {}): Sight => ({
   ...change,
 });
 
-/** Looks whenever something is due, as the DC does, and writes down who is told what: `+8 web down`. */
+/** Reviews the incidents whenever a review is due, as the DC does, and records each alert, such as `+8 web down`. */
 class Watch {
   readonly told: string[] = [];
   nowMs = 0;

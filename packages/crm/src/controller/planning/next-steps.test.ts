@@ -6,7 +6,7 @@ import { readyActions, waitingSteps } from './next-steps.ts';
 const action = (id: number, kind: GraphAction['kind']): GraphAction =>
   ({ id: String(id), kind, inFlight: false, awaited: false }) as GraphAction;
 
-/** Graphs of work and markers, whose edges lead from lower to higher ids. */
+/** Generates acyclic graphs of real actions and pseudo-actions. Edges lead from lower to higher IDs. */
 const graphs = fc
   .tuple(
     fc.array(fc.constantFrom<GraphAction['kind'][]>('start', 'pseudo'), { minLength: 1, maxLength: 8 }),

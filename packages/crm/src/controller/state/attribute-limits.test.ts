@@ -1,4 +1,4 @@
-/** One agent without a measure cannot hold up the cluster, and no agent that has one meets a limit. */
+/** The attribute limits keep a runaway agent from stalling the cluster, and are high enough for normal agents. */
 import { describe, expect, it } from 'vitest';
 import type { AttributeChange } from '../messages.ts';
 import { type AttributeTable, withChange } from './agent-attributes.ts';
@@ -12,7 +12,7 @@ const change = (name: string, value: string | null, owner = 'node-1'): Attribute
   delayMs: null,
 });
 
-/** The table once all were written that are taken, and how many were. */
+/** Writes each change that the limits accept. Returns the resulting table and the number of accepted changes. */
 function written(changes: readonly AttributeChange[]): { readonly table: AttributeTable; readonly taken: number } {
   const taken = changes.reduce<{ table: AttributeTable; taken: number }>(
     (so, each) => (refusalByLimits(so.table, [each]) ? so : { table: withChange(so.table, each), taken: so.taken + 1 }),

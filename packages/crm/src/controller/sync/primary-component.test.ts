@@ -113,8 +113,9 @@ describe('more than two nodes', () => {
 });
 
 /**
- * Components that come and go: each change takes a set of nodes into a ring of its own, or only restarts managers. Whoever may decide does
- * something new, which is acknowledged where a majority has it on disk. Some disks miss a change, and whoever starts anew has what its disk has.
+ * Generates a history of components. Each step either moves a set of nodes into their own ring or only restarts
+ * managers. A primary component makes one change, which is acknowledged once a majority has it on disk. Some disks miss
+ * a change, and a restarted manager has only the state on its disk.
  */
 describe('over any history of cuts, restarts and disks that hang', () => {
   it('each primary component knows what all earlier ones acknowledged', () => {
