@@ -1,6 +1,6 @@
 /**
- * Reads what a person assumes of a cluster from the words of a command line. What the words name is looked up later,
- * where the cluster is known.
+ * Parses the command-line options that inject a hypothetical change into a simulation. Node and resource names are
+ * validated later, against the cluster model.
  */
 import { parseDurationMs } from '@nyx/foundation';
 import type { InjectedNodeState, Injection, OperationOutcome } from '@nyx/scheduler';
@@ -28,7 +28,7 @@ const TICKET_STATES = {
 
 const isTicketOption = (name: string): name is keyof typeof TICKET_STATES => Object.hasOwn(TICKET_STATES, name);
 
-/** Options that assume something; each may be given more than once. */
+/** Options that inject a hypothetical change. Each may be repeated. */
 export const ASSUMPTION_OPTIONS: OptionDescriptions = {
   ...Object.fromEntries(Object.entries(NODE_STATES).map(([name, { help }]) => [name, { value: 'NODE', help }])),
   'op-inject': { value: 'OP@NODE=CODE', help: 'The operation has ended so' },
@@ -42,7 +42,10 @@ export const ASSUMPTION_OPTIONS: OptionDescriptions = {
   cleanup: { value: 'RESOURCE[@NODE]', help: 'Its failures are forgotten' },
 };
 
-/** What one option assumes, or `null` where it assumes nothing. Throws a {@link UsageError} for words without a meaning. */
+/**
+ * Returns the change that an option injects, or `null` for any other option. Throws a {@link UsageError} for an invalid
+ * value.
+ */
 export function readAssumption(name: string, value: string): Injection | null {
   const nodeState = NODE_STATES[name];
   if (nodeState) return { kind: 'node', node: value, state: nodeState.state };
@@ -87,7 +90,7 @@ function readUtilization(text: string): Injection {
   return { kind: 'utilization', of, name, value: Number(value) };
 }
 
-/** Exit codes by name, and what is no answer of an agent at all. */
+/** OCF exit codes by name, plus `timeout` for an agent that does not return. */
 const CODES: Readonly<Record<string, Pick<OperationOutcome, 'exitCode' | 'status'>>> = {
   ok: { exitCode: 0 },
   error: { exitCode: 1 },
@@ -99,7 +102,10 @@ const CODES: Readonly<Record<string, Pick<OperationOutcome, 'exitCode' | 'status
   timeout: { exitCode: 1, status: 'timed-out' },
 };
 
-/** Reads `RESOURCE_OPERATION_INTERVAL@NODE=CODE`, such as `web_monitor_10s@node1=7`. Throws a {@link UsageError}. */
+/**
+ * Parses `RESOURCE_OPERATION_INTERVAL@NODE=CODE`, such as `web_monitor_10s@node1=7`. Throws a {@link UsageError} for
+ * invalid input.
+ */
 export function readOutcome(option: string, text: string): OperationOutcome {
   const match =
     /^(.+)_(migrate_to|migrate_from)_(\d+[a-z]*)@([^=]+)=([a-z0-9-]+)$/.exec(text) ??

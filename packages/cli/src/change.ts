@@ -1,6 +1,6 @@
 /**
- * What every command that changes something shares: it waits until the cluster settles, says what moved
- * where, and ends with the next useful command.
+ * Shared flow of the commands that change the cluster: send the request, wait until the cluster settles, print which
+ * resources moved, and suggest the next command.
  */
 
 import type { CommandAnswer, Wait } from '@nyx/api/client';
@@ -24,17 +24,17 @@ export const CHANGE_OPTIONS: OptionDescriptions = {
   json: { help: 'Print the answer as JSON' },
 };
 
-/** The option of commands that empty nodes. */
+/** The `--yes` option of commands that move all resources off a node. */
 export const STOP_SERVICES = { help: 'Go on although a service would then run nowhere' };
 
 export interface Change {
-  /** Asks for it; called once. */
+  /** Sends the request to the API. Called once. */
   ask(wait: Wait | null): Promise<CommandAnswer>;
-  /** The resource or group whose state is told at the end. */
+  /** The resource or group whose state is printed at the end. */
   readonly about?: string;
-  /** The command to offer once it is done. */
+  /** The command to suggest after success. */
   readonly next: string;
-  /** What stops by it was to stop: that is no failure. */
+  /** True if the command is meant to stop resources, so that a stopped resource is not a failure. */
   readonly stopsOnPurpose?: boolean;
 }
 
@@ -46,10 +46,13 @@ export function waitOf(options: GivenOptions): Wait | null {
 
 type Outcome = Readonly<CommandOutcome>;
 
-/** What is worth a line: of what was blocked before the command, and is still, one line tells at the end. */
+/**
+ * Returns the resources that this command caused to be blocked. Resources that were already blocked share one summary
+ * line.
+ */
 const newlyBlocked = ({ blocked }: Outcome): Outcome['blocked'] => blocked.filter(({ wasBefore }) => !wasBefore);
 
-/** The resources that {@link tellMoves} has a line for. */
+/** Returns the resources for which {@link tellMoves} prints a line. */
 const toldIn = (outcome: Outcome): ReadonlySet<string> =>
   new Set([...outcome.moved, ...outcome.restarted, ...newlyBlocked(outcome)].map(({ resource }) => resource));
 
@@ -60,7 +63,7 @@ function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }
 
-/** What the arrow has said already. */
+/** Prefix of a reason that only repeats the "→ nowhere" printed before it. */
 const NOWHERE = /^it (runs|is promoted) nowhere: /;
 
 export function tellMoves(context: CommandContext, outcome: Outcome): void {
@@ -129,11 +132,11 @@ function tellOutcome(
   terminal.print(dim(`Next: ${program} ${next}`));
 }
 
-/** The resource of that name, or the members of the group. */
+/** Returns the resource with this name, or the members of the group with this name. */
 const resourcesNamed = async (context: CommandContext, name: string) =>
   (await context.api().status()).resources.filter(({ id, group }) => id === name || group === name);
 
-/** Where the resource and whatever is in it are now, as far as the outcome does not tell. */
+/** Returns a line with the current state of each resource in `about` that the outcome does not already mention. */
 async function stateLines(context: CommandContext, about: string, outcome: Outcome): Promise<readonly string[]> {
   const told = toldIn(outcome);
   const named = (await resourcesNamed(context, about)).filter(({ id }) => !told.has(id));
@@ -143,7 +146,7 @@ async function stateLines(context: CommandContext, about: string, outcome: Outco
   );
 }
 
-/** It may run, and the cluster does not stop it, whoever asks. */
+/** True if the resource is active but unmanaged, so the cluster will not stop it even on request. */
 const isBeyondReach = ({ managed, activeOn }: ResourceStatus): boolean => !managed && activeOn.length > 0;
 
 function stateWords(resource: ResourceStatus): string {
@@ -152,7 +155,10 @@ function stateWords(resource: ResourceStatus): string {
   return `runs ${placeWords(resource)}`;
 }
 
-/** A command that is to have `about` run answers for all of it, also for what was blocked before. */
+/**
+ * Marks the blocked resources in `about` as newly blocked. A command that should start them has failed even if they
+ * were already blocked before it.
+ */
 async function withOwnBlocked(
   context: CommandContext,
   about: string,
@@ -164,7 +170,7 @@ async function withOwnBlocked(
   return { ...outcome, blocked };
 }
 
-/** Carries a change out and tells what came of it. */
+/** Sends a change, prints its outcome and returns the exit code. */
 export async function carryOutChange(
   context: CommandContext,
   options: GivenOptions,

@@ -1,6 +1,6 @@
 /**
- * Understands a command line: which command, which options, or what is wrong with it and what was
- * probably meant. Options may stand anywhere; `--` ends them.
+ * Parses the command line into a command and its options, and suggests a correction for a misspelled word. Options may
+ * appear anywhere; `--` ends them.
  */
 import { parseArgs } from 'node:util';
 import { nearestWord } from '@nyx/foundation';
@@ -32,11 +32,13 @@ function unknownOption(rawName: string, known: OptionDescriptions): UsageError {
   return new UsageError(`There is no option ${rawName}.`, near === null ? null : `Did you mean --${near}?`);
 }
 
-/** Whether a value was forgotten: nothing follows, or the next option does. */
+/** True if an option's value is missing: nothing follows the option, or another option does. */
 const isNoValue = (value: string | undefined, inline: boolean | undefined): boolean =>
   value === undefined || value === '' || (inline !== true && value.startsWith('-') && value !== '-');
 
-/** Splits a command line by the options that are known. Throws a {@link UsageError} for any other. */
+/**
+ * Splits a command line into arguments and options. Throws a {@link UsageError} for an option that is not in `known`.
+ */
 export function splitCommandLine(argv: readonly string[], known: OptionDescriptions): Split {
   const options = Object.fromEntries(
     Object.entries(known).map(([name, { value }]) => {
@@ -70,13 +72,13 @@ export function splitCommandLine(argv: readonly string[], known: OptionDescripti
 
 export interface FoundCommand {
   readonly entry: TableEntry;
-  /** The command line without the words of the command. */
+  /** The command line without the command name. */
   readonly rest: readonly string[];
 }
 
 const wordsOf = (entry: TableEntry): readonly string[] => entry.words.split(' ');
 
-/** Where the words of the command begin: after the global options before it. */
+/** Returns the index of the command name, skipping any global options before it. */
 export function commandStart(argv: readonly string[]): number {
   let index = 0;
   for (let word = argv[index]; word?.startsWith('-'); word = argv[index]) {
@@ -99,7 +101,7 @@ function findVerb(noun: string, verb: string | undefined): UsageError | null {
   );
 }
 
-/** The first word of several commands whose help a command line asks for, such as `resource --help`; else `null`. */
+/** Returns the command group for which help is requested, such as `resource` for `resource --help`, or `null`. */
 export function nounAskedAbout(argv: readonly string[]): string | null {
   const [first = '', second = ''] = argv;
   const isHelp = (word: string): boolean => ['--help', '-h', 'help'].includes(word);
@@ -109,16 +111,19 @@ export function nounAskedAbout(argv: readonly string[]): string | null {
   return isNoun ? noun : null;
 }
 
-/** The command that a command line names; `null` where it names none. Throws a {@link UsageError} for an unknown one. */
+/**
+ * Returns the command named on the command line, or `null` if there is none. Throws a {@link UsageError} for an unknown
+ * command.
+ */
 export function findCommand(argv: readonly string[]): FoundCommand | null {
   const start = commandStart(argv);
   const noun = argv[start];
   if (noun === undefined) return null;
   const named = ENTRIES.filter((entry) => wordsOf(entry).every((word, index) => argv[start + index] === word));
-  // `fence add` is no `fence` of a node of that name.
+  // The longest match wins: `fence add` must not fence a node named "add".
   const [entry] = named.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
   const known = translate(argv.slice(start));
-  // Likewise `quorum unblock` is no `quorum`.
+  // The same applies to commands of other tools: `quorum unblock` gets a hint instead of running `quorum`.
   if (entry && wordsOf(entry).length >= (known?.foreign.split(' ').length ?? 0))
     return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
   if (known !== null)

@@ -1,6 +1,6 @@
 /**
- * Every command by its words. A command's file is loaded when it is called, so that no command pays for
- * what another one needs.
+ * The table of all commands. Each command's module is imported on demand, so that running one command does not load the
+ * dependencies of the others.
  */
 import type { Command } from './command.ts';
 

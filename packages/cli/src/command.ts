@@ -1,54 +1,57 @@
-/** What a command is: its words, its options, and what it does. Each command has a file of its own. */
+/** The interface that every `nyxctl` command implements, and the context in which a command runs. */
 import type { ApiClient } from '@nyx/api/client';
 import type { RingClient, RingStatus } from '@nyx/membership/client';
 import type { ExitCode } from './exit-code.ts';
 import type { Terminal } from './terminal.ts';
 
 interface OptionDescription {
-  /** How the value is called in the help, such as `FILE`; an option without one is a switch. */
+  /** Placeholder for the value in the help, such as `FILE`. An option without a value is a flag. */
   readonly value?: string;
   readonly help: string;
 }
 
 export type OptionDescriptions = Readonly<Record<string, OptionDescription>>;
 
-/** A command line after parsing: what was given, by name. */
+/** The parsed options of a command line. */
 export interface GivenOptions {
-  /** Whether a switch was given. */
+  /** True if the option was given. */
   has(name: string): boolean;
-  /** The value of an option, or `null` where it was not given. */
+  /** Returns the option's value, or `null` if the option was not given. */
   value(name: string): string | null;
-  /** Every option in the order given, also the same one again; `null` for a switch. */
+  /** All options in command-line order, including repeats. The value of a flag is `null`. */
   readonly inOrder: readonly { readonly name: string; readonly value: string | null }[];
 }
 
 export interface CommandContext {
   readonly terminal: Terminal;
-  /** The API that the global options name. Connects at the first call. */
+  /** Returns the API client selected by the global options. Connects on the first call. */
   api(): ApiClient;
-  /** The status of the ring on this host, from its own socket. */
+  /** Returns the ring status, read directly from the local ring socket. */
   ringStatus(): Promise<RingStatus>;
-  /** Does something with a connection to the ring on this host. */
+  /** Calls `use` with a connection to the local ring process. */
   withRing<Value>(use: (ring: RingClient) => Promise<Value>): Promise<Value>;
-  /** Whether the global options name another host's API. */
+  /** True if `--url` selects the API of another host. */
   readonly isRemote: boolean;
-  /** How the words `nyxctl` and its global options were given, for commands that are offered to be copied. */
+  /**
+   * `nyxctl` followed by the global options that were given. Used as the prefix of suggested commands, so that they can
+   * be copied and run.
+   */
   readonly program: string;
-  /** What may take the place of the last of `words` on a command line; empty where nothing is known, as of files. */
+  /** Returns the shell completions for the last of `words`. Empty if there are none, as for file names. */
   completions(words: readonly string[]): Promise<readonly string[]>;
-  /** Aborts when the user interrupts. */
+  /** Aborted when the user presses Ctrl-C. */
   readonly signal: AbortSignal;
 }
 
 export interface Command {
-  /** One line, without a full stop. */
+  /** One line, without a final period. */
   readonly summary: string;
-  /** The arguments as the usage line shows them, such as `NODE...`; empty where there are none. */
+  /** The arguments as shown in the usage line, such as `NODE...`. Empty if the command takes none. */
   readonly argumentsUsage: string;
-  /** How many arguments it takes at least and at most. */
+  /** Minimum and maximum number of arguments. */
   readonly argumentCount: readonly [minimum: number, maximum: number];
   readonly options: OptionDescriptions;
-  /** Sentences after the options in the help. */
+  /** Paragraphs that the help prints after the options. */
   readonly details: readonly string[];
   readonly examples: readonly string[];
   run(context: CommandContext, given: readonly string[], options: GivenOptions): Promise<ExitCode>;

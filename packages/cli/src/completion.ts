@@ -1,22 +1,22 @@
-/** What can stand where somebody presses the tabulator: by the command table, and by the names that the cluster has. */
+/** Computes shell completions from the command table and from the names in the running cluster. */
 import type { ApiClient } from '@nyx/api/client';
 import type { Command, CommandContext, OptionDescriptions } from './command.ts';
 import { commandStart, GLOBAL_OPTIONS } from './command-line.ts';
 import { ENTRIES, type TableEntry } from './command-table.ts';
 
-/** Where a word is asked for. */
+/** The context of the word being completed. */
 interface Place {
   readonly api: CommandContext['api'];
-  /** The words of the command. */
+  /** The first and second word of the command name. */
   readonly noun: string;
   readonly verb: string;
-  /** Its arguments so far, without options. */
+  /** The command's arguments so far, without options. */
   readonly given: readonly string[];
 }
 
 type Words = readonly string[];
 
-/** See `CommandContext`. */
+/** Implements `CommandContext.completions`. */
 export async function completions(words: Words, api: CommandContext['api']): Promise<Words> {
   const written = words.at(-1) ?? '';
   const before = words.slice(commandStart(words.slice(0, -1)), -1);
@@ -55,7 +55,10 @@ async function argumentsOf(command: Command, place: Place, written: string): Pro
   return isNewName ? [] : wordsFor(usage, { ...place, given });
 }
 
-/** What a word of a usage line stands for: `[NODE|RESOURCE...]` for both, `dot|json` for these. A cluster that does not answer has no names. */
+/**
+ * Returns the candidates for a word of a usage line: node and resource names for `[NODE|RESOURCE...]`, the literal
+ * choices for `dot|json`. Names are omitted if the cluster does not respond.
+ */
 async function wordsFor(usage: string, place: Place): Promise<Words> {
   const choices = usage.replace(/\[@\w+\]|[[\].]/g, '').split('|');
   const found = choices.map(async (choice) => (/^[a-z]+$/.test(choice) ? [choice] : (WORDS[choice]?.(place) ?? [])));
@@ -64,13 +67,13 @@ async function wordsFor(usage: string, place: Place): Promise<Words> {
 
 const nodes = async ({ api }: Place): Promise<Words> => (await api().status()).nodes.map(({ name }) => name);
 
-/** Groups and clones too. */
+/** Includes groups and clones. */
 const resources = async ({ api }: Place): Promise<Words> =>
   (await api().status()).resources.flatMap(({ id, group }) => (group === null ? [id] : [group, id]));
 
 const documentOf = async (api: ApiClient): Promise<string> => (await api.configuration()).document;
 
-/** Loaded where they are needed: most completions are quicker without. */
+/** Imported on demand, because most completions do not need these modules and are faster without them. */
 const entries = () => import('./document-entries.ts');
 const settings = async () => (await import('@nyx/crm/configuration')).SETTINGS;
 
@@ -80,7 +83,7 @@ async function keys({ noun }: Place): Promise<Words> {
   return byNoun[noun] ?? [];
 }
 
-/** Of the agent that the command line names. */
+/** Returns the parameters of the agent named on the command line. */
 async function parameters({ api, verb, given: [, agent] }: Place): Promise<Words> {
   if (verb !== 'add' || agent === undefined) return [];
   return (await api().manualOf(agent)).parameters.map(({ name }) => name);

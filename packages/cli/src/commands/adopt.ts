@@ -1,6 +1,7 @@
 /**
- * `adopt`: has Nyx manage what the Pacemaker on the same hosts runs, or gives it back. Nothing is stopped meanwhile, and never do both manage: whoever
- * has managed lets go first, and the other begins once both see the same.
+ * `adopt`: hands resource management from Pacemaker on the same hosts to Nyx, or back, without stopping any resource.
+ * The two never manage at the same time: the current manager stops managing first, and the other starts once both see
+ * the same resource state.
  */
 import type { ApiClient, CommandAnswer } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
@@ -19,7 +20,7 @@ import {
 import { readInputFile } from '../input-file.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** How the change is called in the journal. */
+/** Origin of the configuration change, as recorded in the event log. */
 const ORIGIN = 'nyxctl adopt';
 
 const LEFT_TO_DO = ['nyxctl config show > /etc/nyx/nyx.yaml', 'systemctl disable --now pacemaker corosync'];
@@ -33,14 +34,17 @@ interface HandOver {
 const refusal = (obstacles: readonly string[]): NyxError =>
   new NyxError('NYX_CLI_NOT_ADOPTED', `${obstacles.join('. ')}.`);
 
-/** Whether Nyx manages anything with this configuration, which is valid. */
+/** True if Nyx manages at least one resource under this configuration, which is expected to be valid. */
 async function manages(document: string): Promise<boolean> {
   const { managesSomething, readConfiguration } = await import('@nyx/crm/configuration');
   const read = readConfiguration(document, ORIGIN);
   return !read.ok || managesSomething(read.configuration);
 }
 
-/** Has Nyx probe everything, then says what speaks against a hand-over. `document` is that with which Nyx manages. */
+/**
+ * Makes Nyx probe all resources, then returns the reasons why the handover is unsafe. `document` is the configuration
+ * under which Nyx manages the resources.
+ */
 async function obstaclesTo(
   { api, timeoutMs }: HandOver,
   to: 'Nyx' | 'Pacemaker',
@@ -53,7 +57,7 @@ async function obstaclesTo(
   return handOverObstacles({ to, cib: await readRunningCib(), document, status, nowMs: Date.now() });
 }
 
-/** What `work` resolves with, unless the user interrupts first. */
+/** Resolves like `work`, but rejects as soon as the user presses Ctrl-C. */
 const unlessInterrupted = <Value>({ context: { signal } }: HandOver, work: Promise<Value>): Promise<Value> =>
   new Promise((resolve, reject) => {
     const giveUp = (): void => reject(refusal(['It was interrupted']));
@@ -71,7 +75,10 @@ async function letPacemakerGo(handOver: HandOver): Promise<void> {
   }
 }
 
-/** Puts the document in force with which Nyx manages. Rejects with {@link UnknownOutcome} where it may be in force all the same. */
+/**
+ * Applies the configuration under which Nyx manages the resources. Rejects with {@link UnknownOutcome} if the request
+ * failed but may still have been applied.
+ */
 async function beginToManage({ api, timeoutMs }: HandOver, document: string): Promise<CommandAnswer> {
   try {
     return await api.configure({ document, origin: ORIGIN }, { timeoutMs });
@@ -80,14 +87,17 @@ async function beginToManage({ api, timeoutMs }: HandOver, document: string): Pr
   }
 }
 
-/** The change was sent, and nobody knows whether it is in force. */
+/** The configuration change was sent, but whether it was applied is unknown. */
 class UnknownOutcome extends Error {
   constructor(cause: unknown) {
     super('the answer of Nyx is missing', { cause });
   }
 }
 
-/** Has Nyx begin to manage. Where that fails, Pacemaker goes on as before, unless Nyx may manage by now: never do both. */
+/**
+ * Hands management to Nyx. On failure, restores Pacemaker's previous mode, unless Nyx may already be managing the
+ * resources: both must never manage at once.
+ */
 async function letNyxBegin(handOver: HandOver, document: string): Promise<CommandAnswer> {
   const { terminal } = handOver.context;
   const before = await maintenanceMode();

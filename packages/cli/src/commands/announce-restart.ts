@@ -1,4 +1,4 @@
-/** `announce-restart`: the peers wait a while before they isolate this node. The service unit calls it before a restart. */
+/** `announce-restart`: asks the peers to delay fencing this node. The systemd unit runs it before restarting nyxd. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandAnswer } from '@nyx/api/client';
@@ -39,7 +39,10 @@ export const announceRestart: Command = {
   },
 };
 
-/** One node is restarted at a time: where another one is, this waits until it is back. */
+/**
+ * Announces the restart. Only one node may restart at a time, so this retries for a limited time while another node is
+ * restarting.
+ */
 async function inTurn(context: CommandContext, withinMs: number, patienceMs: number): Promise<CommandAnswer> {
   const givesUpMs = performance.now() + patienceMs;
   for (;;) {

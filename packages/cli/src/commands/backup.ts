@@ -1,4 +1,6 @@
-/** `backup` and `restore`: all that a cluster cannot be founded anew without, in one file. */
+/**
+ * `backup` and `restore`: save everything needed to re-create a cluster in one file, and restore a node from that file.
+ */
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -29,13 +31,16 @@ import { UsageError } from '../usage-error.ts';
 
 const FORMAT = 'nyx-backup 1';
 
-/** What a backup holds. Whoever has it can become any node of the cluster. */
+/** The contents of a backup file. Anyone who has the file can impersonate any node of the cluster. */
 interface Backup {
   readonly format: typeof FORMAT;
   readonly document: string;
   readonly key: string;
   readonly secrets: Readonly<Record<string, string>>;
-  /** What was in force beside the configuration, in words. A cluster that is founded anew has none of it. */
+  /**
+   * Descriptions of the overrides (stop, maintenance mode, standby) that were active at backup time. A re-created
+   * cluster has none of them.
+   */
   readonly held: readonly string[];
 }
 
@@ -50,7 +55,7 @@ const heldWords = ({ overrides, nodes }: StatusView): readonly string[] => [
   ...nodes.filter(({ standby }) => standby).map(({ name }) => `${name} is in standby`),
 ];
 
-/** The secrets that the document names, as far as this host has them. */
+/** Returns the secrets that the configuration refers to, skipping any that this host does not have. */
 function secretsToKeep({ terminal }: CommandContext, document: string): Backup['secrets'] {
   const secrets: Record<string, string> = {};
   for (const name of secretsNamed(document)) {
@@ -64,7 +69,10 @@ function secretsToKeep({ terminal }: CommandContext, document: string): Backup['
   return secrets;
 }
 
-/** What is in force; while the manager does not answer, what stands in this host's file. */
+/**
+ * Returns the current configuration and overrides. Falls back to the local configuration file if the manager is
+ * unreachable.
+ */
 async function inForce(context: CommandContext): Promise<Pick<Backup, 'document' | 'held'>> {
   try {
     const { document } = await context.api().configuration();
@@ -140,16 +148,19 @@ const forgetting = (held: Backup['held']): NyxError =>
     },
   );
 
-/** How long another host that is there may take to answer. */
+/** How long a link must be down before its peer is considered absent. */
 const SILENCE_MS = 5000;
 
-/** Whether another node is surely not there, so that the cluster cannot begin yet. */
+/** True if some peer is definitely absent, so the cluster cannot form yet. */
 const isAlone = ({ nodes }: StatusView): boolean =>
   nodes.some(
     ({ links }) => links.length > 0 && links.every((link) => link.state === 'down' && link.sinceMs > SILENCE_MS),
   );
 
-/** Throws where this host cannot begin because another node runs with another key or other settings: that one must not be restored too. */
+/**
+ * Throws if this host cannot join because a running node has a different key or different settings. The operator must
+ * not restore the outdated backup on that node too.
+ */
 function refuseOutdated({ configuration, warnings }: StatusView): void {
   const difference = warnings.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode));
   if (configuration.version > 0 || !difference) return;
@@ -184,7 +195,7 @@ export const restore: Command = {
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const { nodes, keyFile, cluster } = read.configuration;
     const names = nodes.map(({ name }) => name as string);
-    // A single node waits for nobody, and cannot hear of nodes that its configuration does not have.
+    // A single-node cluster starts at once, and cannot detect nodes that joined after the backup was made.
     if (nodes.length === 1 && !options.has('alone')) {
       throw new NyxError(
         'NYX_CLUSTER_CONFIRMATION',

@@ -1,4 +1,4 @@
-/** `certificate`: the authority that vouches for the nodes, as a file for whoever is to trust them. */
+/** `certificate`: prints the certificate of the CA that signs the node certificates, so that clients can trust it. */
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 

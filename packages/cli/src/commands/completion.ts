@@ -1,8 +1,14 @@
-/** `completion`: what bash asks when somebody presses the tabulator, and the lines that have it ask. */
+/**
+ * `completion`: prints the bash completion script, and answers the queries that the script makes when the user presses
+ * Tab.
+ */
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 
-/** Bash breaks its words at colons and equals signs, which agents and settings have: so the line is read anew, and what bash keeps is cut off. */
+/**
+ * Bash splits words at colons and equals signs, which occur in agent names and settings. The script therefore splits
+ * the line itself, and strips from each candidate the prefix that bash will not replace.
+ */
 const SCRIPT = `_nyxctl() {
   local words
   read -ra words <<<"\${COMP_LINE:0:COMP_POINT}_"

@@ -1,4 +1,4 @@
-/** `config plan` and `apply`: what a file would lead to, and putting it in force. */
+/** `config plan` and `config apply`: preview and apply a configuration file. */
 import { takenFrom } from '@nyx/crm/configuration';
 import type { ConfigurationChange } from '@nyx/crm/contract';
 import type { Command } from '../command.ts';

@@ -1,4 +1,4 @@
-/** `config history`, `diff` and `restore`: the documents that were in force, and the way back to one of them. */
+/** `config history`, `config diff` and `config restore`: list, compare and roll back to previous configurations. */
 import { printable } from '@nyx/foundation';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
@@ -8,7 +8,7 @@ import { formatTable } from '../screens/table.ts';
 import { momentNear } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** Throws a {@link UsageError} for what is no version. */
+/** Parses a configuration version number. Throws a {@link UsageError} for invalid input. */
 export function versionIn(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   throw new UsageError(`${text} is no version.`, 'See them with: nyxctl config history');

@@ -25,7 +25,7 @@ export const configShow: Command = {
     const version = options.value('version');
     const configuration =
       version === null ? await context.api().configuration() : await context.api().configurationAt(versionIn(version));
-    // Whoever takes an earlier one on purpose wants it instead of what came later.
+    // Omit the version line for an old version: the user wants it to replace the later changes.
     const text = version === null ? withVersion(configuration) : configuration.document;
     context.terminal.print(options.has('json') ? JSON.stringify(configuration, null, 2) : text.replace(/\n$/, ''));
     return EXIT.done;
@@ -34,9 +34,9 @@ export const configShow: Command = {
 
 interface Checked {
   readonly check: ConfigurationCheck;
-  /** What could not be checked, in words; `null` where everything was. */
+  /** Description of the checks that were skipped, or `null` if none were. */
   readonly leftOut: string | null;
-  /** What to type where the file is valid; `null` where that is not known. */
+  /** The command to suggest if the file is valid, or `null` for none. */
   readonly next: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** `console`: a link that opens the web console and signs in, once. */
+/** `console`: prints a one-time sign-in link for the web console. */
 import { NyxError } from '@nyx/foundation';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';

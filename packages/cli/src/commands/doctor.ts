@@ -1,7 +1,8 @@
 /**
- * `doctor`: what would go wrong on the hosts of the cluster, and what to type.
+ * `doctor`: checks the cluster's hosts for problems and suggests fixes.
  *
- * The manager asks every node. Where it does not answer, as before the first start, this host alone is looked at, by the same code.
+ * The manager runs the checks on every node. If the manager does not respond, for example before the first start,
+ * nyxctl runs the same checks on this host only.
  */
 import { existsSync } from 'node:fs';
 import type { Examination } from '@nyx/crm/contract';

@@ -1,4 +1,6 @@
-/** `edit`: the configuration in force in an editor, until what is written there can come into force or nobody wants it any more. */
+/**
+ * `edit`: opens the current configuration in an editor, and reopens it until the result is valid or the user gives up.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +10,10 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { adviceInTime, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 
-/** Opens the file as the person at the terminal is used to, and waits. `EDITOR` may have arguments, so a shell reads it. */
+/**
+ * Opens the file in the user's editor and waits for it to exit. Runs through a shell because `EDITOR` may contain
+ * arguments.
+ */
 function openEditor(path: string): void {
   const editor = process.env.VISUAL ?? process.env.EDITOR ?? 'vi';
   const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
@@ -19,12 +24,14 @@ function openEditor(path: string): void {
 
 interface Edited {
   readonly path: string;
-  /** What was in force, and as which version. */
+  /** The configuration before editing, and its version. */
   readonly before: string;
   readonly version: number;
 }
 
-/** Edits until the change is made or given up; `taken` is called where the cluster has accepted it. */
+/**
+ * Repeats editing until the change is submitted or abandoned. Calls `taken` when the cluster has accepted the change.
+ */
 async function editUntilDone(
   context: CommandContext,
   options: GivenOptions,

@@ -1,6 +1,7 @@
 /**
- * `resource`, `node`, `fence`, `alert`, `defaults` and `constraint`: the changes that people make most, as edits of the one document. They keep its
- * comments and order, and end as `config apply` does: with the plan, a question, and a new version.
+ * `resource`, `node`, `fence`, `alert`, `defaults` and `constraint`: the most common configuration changes, implemented
+ * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
+ * plan, asks for confirmation and creates a new version.
  */
 import { type DocumentEdit, editDocument } from '@nyx/crm/configuration';
 import { roomFor } from '@nyx/crm/joining';
@@ -25,7 +26,7 @@ import { UsageError } from '../usage-error.ts';
 
 interface Change {
   readonly edits: readonly DocumentEdit[];
-  /** The command as the history tells it, after `nyxctl`. */
+  /** The arguments after `nyxctl`, as recorded in the configuration history. */
   readonly words: readonly string[];
 }
 
@@ -54,20 +55,20 @@ const settingsHelp = (noun: Noun): string =>
 const WHEN: OptionDescriptions = {
   when: { value: 'CONDITION', help: 'Only while this holds, such as "weekdays 6 and hours 22-23"' },
 };
-/** What can be otherwise at some times. */
+/** Only resources and defaults can have time-dependent settings, so only they take `--when`. */
 const optionsOf = ({ noun }: Shape): OptionDescriptions =>
   noun === 'resource' || noun === 'defaults' ? { ...WHEN, ...DRAFT_OPTIONS } : DRAFT_OPTIONS;
 
 interface Shape {
   readonly noun: Noun;
-  /** How an entry is called in sentences, and how it is given. */
+  /** The entry's description in help text (`what`), and its placeholder in the usage line (`name`). */
   readonly what: string;
   readonly name: string;
   readonly example: string;
   readonly setting: string;
 }
 
-/** The option `--when`, as it is told in the history. */
+/** Returns the `--when` option as recorded in the configuration history. */
 const whenWords = (options: GivenOptions): readonly string[] => {
   const condition = options.value('when');
   return condition === null ? [] : ['--when', condition];
@@ -321,7 +322,7 @@ export const constraintRemove: Command = {
       if (words === undefined) {
         throw new UsageError(`There is no constraint ${number}.`, 'See them with: nyxctl constraint list');
       }
-      // Its number means another one from now on.
+      // Record the constraint's text in the history, because its number now refers to another constraint.
       return {
         edits: [{ type: 'remove', path: ['constraints', index] }],
         words: ['constraint', 'remove', `(${words})`],

@@ -1,4 +1,7 @@
-/** `agents`, `attributes`, `fence test`, `alert test`: what the cluster works with, and trying it before it is needed. */
+/**
+ * `agents`, `attributes`, `fence test` and `alert test`: list agents and node attributes, and test fence devices and
+ * alerts.
+ */
 import type { TestReport } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';

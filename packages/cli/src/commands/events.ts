@@ -1,4 +1,4 @@
-/** `events`: the journal, each entry with its cause; the last ones, those since a point, or as they come. */
+/** `events` and `outages`: print the event log with each event's cause, either once or continuously. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { JournalEntry } from '@nyx/crm/contract';
 import { isNyxError, parseDurationMs, printable } from '@nyx/foundation';
@@ -10,13 +10,13 @@ import { UsageError } from '../usage-error.ts';
 const LAST_SHOWN = 20;
 const RETRY_MS = 1000;
 
-/** Where to begin: behind the event of a number, a while before now, or at a moment. */
+/** Where the output starts: after an event number, a duration ago, or at a point in time. */
 type Since = { readonly seq: number } | { readonly agoMs: number } | { readonly epochMs: number };
 
 const NO_TIME =
   'Write the number in the first column, 0 for all, how long ago (10min), or a time: 03:00, "2026-12-24 03:00".';
 
-/** Times are those of the first lines of events: UTC, and without a date of today. */
+/** Parses `--since`. Times are in UTC, like the timestamps of events. A time without a date means today. */
 function sinceOption(options: GivenOptions): Since | null {
   const text = options.value('since');
   if (text === null) return null;
@@ -30,7 +30,7 @@ function sinceOption(options: GivenOptions): Since | null {
   return { epochMs };
 }
 
-/** The number of the last event before `since`. */
+/** Returns the number of the last event before `since`. */
 async function eventBefore(context: CommandContext, since: Since, now: string): Promise<number> {
   if ('seq' in since) return since.seq;
   const fromMs = 'agoMs' in since ? Date.parse(now) - since.agoMs : since.epochMs;
@@ -47,7 +47,10 @@ function show(context: CommandContext, asJson: boolean, entry: JournalEntry): vo
 const tellMissed = (context: CommandContext, oldest: number): void =>
   context.terminal.note(`Older events are no longer kept; the oldest is ${oldest}.`);
 
-/** Shows what comes after `after`, connecting again with the last one seen when the connection is lost. */
+/**
+ * Prints the events after number `after` as they arrive. If the connection is lost, reconnects and resumes after the
+ * last event received.
+ */
 async function follow(context: CommandContext, asJson: boolean, after: number): Promise<ExitCode> {
   let last = after;
   while (!context.signal.aborted) {

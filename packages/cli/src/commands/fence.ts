@@ -1,4 +1,4 @@
-/** `fence`: a node isolated by hand. It cannot be undone, so its name must be typed twice. */
+/** `fence`: fences a node manually. Fencing cannot be undone, so the node name must be given twice. */
 import { NyxError } from '@nyx/foundation';
 import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
 import type { Command } from '../command.ts';

@@ -1,4 +1,4 @@
-/** `stop`, `start`, `restart` and `maintenance`: what people want to be stopped, or left alone. */
+/** `stop`, `start`, `restart` and `maintenance`: operator overrides that stop resources or suspend their management. */
 import { nearestWord } from '@nyx/foundation';
 import { CHANGE_OPTIONS, type Change, carryOutChange } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
@@ -62,7 +62,7 @@ export const restart: Command = holding(
   () => ({ next: 'status' }),
 );
 
-/** Names of nodes and resources, told apart. A name that both have means both. */
+/** Sorts `names` into nodes and resources. A name shared by a node and a resource selects both. */
 async function scopeOf(
   context: CommandContext,
   names: readonly string[],

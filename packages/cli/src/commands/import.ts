@@ -1,4 +1,7 @@
-/** `import`: a Pacemaker cluster as a configuration of Nyx, with an account of everything that was in it. */
+/**
+ * `import`: converts a Pacemaker cluster's configuration to a Nyx configuration, and reports how each setting was
+ * handled.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ImportedCluster } from '@nyx/crm/import';
@@ -17,7 +20,7 @@ interface Source {
   readonly corosync: string | null;
 }
 
-/** What `pcs config backup` has packed. */
+/** Extracts the CIB and corosync.conf from an archive made by `pcs config backup`. */
 async function readBackup(path: string): Promise<Source> {
   const names = (await outputOf('tar', ['-tf', path], path)).split('\n');
   const textOf = async (ending: string): Promise<string | null> => {

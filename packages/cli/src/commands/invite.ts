@@ -1,4 +1,4 @@
-/** `invite`: lets another host join the cluster, once. */
+/** `invite`: creates a one-time invitation with which another host can join the cluster. */
 import { hostname } from 'node:os';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -29,7 +29,10 @@ export const invite: Command = {
   },
 };
 
-/** By which address the new host reaches this node: that of a link, which both must share anyway. */
+/**
+ * Returns an address at which the new host can reach this node. Uses a link address, because the new host must be on
+ * that network anyway.
+ */
 async function ownAddress(context: Parameters<Command['run']>[0]): Promise<string> {
   const { nodes, seenBy } = await context.api().status();
   const [link] = nodes.flatMap(({ links }) => links);

@@ -1,4 +1,4 @@
-/** `join`: makes this host a node of a cluster that has invited it. */
+/** `join`: adds this host to an existing cluster, using an invitation. */
 
 import { isIPv6 } from 'node:net';
 import { createApiClient, type Invitation, parseInvitation } from '@nyx/api/client';
@@ -28,7 +28,10 @@ function urlOf(address: string): string {
   throw new UsageError(`${address} is no address of a node.`, 'Write it as an IP address or a host name.');
 }
 
-/** From a terminal without showing it, else from standard input: a command line is seen by everybody on the host. */
+/**
+ * Reads the invitation from the terminal without echo, or from stdin. It is not an argument because every user on the
+ * host can see command lines.
+ */
 async function readInvitation({ terminal }: CommandContext): Promise<Invitation> {
   return parseInvitation(await terminal.askSecret('Invitation (shown by nyxctl invite): '));
 }
@@ -56,7 +59,7 @@ async function askToJoin(
   }
 }
 
-/** What a client with a token would be told to do about these does not help a host that joins. */
+/** Rewords API errors for a joining host. Their default remedies are about API tokens and would not help. */
 function inWordsOfJoining(error: unknown, address: string): unknown {
   if (!isNyxError(error)) return error;
   const again = `make another one there with: nyxctl invite`;
@@ -85,7 +88,7 @@ async function layNode(address: string, { name, files }: Awaited<ReturnType<type
     await layFiles([
       ...secretFiles(files.secrets),
       { path: files.keyFile, text: files.key },
-      // The last one: with it this host is a node, and starts as one.
+      // Written last: once this file exists, the host starts as a cluster node.
       { path: CONFIGURATION_FILE, text: files.document },
     ]);
   } catch (error) {
@@ -96,7 +99,10 @@ async function layNode(address: string, { name, files }: Awaited<ReturnType<type
   }
 }
 
-/** Whoever has founded a cluster on both hosts wants one of them to give its own up, which no command does unasked. */
+/**
+ * Throws if this host is a single-node cluster, as when `setup` was run on both hosts. The operator must discard that
+ * cluster explicitly; `join` never does.
+ */
 function refuseFounder(document: string): void {
   const read = readConfiguration(document, CONFIGURATION_FILE);
   if (!read.ok || read.configuration.nodes.length > 1) return;
@@ -109,7 +115,7 @@ function refuseFounder(document: string): void {
 const isThere = ({ state }: NodeStatus): boolean => state === 'online' || state === 'standby';
 const peersOf = ({ nodes, seenBy }: StatusView): readonly NodeStatus[] => nodes.filter(({ name }) => name !== seenBy);
 
-/** Whether this node has the state of the cluster, and every link to each node that is there works. */
+/** True if this node has the cluster state and all links to all online peers are up. */
 function isJoined(status: StatusView): boolean {
   const self = status.nodes.find(({ name }) => name === status.seenBy);
   const peers = peersOf(status).filter(isThere);

@@ -1,4 +1,4 @@
-/** `keygen`: the key that the nodes of a cluster share. It is written, never shown. */
+/** `keygen`: generates the cluster key that all nodes share. The key is written to a file and never printed. */
 import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { NyxError } from '@nyx/foundation';
@@ -27,7 +27,8 @@ function writeKeyFile(path: string, force: boolean): void {
       writePrivate(path, 'wx', text);
       return;
     }
-    // Beside it first: an old file would keep its permissions, and a full disk would leave no key at all.
+    // Write a new file and rename it. Overwriting in place would keep the old file's permissions, and would lose the
+    // old key if the disk is full.
     writePrivate(`${path}.${process.pid}.new`, 'wx', text);
     renameSync(`${path}.${process.pid}.new`, path);
   } catch (cause) {

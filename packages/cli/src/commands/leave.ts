@@ -1,4 +1,4 @@
-/** `leave`: this node takes leave in order. The service unit calls it to stop. */
+/** `leave`: shuts this node down gracefully. The systemd unit runs it to stop nyxd. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
@@ -12,7 +12,9 @@ import { UsageError } from '../usage-error.ts';
 
 const POLL_MS = 200;
 
-/** Asks to leave. `null` where the manager was gone before it could answer, which leaving may well bring about. */
+/**
+ * Requests a graceful shutdown. Returns `null` if the manager exits before it responds, which is normal for a shutdown.
+ */
 async function askToLeave(
   context: CommandContext,
   stopServices: boolean,
@@ -29,7 +31,7 @@ async function askToLeave(
   }
 }
 
-/** A node has left once its ring has ended. */
+/** Waits until the local ring process has exited, which means that the node has left the cluster. */
 async function waitForEnd(context: CommandContext, deadlineMs: number): Promise<void> {
   for (;;) {
     try {
@@ -44,7 +46,10 @@ async function waitForEnd(context: CommandContext, deadlineMs: number): Promise<
   }
 }
 
-/** A node is gone as soon as all has stopped there: it does not see what the others start then, so that is not said to run nowhere. */
+/**
+ * Prints the resources that moved. This node exits as soon as its resources have stopped and may not see them start
+ * elsewhere, so they are reported as stopped here rather than as running nowhere.
+ */
 function tellHandover(context: CommandContext, outcome: NonNullable<CommandAnswer['outcome']>): void {
   const unseen = outcome.moved.filter(({ to }) => to === null && !outcome.settled);
   tellMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
@@ -53,7 +58,7 @@ function tellHandover(context: CommandContext, outcome: NonNullable<CommandAnswe
   context.terminal.print('Whether another node has taken over, that one says: nyxctl status');
 }
 
-/** What the cluster may not stop stays behind. */
+/** Lists the unmanaged resources that keep running on this node. */
 function tellLeftAlone({ terminal }: CommandContext, { resources, seenBy }: StatusView): void {
   const left = resources.filter(
     ({ managed, state, activeOn, node }) =>
@@ -79,7 +84,8 @@ export const leave: Command = {
     const { terminal } = context;
     const wait = waitOf(options);
     const deadlineMs = performance.now() + durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
-    // Before the request that waits, so that a manager that was never there is told from one that has gone.
+    // Query the status first, so that a manager that is not running gives an error instead of looking like one that
+    // exited after the request.
     const before = await context.api().status();
     const answer = await askToLeave(context, options.has('yes'), wait);
     if (wait !== null) await waitForEnd(context, deadlineMs);

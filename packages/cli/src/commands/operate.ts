@@ -1,8 +1,8 @@
 /**
- * `key rotate`, `reload` and `votes expect`: what an operator asks of the ring.
+ * `key rotate`, `reload` and `votes expect`: administrative requests to the ring process.
  *
- * It is asked through the API. Where no manager answers on this host, the ring itself is asked over its own socket: it does
- * the same, and a lost key does not wait for a manager.
+ * Requests go through the API. If the local manager is unreachable, they go directly to the ring socket with the same
+ * effect, so that a compromised key can be rotated while the manager is down.
  */
 import type { ExpectedVotesReport, RingOperations, RingReport } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';

@@ -1,4 +1,7 @@
-/** `recover`: going on without nodes that a person has seen to be off. The evidence comes first, and the command that acts on it last. */
+/**
+ * `recover`: lets the operator confirm that lost nodes are powered off, so that the cluster continues without them. The
+ * output shows the evidence first and the confirming command last.
+ */
 import type { Recovery } from '@nyx/crm/contract';
 import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
 import type { Command } from '../command.ts';

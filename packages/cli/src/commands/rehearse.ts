@@ -1,6 +1,6 @@
 /**
- * `rehearse`: a real failover on request. The node that runs the services is switched off through its fence device and on again, and it is
- * measured what clients saw.
+ * `failover test`: triggers a real failover. Power-cycles the node that runs the services through its fence device, and
+ * measures the downtime that clients see.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
@@ -14,24 +14,24 @@ import { showProgress } from '../progress.ts';
 import { spokenDuration } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** A failover takes seconds; a host takes minutes to start. */
+/** A failover takes seconds, but the fenced host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;
 const ASK_EVERY_MS = 100;
-/** Where the service of an address is looked for, unless somebody says it. */
+/** URLs to try on a floating address if no service URL is given. */
 const USUAL = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const;
 
 interface Plan {
-  /** The node that is to be switched off. */
+  /** The node to power off. */
   readonly node: string;
   readonly services: readonly string[];
-  /** What is asked meanwhile; `null`: nobody knows where. */
+  /** The service URL to probe during the test, or `null` if none was found. */
   readonly url: URL | null;
 }
 
 export interface RehearsalFindings {
   readonly node: string;
   readonly downtimeMs: number | null;
-  /** Clients were asked for, and not the journal. */
+  /** True if the downtime was measured by probing the service as a client. */
   readonly isMeasured: boolean;
   readonly slowest: string;
   readonly rejoined: boolean;
@@ -42,7 +42,7 @@ const refusal = (message: string, remedy?: string): NyxError =>
 
 const isThere = ({ state }: StatusView['nodes'][number]): boolean => state === 'online';
 
-/** What runs on one node alone, by its group or its own name. */
+/** Returns the non-clone resources that are active on `node`. Group members are represented by their group. */
 const servicesOn = ({ resources }: StatusView, node: string): readonly string[] => [
   ...new Set(
     resources
@@ -65,7 +65,7 @@ function chosenNode(status: StatusView, given: string | undefined): string {
     const isPromoted = status.resources.some(({ instances }) =>
       instances?.some(({ node, role }) => node === given && role === 'Promoted'),
     );
-    // Where there are only clones, each node is as good as another.
+    // If the cluster has only clones, any node may be tested.
     if (only === undefined || isPromoted || holders.includes(given)) return given;
     throw refusal(`no service runs on ${given}, so there is nothing to take over`, `Name ${holders.join(' or ')}.`);
   }
@@ -74,7 +74,7 @@ function chosenNode(status: StatusView, given: string | undefined): string {
   return only;
 }
 
-/** Refuses what the cluster would refuse, before anybody is asked. */
+/** Throws if the cluster would refuse the test, so that the user is not asked to confirm it first. */
 function refuseUseless(status: StatusView, node: string, program: string): void {
   const gap = status.takeoverGaps?.find((each) => each.node === node);
   if (gap) throw refusal(`no other node could take ${listed(gap.resources)} over: ${gap.why}`);
@@ -86,7 +86,10 @@ function refuseUseless(status: StatusView, node: string, program: string): void 
   );
 }
 
-/** Where clients find the service: what was given, what the configuration says, or the first of the usual places at a floating address that answers. */
+/**
+ * Returns the URL to probe: the `--ask` value, else the first address under `clients` that responds, else the first
+ * default URL on a floating address that responds.
+ */
 async function findService(api: ApiClient, options: GivenOptions): Promise<URL | null> {
   const given = options.value('ask');
   if (given !== null) {
@@ -131,7 +134,10 @@ async function agree(context: CommandContext, { node, services, url }: Plan, opt
   return terminal.confirm(`Switch ${node} off?`);
 }
 
-/** What took longest from the command on, by the journal. */
+/**
+ * Describes the slowest fencing, start or promote operation in `events`, with its duration. Returns an empty string if
+ * there is none.
+ */
 export function slowestPart(events: readonly JournalEntry[]): string {
   const parts = events.flatMap(({ kind, data, resource, node }): { readonly words: string; readonly ms: number }[] => {
     const ms = typeof data.durationMs === 'number' ? data.durationMs : 0;
@@ -143,7 +149,7 @@ export function slowestPart(events: readonly JournalEntry[]): string {
   return slowest === undefined ? '' : `${slowest.words}, ${spokenDuration(slowest.ms)}`;
 }
 
-/** Waits until the node takes part again and somebody could take over from whoever runs the services now. */
+/** Waits until the node is online again and every service can fail over again. Returns false on timeout or Ctrl-C. */
 async function awaitReturn(context: CommandContext, node: string, deadlineMs: number): Promise<boolean> {
   const stop = AbortSignal.any([
     context.signal,
@@ -165,7 +171,10 @@ const failure = (message: string, remedy?: string): NyxError =>
 
 const REPORTED_CHARACTERS_MAX = 200;
 
-/** Has the cluster remember why a rehearsal has failed, and returns that error: also where the cluster takes no report, since it matters more. */
+/**
+ * Records the failed test in the cluster and returns `error`. A failure to record it is ignored, because `error`
+ * matters more.
+ */
 async function remembered(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
   const report = {
     downtimeMs: null,
@@ -281,11 +290,11 @@ export const rehearseFailover: Command = {
   },
 };
 
-/** Moves the services back to the node that was switched off. */
+/** Moves the services back to the node that was powered off. */
 async function serveAgain(context: CommandContext, { node, services }: Plan, options: GivenOptions): Promise<ExitCode> {
   const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
   for (const service of services) {
-    // It may have come along with the one before, as a service does with its disk.
+    // The service may already have moved with the previous one, as a service does with its disk.
     if (servicesOn(await context.api().status(), node).includes(service)) continue;
     const { outcome } = await context.api().move(service, node, { timeoutMs });
     const isThereAgain = outcome?.moved.some(({ to }) => to === node) ?? false;

@@ -1,4 +1,4 @@
-/** `remove`: takes a node out of the cluster that has left, or is off for good. */
+/** `remove`: permanently removes a node that has left the cluster or is powered off. */
 
 import { editDocument } from '@nyx/crm/configuration';
 import type { NodeStatus } from '@nyx/crm/contract';
@@ -9,11 +9,11 @@ import { DRAFT_OPTIONS, questioner, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { FORGET_COMMAND } from '../node-files.ts';
 
-/** What a node is in whose place others go on. */
+/** Node states in which the node is known to run no resources. */
 const GONE: ReadonlySet<NodeStatus['state']> = new Set(['left', 'fenced', 'never-seen']);
 const PRESENT: ReadonlySet<NodeStatus['state']> = new Set(['online', 'standby', 'joining']);
 
-/** Throws for a node that may still run something. Whether one that has fallen silent is off, only a person can tell. */
+/** Throws if the node may still be running resources. Only the operator can confirm that an unreachable node is off. */
 function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
   const { name, state } = node;
   if (PRESENT.has(state)) {
@@ -28,7 +28,10 @@ function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
   }
 }
 
-/** Has the cluster go on without the node; false where the person declines. It is a step of its own: no removal can be planned before it. */
+/**
+ * Marks the node as fenced, after confirmation. Returns false if the user declines. This is a separate step because the
+ * removal cannot be planned until the node is fenced.
+ */
 async function goOnWithout(context: CommandContext, options: GivenOptions, name: string): Promise<boolean> {
   const { terminal } = context;
   const confirm = questioner(context, options);
@@ -57,7 +60,7 @@ export const remove: Command = {
   examples: ['nyxctl remove beta', 'nyxctl remove beta --confirm=beta'],
   async run(context, [name = ''], options) {
     const { document, version } = await context.api().configuration();
-    // Says which nodes there are, where there is none of this name.
+    // For an unknown node, this throws an error that lists the existing nodes.
     const edits = removal(document, 'node', name);
     const node = (await context.api().status()).nodes.find((each) => each.name === name);
     if (node && !GONE.has(node.state)) {
@@ -72,8 +75,8 @@ export const remove: Command = {
     terminal.print(
       `${name} still has the key and the secrets. If it goes into other hands, change the secrets, and: nyxctl key rotate`,
     );
-    // One that last ran alone goes on from its disk when it finds the other one off, and nobody could isolate it any more. The cluster
-    // holds back for it only where the two hear each other.
+    // A removed node that last ran the cluster alone can resume from its stored state if it finds its peer powered off,
+    // and it can no longer be fenced. The cluster only holds back for such a node while the two can communicate.
     if (node?.state !== 'left')
       terminal.print(
         `${name} does not know this, and may start the services again. Unplug its networks until it has forgotten the cluster.`,

@@ -1,4 +1,7 @@
-/** `replicate`: one disk of each of two hosts becomes one disk that outlives either, and the cluster mounts it where its service is. */
+/**
+ * `replicate`: sets up a DRBD volume on one disk of each of two hosts, and configures the cluster to mount it on the
+ * node that runs the service.
+ */
 import { execFile } from 'node:child_process';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -23,7 +26,7 @@ const SUFFIX = '.res';
 const KERNEL_SETTINGS = '/etc/sysctl.d/nyx-replication.conf';
 const LOOK_EVERY_MS = 500;
 
-/** This host, whose user sees what is done. */
+/** Returns a {@link DiskHost} for this host that prints each modifying command before running it. */
 const hostOf = ({ terminal }: CommandContext): DiskHost => ({
   async run(program, words) {
     const line = [program, ...words].join(' ');
@@ -52,10 +55,13 @@ const hostOf = ({ terminal }: CommandContext): DiskHost => ({
   pause: () => pause(LOOK_EVERY_MS),
 });
 
-/** They change nothing, and are asked often. */
+/** Read-only queries. They run often, so they are not printed. */
 const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'role', '--noheadings'];
 
-/** The nodes of the configuration with their addresses on the link of that number. */
+/**
+ * Returns each node's address on the given link, by node name. Throws unless the cluster has exactly two nodes and that
+ * link.
+ */
 export function replicationAddresses(document: string, link: string): Readonly<Record<string, string>> {
   const read = readConfiguration(document, 'the configuration in force');
   const nodes = read.ok ? read.configuration.nodes : [];
@@ -70,7 +76,10 @@ export function replicationAddresses(document: string, link: string): Readonly<R
   return Object.fromEntries(nodes.map(({ name, links }) => [name, links[Number(link)] ?? '']));
 }
 
-/** Whether the cluster runs the disk that DRBD calls `name`, under any id. Throws where adding the disk would replace another resource. */
+/**
+ * True if the cluster already manages the DRBD resource `name`, under any resource ID. Throws if adding the volume
+ * would replace another resource.
+ */
 export function isRunByCluster(document: string, name: string): boolean {
   const read = readConfiguration(document, 'the configuration in force');
   assert(read.ok, 'the configuration in force is without a mistake');
@@ -80,7 +89,9 @@ export function isRunByCluster(document: string, name: string): boolean {
   return false;
 }
 
-/** Throws where the cluster has nothing of that name: better now than after the disk was written to. */
+/**
+ * Throws if the cluster has no resource, group or clone with this name. Called before anything is written to the disk.
+ */
 export function requireService(document: string, service: string): void {
   const read = readConfiguration(document, 'the configuration in force');
   assert(read.ok, 'the configuration in force is without a mistake');
@@ -93,7 +104,10 @@ export function requireService(document: string, service: string): void {
     throw new UsageError(`The cluster has no resource ${service}.`, 'See their names with: nyxctl status');
 }
 
-/** The disk as a resource that is promoted on one node, and its file system there. `service` runs where that is mounted. */
+/**
+ * Returns the edits that add the promotable DRBD resource, its file system on the promoted node, and constraints that
+ * run `service` where the file system is mounted.
+ */
 function entriesFor(name: string, device: string, directory: string, service: string | null): readonly DocumentEdit[] {
   const files = `${name}-files`;
   const constraints = [
@@ -146,7 +160,7 @@ export const replicate: Command = {
     if (service !== null) requireService(document, service);
     const host = hostOf(context);
     await mkdir(directory, { recursive: true });
-    // Where there is no such unit, nothing else brings the disk up.
+    // Ignore errors: if the unit does not exist, it cannot start DRBD at boot either.
     await host.run('systemctl', ['disable', '--quiet', 'drbd.service']).catch(() => {});
     const overwrite = options.has('overwrite');
     const copy = await prepareCopy(host, { name, device: disk, addresses, overwrite, isInUse });

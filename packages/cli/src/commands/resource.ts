@@ -1,4 +1,4 @@
-/** `move` and `cleanup`: one resource elsewhere, and failures forgotten. */
+/** `move` and `cleanup`: move a resource to another node, and clear recorded failures. */
 import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
 import type { Command } from '../command.ts';
 

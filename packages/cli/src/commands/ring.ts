@@ -1,7 +1,7 @@
 /**
- * `ring`, `links`, `quorum` and `groups`: what the ring of a node knows.
+ * `ring`, `links`, `quorum` and `groups`: show the state of a node's ring process (the membership layer).
  *
- * On the node itself it is asked over its own socket, because that answers whoever else is down; from elsewhere the API is asked.
+ * Locally, these commands use the ring socket, which works even if the manager is down. With `--url` they use the API.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
@@ -20,7 +20,10 @@ const WATCH_MS = 1000;
 const fact = (context: CommandContext, label: string, text: string): string[] =>
   hangingText(label.padEnd(LABEL_WIDTH), printable(text), context.terminal.columns);
 
-/** How far this node trusts its own ears: it suspects others later while its own loop suffers. */
+/**
+ * Describes recent event loop stalls. After a stall, this node waits longer before it suspects a peer, because the
+ * delay may be its own.
+ */
 function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string {
   const [newest] = stalls;
   const widened =
@@ -165,7 +168,7 @@ function groupLines(context: CommandContext, ring: RingStatus): string[] {
   return [...groupTable, '', ...formatTable(['CLIENT HERE', 'SENT', 'UNREAD BYTES', 'SENDING'], clientRows, terminal)];
 }
 
-/** Shows every status until the user interrupts or the ring ends. */
+/** Prints each new ring status until the user presses Ctrl-C or the ring process exits. */
 function watchRing(
   context: CommandContext,
   asJson: boolean,

@@ -1,4 +1,4 @@
-/** `setup`: founds a cluster of this one host. Others join it. */
+/** `setup`: creates a single-node cluster on this host. Other hosts then join it. */
 
 import { existsSync } from 'node:fs';
 import { readConfiguration } from '@nyx/crm/configuration';
@@ -24,7 +24,7 @@ async function layFoundation(context: CommandContext, cluster: string, options: 
     tellUnfit(context, networks);
     throw new NyxError('NYX_CLI_NO_NETWORK', 'No network of this host is fit for a link to other nodes.');
   }
-  // A key that was made before is the one that people have copied.
+  // Keep an existing key: the operator may already have copied it to other hosts.
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
   const document = foundingDocument({ cluster, node, links: networks.fit });
   await layFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
@@ -34,7 +34,10 @@ async function layFoundation(context: CommandContext, cluster: string, options: 
   tellUnfit(context, networks);
 }
 
-/** A configuration that is there is never replaced: the command goes on with it, where it is of the cluster that is wanted. */
+/**
+ * Throws if the existing configuration belongs to a different cluster than the requested one. `setup` reuses an
+ * existing configuration and never replaces it.
+ */
 function refuseOther(document: string, cluster: string | undefined): void {
   const read = readConfiguration(document, CONFIGURATION_FILE);
   if (cluster === undefined || !read.ok || read.configuration.cluster === cluster) return;

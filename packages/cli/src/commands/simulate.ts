@@ -1,6 +1,6 @@
 /**
- * `simulate`: what the cluster would do if something happened. A live cluster is asked through its API; a file is
- * planned from here, by the same code, and needs no daemon.
+ * `simulate`: shows the actions that the cluster would take after a hypothetical event. A live cluster is queried
+ * through its API. A file is simulated locally with the same scheduler and needs no daemon.
  */
 import type { Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { ASSUMPTION_OPTIONS, readAssumption, readOutcome } from '../assumption.ts';

@@ -1,11 +1,11 @@
-/** `standby` and `unstandby`: nodes that shall run nothing, and nodes that may again. */
+/** `standby` and `unstandby`: forbid nodes to run resources, and allow it again. */
 import { CHANGE_OPTIONS, carryOutChange, STOP_SERVICES } from '../change.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
 const MANY = Number.MAX_SAFE_INTEGER;
 
-/** The nodes that the command line names: some, or all with `--all`. */
+/** Returns the nodes named on the command line, or `'all'` for `--all`. */
 function namedNodes(words: string, given: readonly string[], options: GivenOptions): readonly string[] | 'all' {
   if (options.has('all')) {
     if (given.length > 0) throw new UsageError('--all already names every node.');

@@ -1,6 +1,6 @@
 /**
- * `status`: the cluster on one screen. Where the manager does not answer, what the ring still knows is
- * shown in the same form, and that the manager is down.
+ * `status`: shows the cluster on one screen. If the manager does not respond, shows the ring's view in the same layout
+ * and reports that the manager is down.
  */
 import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
@@ -10,7 +10,7 @@ import { statusOfRing } from '../ring-fallback.ts';
 import { statusScreen } from '../screens/status-screen.ts';
 import { watchStatus } from '../watch.ts';
 
-/** The status from the manager, or from the ring where the manager is down. */
+/** Returns the status from the manager, or from the ring process if the manager is down. */
 export async function readStatus(context: CommandContext): Promise<StatusView> {
   try {
     return await context.api().status();
@@ -21,7 +21,7 @@ export async function readStatus(context: CommandContext): Promise<StatusView> {
     try {
       return statusOfRing(await context.ringStatus(), error, new Date().toISOString());
     } catch {
-      // Neither process answers: the first error says what to do.
+      // The ring process does not respond either. Report the manager's error, which has the useful remedy.
       throw error;
     }
   }

@@ -1,4 +1,7 @@
-/** `ticket`: what one of several sites has, given and taken by a person. */
+/**
+ * `ticket`: manually grants and revokes tickets, which decide which site of a multi-site setup may run certain
+ * resources.
+ */
 import type { TicketState } from '@nyx/crm/contract';
 import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
 import type { Command } from '../command.ts';

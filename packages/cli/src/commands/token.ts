@@ -1,4 +1,7 @@
-/** `token`: who may use the API of this node from elsewhere, and how they know that it is this node. */
+/**
+ * `token`: manages the tokens for remote access to this node's API, and shows the fingerprint with which clients verify
+ * the node.
+ */
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { scopeOption } from '../scope-option.ts';

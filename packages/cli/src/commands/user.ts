@@ -1,4 +1,4 @@
-/** `passwd` and `user`: who signs in at the nodes, as on the web console. */
+/** `passwd` and `user`: manage the users who can sign in, for example to the web console. */
 import { type ApiClient, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -7,10 +7,10 @@ import { formatTable } from '../screens/table.ts';
 import type { Terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** Whom people of this field expect to sign in as. */
+/** The default user name, familiar to Pacemaker and pcs administrators. */
 export const USER_DEFAULT = 'hacluster';
 
-/** Typed twice by a person, who does not see it; else the first line of standard input. */
+/** Reads the new password: twice and without echo on a terminal, otherwise from the first line of stdin. */
 async function newPassword(terminal: Terminal, name: string): Promise<string> {
   const line = async (question: string): Promise<string> =>
     (await terminal.askSecret(question)).split(/\r?\n/, 1)[0] ?? '';

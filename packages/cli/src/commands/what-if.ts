@@ -1,6 +1,6 @@
 /**
- * `what-if`: what would follow if something were different. A live cluster is asked through its API; a file is planned
- * from here, by the same code, and needs no daemon.
+ * `what-if`: predicts the effect of a hypothetical failure or change. A live cluster is queried through its API. A file
+ * is evaluated locally with the same scheduler and needs no daemon.
  */
 import { listed, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
@@ -9,11 +9,14 @@ import { FILE_OPTIONS, modelOfFile } from '../planned-model.ts';
 import { whatIfLines } from '../screens/reason-lines.ts';
 import { hangingText } from '../screens/text.ts';
 
-/** Assumptions may be quoted one by one, or written in a row with `and` between. */
+/** Splits the arguments into assumptions, which are either quoted individually or joined by `and`. */
 const assumptionsIn = (given: readonly string[]): readonly string[] =>
   (given.some((word) => word.includes(' ')) ? given : [given.join(' ')]).flatMap((text) => text.split(/\s+and\s+/));
 
-/** A plan takes it for granted that a lost node can be isolated. Where the live cluster knows better, that is said. */
+/**
+ * The scheduler assumes that a lost node can be fenced. Prints a warning if the live cluster knows that the failover
+ * would not work.
+ */
 async function tellGap(context: CommandContext, assumptions: readonly string[]): Promise<void> {
   const [, node] = /^node (\S+) lost$/.exec(assumptions.join(' and ')) ?? [];
   if (node === undefined) return;

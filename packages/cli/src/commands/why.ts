@@ -1,6 +1,6 @@
 /**
- * `why` and `why-not`: what decides where a resource is. A live cluster is asked through its API; a file is planned from
- * here, by the same code, and needs no daemon.
+ * `why` and `why-not`: explain the placement of a resource. A live cluster is queried through its API. A file is
+ * evaluated locally with the same scheduler and needs no daemon.
  */
 import type { WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
@@ -29,7 +29,7 @@ function show(
   return EXIT.done;
 }
 
-/** The words that ask the same files again, for commands that are offered. */
+/** Returns the `--cib`, `--config` and `--at` options that were given, to repeat them in suggested commands. */
 const filesGiven = (options: GivenOptions): string =>
   ['cib', 'config', 'at']
     .map((name) => (options.value(name) === null ? '' : ` --${name} ${options.value(name)}`))
