@@ -1,4 +1,7 @@
-/** The thread of the manager that reads documents and plans for callers, with what this host can tell of a document. */
+/**
+ * The manager's query worker thread. It validates configurations against this host and computes transitions for API
+ * queries.
+ */
 import { hostname } from 'node:os';
 import { serveAdvice } from '@nyx/crm/advice';
 import { hostFiles } from '@nyx/doctor/host-files';

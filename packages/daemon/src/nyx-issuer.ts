@@ -1,4 +1,4 @@
-/** The thread of the manager that issues a certificate for this node, and ends. */
+/** Worker thread of the manager that issues this node's TLS certificate and exits. */
 import { serveIssue } from '@nyx/api/issuer';
 
 await serveIssue();

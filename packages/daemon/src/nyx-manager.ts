@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The resource manager's process. nyxd starts it with its own command line and starts it again when it ends. */
+/** Entry point of the resource manager process. nyxd starts it with the same arguments and restarts it if it exits. */
 import { isNyxError } from '@nyx/foundation';
 import { readCommandLine } from './command-line.ts';
 import { readLocalConfiguration, UNUSABLE_CONFIGURATION_STATUS } from './local-configuration.ts';

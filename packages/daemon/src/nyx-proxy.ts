@@ -1,4 +1,4 @@
-/** The thread of the manager that takes what comes to the REST API over TLS. */
+/** Worker thread of the manager that accepts TLS connections for the REST API. */
 import { serveProxy } from '@nyx/api/proxy';
 import { monotonicClock, wallClock } from './clocks.ts';
 

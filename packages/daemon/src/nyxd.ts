@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The ring process. It starts the ring, keeps the manager running, tells systemd how it is, and leaves
- * in order when it is asked to. It decides nothing about resources and never waits for who does.
+ * Entry point of nyxd, the ring process. It starts the ring, supervises the manager, reports to systemd, and shuts down
+ * gracefully on request. It makes no decisions about resources and never blocks on the manager.
  */
 import { isNyxError } from '@nyx/foundation';
 import { readKeyFile } from '@nyx/membership';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { leaveWhenAsked } from './orderly-leave.ts';
 import type { ManagerFarewell } from './supervision/manager-child.ts';
 
-/** A ring and a manager whose ends the test decides. */
+/** Creates a fake ring and a fake manager. The test controls when and how each exits. */
 function bed() {
   const signals = new EventEmitter();
   const ended = Promise.withResolvers<'left' | 'closed'>();

@@ -1,6 +1,6 @@
 /**
- * How this node leaves when it is asked to. Decides when the peers may be told: only the ring's own farewell says
- * that nothing runs here any more, and it follows on the manager having moved everything away.
+ * Graceful shutdown of the ring process. The ring's leave message tells peers that no resources run on this node, so it
+ * is sent only after the manager has moved all resources away.
  */
 import type { EventEmitter } from 'node:events';
 import { isNyxError, type Log } from '@nyx/foundation';
@@ -12,12 +12,12 @@ export interface LeaveParts {
   readonly ring: Pick<RunningRing, 'leave' | 'close' | 'ended'>;
   readonly manager: Pick<ManagerChild, 'leave'>;
   readonly notices: Pick<ServiceNotices, 'stopping'>;
-  /** Where SIGTERM and SIGINT arrive. */
+  /** Emits SIGTERM and SIGINT. */
   readonly signals: EventEmitter;
   readonly log: Log;
 }
 
-/** Lets the ring take leave; where it cannot, it ends without a farewell. */
+/** Leaves the ring gracefully. If that fails, closes the ring without a leave message. */
 export async function leaveRing(ring: LeaveParts['ring'], log: Log): Promise<void> {
   try {
     await ring.leave();
@@ -28,9 +28,9 @@ export async function leaveRing(ring: LeaveParts['ring'], log: Log): Promise<voi
 }
 
 /**
- * On the first SIGTERM or SIGINT the manager moves everything away and the ring takes leave. Where the
- * manager cannot, the ring ends without a farewell: its peers must take what runs here for running.
- * A second signal does not wait any longer.
+ * Handles SIGTERM and SIGINT. On the first signal, the manager moves all resources away and the node then leaves the
+ * ring. If the manager fails, the ring closes without a leave message, so peers assume that resources still run here. A
+ * second signal closes the ring immediately.
  */
 export function leaveWhenAsked({ ring, manager, notices, signals, log }: LeaveParts): Promise<'left' | 'closed'> {
   return new Promise((resolve) => {
@@ -47,7 +47,8 @@ export function leaveWhenAsked({ ring, manager, notices, signals, log }: LeavePa
       isAsked = true;
       log.log('info', 'leaving the cluster', { signal });
       notices.stopping();
-      // The manager asks the ring to leave as its last act and may be cut short after it: the ring's word counts.
+      // The manager's last action is to make the ring leave, and it may be killed right after. So the ring's result
+      // takes precedence.
       const how = await Promise.race([ring.ended, manager.leave()]);
       if (how === 'left') {
         await leaveRing(ring, log);

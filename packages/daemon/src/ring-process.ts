@@ -1,6 +1,4 @@
-/**
- * The life of the ring process: ring, manager, service notices and the orderly end.
- */
+/** Main function of the ring process: starts the ring and the manager, notifies systemd, and handles shutdown. */
 import { join } from 'node:path';
 import type { LocalSettings } from '@nyx/crm/configuration';
 import type { Log } from '@nyx/foundation';
@@ -19,26 +17,26 @@ import { type ManagerChild, superviseManager } from './supervision/manager-child
 export interface RingProcessOptions {
   readonly options: DaemonOptions;
   readonly settings: LocalSettings;
-  /** The shared keys, the one to seal with first. */
+  /** The cluster keys. The first is used for encryption. */
   readonly keys: readonly Uint8Array[];
-  /** Reads the files of this node again. Throws a `NyxError` with every mistake in them. */
+  /** Rereads this node's configuration and key files. Throws a `NyxError` that lists every error in them. */
   readonly read: () => LocalFiles;
-  /** The words after the program's name, for the manager to have the same. */
+  /** The command-line arguments, which are passed on to the manager. */
   readonly commandLine: readonly string[];
   readonly log: Log;
 }
 
-/** The name under which the manager asks to be supervised. */
+/** The name under which the manager registers for supervision. */
 export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
-/** Above every ordinary process and below whatever else on the host is in realtime. */
+/** A low real-time priority: above all normal processes, below other real-time tasks on the host. */
 const REALTIME_PRIORITY = 2;
-/** The ring never computes this long without a pause: a thread that does has gone wrong. */
+/** CPU time limit without blocking. A healthy ring never reaches it. */
 const REALTIME_LIMIT_MS = 2000;
 
-/** How long the manager may take to answer whoever asked it to leave, once the ring has left. */
+/** Time that the manager has, after the node has left the ring, to reply to the client that requested the shutdown. */
 const FAREWELL_GRACE_MS = 2000;
 
-/** Runs the ring until this node has left, was told to end, or cannot go on. Settles with the exit status. */
+/** Runs the ring until this node leaves, is terminated, or fails. Resolves to the exit status. */
 export async function runRing(parts: RingProcessOptions): Promise<number> {
   const { log, commandLine } = parts;
   const service = await openServiceNotification(process.env);

@@ -1,12 +1,12 @@
 /**
- * What the service manager is told, and when: ready once the ring has formed, alive for as long as the
- * loop that handles the token runs, stopping while the orderly leave goes on.
+ * Decides when to notify systemd: READY once the ring has formed, WATCHDOG for as long as the ring's event loop runs,
+ * and STOPPING during graceful shutdown.
  */
 import type { RunningRing } from '@nyx/membership';
 import type { ServiceNotification } from './kernel/service-notification.ts';
 
 const READY_CHECK_MS = 50;
-/** An orderly leave may take as long as the slowest stop; systemd is asked for more time while it goes on. */
+/** A graceful shutdown takes as long as the slowest resource stop, so systemd's stop timeout is extended repeatedly. */
 const STOP_EXTENSION_MS = 30_000;
 const STOP_EXTENSION_EVERY_MS = 10_000;
 
@@ -15,7 +15,7 @@ export class ServiceNotices {
   readonly #ring: RunningRing;
   readonly #timers = new Set<NodeJS.Timeout>();
 
-  /** `service` is null where no service manager waits for notices; then nothing is sent. */
+  /** `service` is null if the process is not running under systemd. No notifications are sent then. */
   constructor(service: ServiceNotification | null, ring: RunningRing) {
     this.#service = service;
     this.#ring = ring;
@@ -31,7 +31,7 @@ export class ServiceNotices {
       service.ready(this.#sentence());
     });
     if (service.watchdogIntervalMs === null) return;
-    // A third of the interval: one lost notice does not end a healthy process.
+    // Send three keep-alives per interval, so that losing one does not get a healthy process killed.
     this.#every(service.watchdogIntervalMs / 3, () => {
       service.alive();
       service.status(this.#sentence());

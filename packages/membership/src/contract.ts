@@ -1,22 +1,21 @@
 /**
- * What a program may know of the cluster's membership: the types that the client library delivers, and
- * that every layer above the ring is written against.
+ * Public membership types, delivered by the client library and used by every layer above the ring.
  *
- * A value of these types is complete and immutable: it describes a moment, not a difference. All
- * arrays are in ascending order of node id, then of client, so two nodes that know the same show the same.
+ * Each value is a complete, immutable snapshot, not a delta. Arrays are sorted by node ID and then by client ID, so
+ * nodes with the same state produce identical values.
  */
 import type { Incarnation, NodeId, NodeName } from '@nyx/foundation';
 
 /**
- * The identity of one ring: no two rings ever have the same. `seq` only grows at a process, across
- * crashes too. `representative` is the member with the lowest id. Order: `seq`, then `representative`.
+ * Unique ID of a ring. `seq` only increases on a node, even across crashes. `representative` is the member with the
+ * lowest node ID. Ring IDs are ordered by `seq`, then by `representative`.
  */
 export interface RingId {
   readonly seq: number;
   readonly representative: NodeId;
 }
 
-/** One start of a node's ring process, as a member of a ring. */
+/** A ring member: one incarnation of a node's ring process. */
 export interface RingMember {
   readonly node: NodeId;
   readonly name: NodeName;
@@ -24,12 +23,13 @@ export interface RingMember {
 }
 
 /**
- * What is known of a node of the configuration that is not a member now.
+ * State of a configured node that is not currently a member.
  *
- * - `never-seen`: this partition has not met it since this ring process started.
- * - `lost`: it stopped answering. It may be dead, cut off or frozen; nothing of it may be taken over.
- * - `fenced`: whoever isolates nodes has reported that this incarnation was isolated.
- * - `left`: it took leave in order, with nothing running that it had not said.
+ * - `never-seen`: this partition has not seen the node since this ring process started.
+ * - `lost`: the node stopped responding. It may be dead, partitioned or frozen, so its resources must not be taken
+ *   over.
+ * - `fenced`: a client has reported that this incarnation was fenced.
+ * - `left`: the node shut down gracefully and left no unreported resources running.
  */
 export type AbsentPeerState = 'never-seen' | 'lost' | 'fenced' | 'left';
 
@@ -37,11 +37,11 @@ export interface AbsentPeer {
   readonly node: NodeId;
   readonly name: NodeName;
   readonly state: AbsentPeerState;
-  /** The last incarnation met, or `null` where it was never seen. */
+  /** The last known incarnation, or `null` if the node was never seen. */
   readonly incarnation: Incarnation | null;
 }
 
-/** A configuration of the ring, as extended virtual synchrony has it: the set that agrees on an order of messages. */
+/** A configuration in the sense of extended virtual synchrony: the set of members that agree on the message order. */
 export interface RingConfiguration {
   readonly kind: 'regular' | 'transitional';
   readonly ring: RingId;
@@ -49,8 +49,8 @@ export interface RingConfiguration {
 }
 
 /**
- * The vote. *Quorate* says that this partition has the votes to decide, not that it may touch what an
- * absent peer ran: with two nodes both sides of a cut are quorate.
+ * Quorum state. A quorate partition has enough votes to make decisions, but it may not yet take over an absent peer's
+ * resources: in a two-node cluster, both sides of a partition are quorate.
  */
 export interface QuorumView {
   readonly quorate: boolean;
@@ -58,37 +58,42 @@ export interface QuorumView {
   readonly expectedVotes: number;
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
-  /** While `wait-for-all` holds the quorum back: the nodes that it waits for. Empty otherwise. */
+  /** The nodes that `wait-for-all` is still waiting for. Empty if it is not blocking quorum. */
   readonly waitingFor: readonly NodeName[];
-  /** One sentence that says why this partition is quorate, or is not. */
+  /** One sentence that explains why this partition is or is not quorate. */
   readonly reason: string;
 }
 
-/** What an armed watchdog promises of the node that it guards. */
+/** The timing guarantees of a node's armed watchdog. */
 export interface GuardTerms {
-  /** The timeout that the driver reports. The device resets the node between one and two timeouts after the last feed. */
+  /**
+   * The timeout that the driver reports. The device resets the node between one and two timeouts after the last feed.
+   */
   readonly watchdogTimeoutMs: number;
-  /** The node decides on no feed later than this after it sent a heartbeat that a quorum answered, unless it runs nothing. */
+  /**
+   * A node that runs resources stops feeding its watchdog at most this long after sending the last heartbeat that a
+   * quorum answered.
+   */
   readonly detectionMs: number;
 }
 
-/** A node that an armed watchdog guards, as it has published itself. */
+/** The watchdog guarantees that a node has published. */
 export interface NodeGuard extends GuardTerms {
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
-/** The membership as a whole, delivered anew at each change of any part of it. */
+/** The complete membership state, delivered again whenever any part of it changes. */
 export interface MembershipView {
   readonly self: RingMember;
   readonly configuration: RingConfiguration;
   readonly absent: readonly AbsentPeer[];
   readonly quorum: QuorumView;
-  /** Members and absent nodes that a watchdog guards. */
+  /** The members and absent nodes that have an armed watchdog. */
   readonly guards: readonly NodeGuard[];
 }
 
-/** A process that has joined a group: the node's ring incarnation and the number of its connection there. */
+/** A process in a group, identified by its node, the node's incarnation and its client ID on that node. */
 export interface GroupMember {
   readonly node: NodeId;
   readonly incarnation: Incarnation;
@@ -98,19 +103,22 @@ export interface GroupMember {
 export type GroupJoinReason = 'join' | 'node-up';
 export type GroupLeaveReason = 'leave' | 'node-left' | 'node-down' | 'process-died' | 'too-slow';
 
-/** A change of a group's members, at the same place in the order of messages for every member that sees it. */
+/** A change of group membership. All members see it at the same position in the message order. */
 export interface GroupConfiguration {
   readonly type: 'configuration';
   readonly kind: 'regular' | 'transitional';
   readonly ring: RingId;
-  /** How often the members of any group have changed in this ring so far: later configurations have higher numbers, and each has one for all. */
+  /**
+   * Number of membership changes in any group since this ring formed. It increases monotonically and is the same on all
+   * members.
+   */
   readonly change: number;
   readonly members: readonly GroupMember[];
   readonly joined: readonly (GroupMember & { readonly reason: GroupJoinReason })[];
   readonly left: readonly (GroupMember & { readonly reason: GroupLeaveReason })[];
 }
 
-/** A message to the group, delivered to every member in one agreed order, the sender included. */
+/** A group message. All members, including the sender, receive messages in the same agreed order. */
 export interface GroupMessage {
   readonly type: 'message';
   readonly sender: GroupMember;
@@ -119,26 +127,29 @@ export interface GroupMessage {
 
 export type GroupEvent = GroupConfiguration | GroupMessage;
 
-/** One link of this node to one peer. */
+/** One link between this node and a peer. */
 export interface LinkView {
   readonly peer: NodeName;
-  /** 0 for the first link in the configuration. */
+  /** Index of the link in the configuration, starting at 0. */
   readonly link: number;
   readonly localAddress: string;
   readonly peerAddress: string;
   readonly state: 'up' | 'down';
-  /** Milliseconds since the state last changed. */
+  /** Milliseconds since the link last went up or down. */
   readonly sinceMs: number;
-  /** The smoothed round trip in microseconds, or `null` before the first answer. */
+  /** Smoothed round-trip time in microseconds, or `null` before the first reply. */
   readonly roundTripUs: number | null;
   readonly flaps: number;
-  /** Milliseconds since the peer was last heard on any link, whether it hears this node or not. */
+  /**
+   * Milliseconds since anything was received from the peer on any link, even if the peer does not receive from this
+   * node.
+   */
   readonly heardMsAgo: number;
 }
 
 /**
- * A member has missed a heartbeat on every link, which says little yet: it is suspected much later. Or a node of which that was told
- * answers again, be it a member still or not.
+ * Early warning that a member missed a heartbeat on every link, long before it is suspected. Also sent, with `isSilent`
+ * false, when that node responds again, even if it is no longer a member.
  */
 export interface PeerSilence {
   readonly node: NodeId;
@@ -146,11 +157,11 @@ export interface PeerSilence {
   readonly isSilent: boolean;
 }
 
-/** The ring's timing in force, all in milliseconds. */
+/** The ring's effective timing settings, in milliseconds. */
 export interface TimingView {
   readonly profile: string;
   readonly heartbeatIntervalMs: number;
-  /** A peer silent this long on every link is suspected. */
+  /** A peer is suspected after this long without a response on any link. */
   readonly suspicionTimeoutMs: number;
   readonly tokenTimeoutMs: number;
   readonly tokenRetransmitMs: number;
@@ -159,24 +170,24 @@ export interface TimingView {
   readonly mergeIntervalMs: number;
 }
 
-/** A datagram or peer that was turned away, by reason: what a wrong key or a stranger looks like. */
+/** Counts of dropped datagrams by reason, such as a wrong key or an unknown sender. */
 export interface DropCounters {
   readonly [reason: string]: number;
 }
 
-/** A stall of the ring's own loop: it should have run at a moment and ran `stallMs` later. */
+/** A stall of the ring's event loop: a timer ran `stallMs` late. */
 export interface StallView {
   readonly agoMs: number;
   readonly stallMs: number;
 }
 
-/** A process group and its members, at the moment of asking. */
+/** A process group and its current members. */
 export interface GroupView {
   readonly group: string;
   readonly members: readonly GroupMember[];
 }
 
-/** Counts since the start of the ring process. */
+/** Counters since the ring process started. */
 export interface StatisticsView {
   readonly gathers: number;
   readonly tokensReceived: number;
@@ -184,82 +195,95 @@ export interface StatisticsView {
   readonly messagesDelivered: number;
   readonly datagramsSent: number;
   readonly datagramsReceived: number;
-  /** Datagrams that the kernel did not take, by its error code. */
+  /** Number of failed datagram sends, by errno name. */
   readonly sendErrors: Readonly<Record<string, number>>;
   readonly clients: readonly ClientView[];
-  /** Clients that are gone, by how they went: `farewell`, `process-died`, `too-slow`, `malformed`. */
+  /**
+   * Number of disconnected clients by cause: `farewell` (clean disconnect), `process-died`, `too-slow` or `malformed`.
+   */
   readonly clientsGone: Readonly<Record<string, number>>;
-  /** Requests of clients that were refused, by error code. */
+  /** Number of rejected client requests, by error code. */
   readonly refusals: Readonly<Record<string, number>>;
 }
 
-/** A client of the ring, by the number of its connection. */
+/** A connected client of the ring, identified by its connection number. */
 export interface ClientView {
   readonly client: number;
   readonly groups: readonly string[];
   readonly multicasts: number;
-  /** What it was given and has not read yet. */
+  /** Bytes queued for the client that it has not read yet. */
   readonly unreadBytes: number;
-  /** Whether it is held back as a sender. */
+  /** True if flow control is currently blocking the client's multicasts. */
   readonly throttled: boolean;
 }
 
-/** What the ring does about a supervised process that has failed: end it, end it and start it again, or only tell. */
+/** What the ring does when a supervised process fails: terminate it, restart it, or only report the failure. */
 export type SupervisionRecovery = 'quit' | 'restart' | 'report';
 
-/** A process under the ring's supervision. */
+/** A process that the ring supervises. */
 export interface SupervisedView {
   readonly name: string;
   /**
-   * - `registered`: it is not checked (yet); `waiting-for-quorum`: its checking begins with the quorum; `checked`: it is well.
-   * - `silent`: it has failed and was reported; `ending`: it has failed and is being ended.
-   * - `restarting`: it ended and is started again; `failed`: nothing more is done about it.
+   * Supervision phase:
+   * - `registered`: health checks are not running.
+   * - `waiting-for-quorum`: health checks start once the partition is quorate.
+   * - `checked`: the process is healthy.
+   * - `silent`: the process failed and this was reported.
+   * - `ending`: the process failed and is being terminated.
+   * - `restarting`: the process exited and is being restarted.
+   * - `failed`: no further recovery is attempted.
    */
   readonly phase: 'registered' | 'waiting-for-quorum' | 'checked' | 'silent' | 'ending' | 'restarting' | 'failed';
   readonly sinceMs: number;
   readonly processId: number | null;
-  /** How often it was started again. */
+  /** Number of times the process has been restarted. */
   readonly instance: number;
   readonly recovery: SupervisionRecovery;
   readonly check: 'event' | 'ping';
-  /** Longer silence is a failure; 0: only its end is. */
+  /** Maximum time between heartbeats. With 0, only the exit of the process counts as a failure. */
   readonly intervalMs: number;
   readonly whileQuorate: boolean;
-  /** Whether the watchdog is fed only while it is well. */
+  /** If true, the watchdog is fed only while this process is healthy. */
   readonly vital: boolean;
-  /** Why it failed the last time; empty where it never did. */
+  /** Reason for the last failure, or empty if the process never failed. */
   readonly reason: string;
 }
 
-/** This node's own watchdog device. */
+/** State of this node's watchdog device. */
 export interface WatchdogView {
-  /** `starved`: it is armed and deliberately not fed. `unusable`: there is none, or it cannot be used. */
+  /** `starved`: the watchdog is armed and deliberately not fed. `unusable`: the device is missing or cannot be used. */
   readonly state: 'fed' | 'starved' | 'unusable';
   readonly timeoutMs: number | null;
-  /** Why it is starved or unusable; empty where it is fed. */
+  /** Why the watchdog is starved or unusable. Empty while it is fed. */
   readonly reason: string;
   readonly fedMsAgo: number | null;
 }
 
-/** A node that holds the key and has a quorum apart from this one, because only one of the two lists the other. It has proven both. */
+/**
+ * A node that has proven that it has the cluster key and a separate quorum. The two nodes cannot form a ring, because
+ * only one has the other in its node list.
+ */
 export interface EstrangedPeer {
   readonly node: NodeId;
-  /** Where it was heard from. */
+  /** The source address of the peer's datagrams. */
   readonly address: string;
-  /** Whether this node lists it, so that it is this node that the other one does not list. */
+  /** True if this node lists the peer and the peer does not list this node. False in the opposite case. */
   readonly isListed: boolean;
 }
 
-/** What `nyxctl` shows of the ring, and what it can still show while the manager is down. */
+/** The ring status that `nyxctl` shows. It is available even while the manager is down. */
 export interface RingStatus {
   readonly cluster: string;
   readonly membership: MembershipView;
   readonly state: 'gather' | 'commit' | 'recovery' | 'operational';
   readonly links: readonly LinkView[];
   readonly timing: TimingView;
-  /** The suspicion timeout in force: the configured one, widened while this node's own loop suffers or its links lose heartbeats. */
+  /**
+   * The effective suspicion timeout: the configured value, increased while this node's event loop stalls or its links
+   * lose heartbeats.
+   */
   readonly suspicionTimeoutMs: number;
-  /** When this node's own loop last stood still, the newest first. */
+  /** Recent stalls of this node's event loop, newest first. */
   readonly stalls: readonly StallView[];
   readonly groups: readonly GroupView[];
   readonly statistics: StatisticsView;
@@ -267,7 +291,7 @@ export interface RingStatus {
   readonly watchdog: WatchdogView;
   readonly realtime: { readonly active: boolean; readonly reason: string };
   readonly drops: DropCounters;
-  /** Peers refused for a reason that people must settle (another key, another cluster, other local settings), in words. */
+  /** Peers rejected for a reason that an operator must fix, such as a different key, cluster name or local settings. */
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
   readonly conflictingPeers: readonly EstrangedPeer[];
   readonly manager: {

@@ -1,6 +1,4 @@
-/**
- * Asks which hosts of this host's networks answer for given addresses, over one socket for everybody who asks.
- */
+/** Sends ARP probes to hosts on the local networks. All callers share one socket. */
 import type { MonotonicClock } from '@nyx/foundation';
 import type { ArpSocket } from '../kernel/arp-socket.ts';
 import type { OwnInterface } from './own-interfaces.ts';
@@ -10,17 +8,17 @@ export interface AddressQuestion {
   readonly address: string;
 }
 
-/** Somebody with this hardware address has answered for the address. */
+/** An ARP reply: the probed address and the MAC address that replied. */
 export interface Answer extends AddressQuestion {
   readonly hardwareAddress: string;
 }
 
-/** How often a question is put while nobody at all answers. */
+/** Number of times the probes are sent while no host has replied. */
 const TRIES = 3;
 const FIRST_PAUSE_MS = 1;
 const PAUSE_MAX_MS = 20;
 const KNOWN_MAX = 1000;
-/** Of each network, the hosts that asked for somebody last. */
+/** Number of recent ARP requesters to remember per interface. */
 const SPEAKERS_MAX = 4;
 
 const keyOf = (interfaceIndex: number, address: string): string => `${interfaceIndex} ${address}`;
@@ -28,7 +26,7 @@ const keyOf = (interfaceIndex: number, address: string): string => `${interfaceI
 export class NeighbourSurvey {
   readonly #socket: ArpSocket;
   readonly #clock: MonotonicClock;
-  /** Who answered last for an address that was asked for. */
+  /** For each probed address, the MAC address and time of the last reply. */
   readonly #known = new Map<string, { hardwareAddress: string | null; atMs: number }>();
   readonly #speakers = new Map<number, readonly string[]>();
 
@@ -38,8 +36,8 @@ export class NeighbourSurvey {
   }
 
   /**
-   * The answers to `questions`, once `isEnough` says so, all are answered, or `limitMs` is over. Answers that had arrived by
-   * then count, however late this process gets to read them.
+   * Sends the probes and returns the replies once `isEnough` is true, all probes are answered, or `limitMs` has
+   * elapsed. Replies that arrived in time count even if this process reads them late.
    */
   async ask(
     questions: readonly AddressQuestion[],
@@ -63,13 +61,13 @@ export class NeighbourSurvey {
     }
   }
 
-  /** Hosts that were heard asking on that network. */
+  /** Returns the addresses of hosts that recently sent ARP requests on this interface. */
   speakersOn({ index }: OwnInterface): readonly string[] {
     this.#hear();
     return this.#speakers.get(index) ?? [];
   }
 
-  /** Who answered before is asked alone first, so that the others need not listen. */
+  /** Sends one probe. The first attempt is unicast to the last known MAC address, to avoid broadcast traffic. */
   #send({ on, address }: AddressQuestion, everyone: boolean): void {
     const [own] = on.addresses;
     if (!own) return;

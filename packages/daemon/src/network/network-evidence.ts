@@ -1,7 +1,7 @@
 /**
- * Whether this node's own networks are the broken ones: joins what its heartbeat interfaces and the networks of the service show.
+ * Detects local network failures by combining the state of the heartbeat interfaces with probes of the client networks.
  *
- * Looks every second, and at once when it is asked, because the moment in which a peer is lost is the one that counts.
+ * Checks run every second and also on demand, because the result matters most at the moment when a peer is lost.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { KernelAnswer, NetworkEvidencePort, NetworkTrouble, WatchedAddresses } from '@nyx/crm';
@@ -16,11 +16,11 @@ import { ServiceNetwork } from './service-network.ts';
 
 const LOOK_EVERY_MS = 1000;
 const LOOK_LIMIT_MS = 180;
-/** The loss of one peer is told several times in short order; one look serves them all. */
+/** How long an on-demand result is reused. Losing one peer triggers several requests in quick succession. */
 const LOOK_VALID_MS = 500;
 
 export interface NetworkEvidenceOptions {
-  /** What is watched until it is told otherwise. */
+  /** The addresses to monitor until `watch` is called. */
   readonly watched: WatchedAddresses;
   readonly clock: MonotonicClock;
   readonly log: Log;
@@ -34,14 +34,14 @@ export class NetworkEvidence implements NetworkEvidencePort {
   #links: LinkInterfaces;
   readonly #listeners = new Set<(trouble: NetworkTrouble | null) => void>();
   /**
-   * The interface of each floating address: it must be known when the interface has lost its addresses. Another one takes its place only once it
-   * is gone, as an adapter that comes back under another name.
+   * The interface of each floating address, remembered because a failed interface may lose its addresses. An entry is
+   * replaced only if the interface no longer exists, for example when an adapter returns under a new name.
    */
   readonly #interfaceOf = new Map<string, string>();
   #networks: ReadonlyMap<string, ServiceNetwork> = new Map();
   #told: NetworkTrouble | null = null;
   #lookCount = 0;
-  /** The number of the look that was told last: an older one that ends later says nothing about now. */
+  /** Number of the last check that was reported. The result of an older check that finishes later is stale. */
   #toldLook = 0;
   #quickLook: Promise<NetworkTrouble | null> | null = null;
 
@@ -54,7 +54,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
     void this.#lookOnAndOn();
   }
 
-  /** Never rejects. Without the right to ask by ARP, the state of the interfaces is all the evidence. */
+  /** Starts monitoring. Never rejects. Without permission to use ARP, only the state of the interfaces is checked. */
   static async begin(options: NetworkEvidenceOptions): Promise<NetworkEvidence> {
     const socket = await openArpSocket();
     if (!socket.isAvailable) options.log.log('warn', 'this node sees less of its networks', { reason: socket.reason });
@@ -66,7 +66,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
   }
 
   watch(addresses: WatchedAddresses): void {
-    // It remembers where addresses were that are gone now.
+    // Replace the monitor, because the old one remembers the interfaces of removed link addresses.
     if (!isDeepStrictEqual(addresses.linkAddresses, this.#watched.linkAddresses)) {
       this.#links = new LinkInterfaces(addresses.linkAddresses);
     }
@@ -131,7 +131,10 @@ export class NetworkEvidence implements NetworkEvidencePort {
     return told;
   }
 
-  /** One for each interface with floating addresses, however many it has; kept while those stay the same. */
+  /**
+   * Returns one monitor per interface that has floating addresses. A monitor is reused while its addresses are
+   * unchanged.
+   */
   #serviceNetworks(interfaces: readonly OwnInterface[]): readonly ServiceNetwork[] {
     for (const { address, interfaceName } of this.#watched.floating) {
       const known = this.#interfaceOf.get(address);

@@ -1,19 +1,19 @@
-/** This host's network interfaces, and the neighbours that its kernel knows there, as `/sys` and `/proc` show them now. */
+/** Reads this host's network interfaces and ARP table from `/sys` and `/proc`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
-/** An interface that is up, has a carrier and an IPv4 address. */
+/** An interface that is up and has carrier and an IPv4 address. */
 export interface OwnInterface {
   readonly name: string;
   readonly index: number;
   readonly hardwareAddress: string;
-  /** Its own IPv4 addresses with the length of their networks' prefixes. */
+  /** The interface's IPv4 addresses and their prefix lengths. */
   readonly addresses: readonly { readonly address: string; readonly prefixLength: number }[];
 }
 
 const IFF_UP = 1;
-/** The flags of a complete entry in `/proc/net/arp`, and of a route through a gateway in `/proc/net/route`. */
+/** Flags for a complete entry in `/proc/net/arp` and for a gateway route in `/proc/net/route`. */
 const ATF_COM = 2;
 const RTF_GATEWAY = 2;
 
@@ -31,7 +31,7 @@ const table = (path: string): readonly string[][] =>
     .slice(1)
     .map((line) => line.trim().split(/\s+/));
 
-/** The interfaces that can be used, loopback left out. */
+/** Returns the usable interfaces, excluding loopback. */
 export function ownInterfaces(): readonly OwnInterface[] {
   return Object.entries(networkInterfaces()).flatMap(([name, entries = []]) => {
     const own = entries.filter(({ family, internal }) => family === 'IPv4' && !internal);
@@ -45,14 +45,14 @@ export function ownInterfaces(): readonly OwnInterface[] {
 
 export type InterfaceTrouble = 'is switched off' | 'has no carrier' | 'is gone';
 
-/** Why nothing can go through the interface, or `null` where it is up and has a carrier. */
+/** Returns why the interface cannot carry traffic, or `null` if it is up and has carrier. */
 export function interfaceTrouble(name: string): InterfaceTrouble | null {
   if (!existsSync(`/sys/class/net/${name}`)) return 'is gone';
   if ((Number(contents(device(name, 'flags'))) & IFF_UP) === 0) return 'is switched off';
   return contents(device(name, 'carrier')) === '0' ? 'has no carrier' : null;
 }
 
-/** The interface in whose network `address` is, the smallest such network first. */
+/** Returns the interface whose subnet contains `address`, preferring the longest prefix. */
 export function interfaceFor(address: string, interfaces: readonly OwnInterface[]): OwnInterface | null {
   if (!isIPv4(address)) return null;
   const found = interfaces.flatMap((own) =>
@@ -70,7 +70,7 @@ function isInNetwork(address: string, network: OwnInterface['addresses'][number]
   return list.check(address);
 }
 
-/** The neighbours on the interface that the kernel has talked to, and the default gateway if it is there. */
+/** Returns the default gateway, if it is on this interface, and the interface's other complete ARP entries. */
 export function neighboursOn(name: string): { readonly gateway: string | null; readonly others: readonly string[] } {
   const route = table('/proc/net/route').find(
     ([on, destination, , flags]) =>

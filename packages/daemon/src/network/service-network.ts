@@ -1,37 +1,37 @@
-/** One network on which clients reach the service: looks at this host's interface there and at who answers. */
+/** Monitors one client network: checks this host's interface and probes other hosts on that network with ARP. */
 import type { NeighbourSurvey } from './neighbour-survey.ts';
 import { interfaceTrouble, neighboursOn, type OwnInterface } from './own-interfaces.ts';
 import { type Asked, type HeardAnswer, Witnesses } from './witnesses.ts';
 
 export interface NetworkLook {
-  /** Why clients cannot reach the service through this host, or `null`. */
+  /** The reason why clients cannot reach the service on this host, or `null`. */
   readonly trouble: string | null;
-  /** A peer has answered there. */
+  /** True if a peer replied on this network. */
   readonly peerHeard: boolean;
 }
 
-/** What a look at a network may use, and how thorough it is. */
+/** Inputs and options for one network check. */
 export interface LookOptions {
-  /** `null` where this host cannot ask by ARP. */
+  /** The ARP prober, or `null` if this host cannot use ARP. */
   readonly survey: NeighbourSurvey | null;
   readonly interfaces: readonly OwnInterface[];
   readonly peerAddresses: readonly string[];
   readonly nowMs: number;
   readonly limitMs: number;
-  /** Waits for everybody and learns who is there, instead of ending with the first who shows that the network works. */
+  /** If true, wait for all replies and update the ping targets. If false, stop at the first reply. */
   readonly whole: boolean;
-  /** Waits for a peer: it matters whether one lives. */
+  /** If true, wait for a reply from a peer, because the caller needs to know whether a peer is alive. */
   readonly seeksPeer: boolean;
 }
 
-/** Reserved for documentation (RFC 5737): no host has it. */
+/** An address reserved for documentation (RFC 5737). No host has it, so a reply reveals proxy ARP. */
 export const ADDRESS_OF_NOBODY = '192.0.2.1';
 const WITNESSES_MAX = 4;
 const NO_TROUBLE: NetworkLook = { trouble: null, peerHeard: false };
 
 export class ServiceNetwork {
   readonly #interfaceName: string;
-  /** The floating addresses that clients reach on it. */
+  /** The floating addresses on this interface. */
   readonly #floating: readonly string[];
   readonly #witnesses = new Witnesses();
   #wasSeen = false;
@@ -44,7 +44,7 @@ export class ServiceNetwork {
   async look(options: LookOptions): Promise<NetworkLook> {
     const name = this.#interfaceName;
     const fault = interfaceTrouble(name);
-    // An interface that was never there is a mistake in the configuration and no failure.
+    // An interface that has never existed is a configuration error, not a network failure.
     if (fault !== null && (this.#wasSeen || fault !== 'is gone')) {
       return { trouble: `${name}, on which clients reach ${this.#floating.join(', ')}, ${fault}`, peerHeard: false };
     }

@@ -9,7 +9,7 @@ const peer = answer('10.1.0.2', 'peer');
 const peerElsewhere = answer('192.168.2.122', 'peer');
 const HOUR_MS = 3_600_000;
 
-/** What is said of silence that begins after `answers` and lasts for `silentMs`. */
+/** Returns the ping targets reported as unreachable after `answers` is followed by `silentMs` without replies. */
 function silenceAfter(answers: readonly ReturnType<typeof answer>[], silentMs = 0): readonly string[] {
   const witnesses = new Witnesses();
   witnesses.silent(witnesses.genuine(answers, asked), asked, 0, true);

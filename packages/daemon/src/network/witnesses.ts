@@ -1,32 +1,36 @@
 /**
- * Decides, from who answers on a network and who does not, whether this host is cut off there.
+ * Decides from ARP replies whether this host has lost its connection to a network.
  *
- * The witnesses are the hosts that answered when last anybody did. All of them silent at once, and the peers too, is what a broken
- * interface, cable or switch port looks like. One silent witness among others is a host that was switched off. A peer that answers
- * shows that the network works; its silence shows nothing, because a dead one is silent too.
+ * The ping targets are the hosts that replied in the last check that had any reply. If all targets and all peers stop
+ * replying at once, the local interface, cable or switch port has probably failed. If only one of several targets
+ * stops, that host was probably powered off. A reply from a peer proves that the network works, but a missing one
+ * proves nothing, because the peer may be dead.
  */
 
-/** An answer by ARP: which host spoke for which address. */
+/** An ARP reply: an IP address and the MAC address that replied for it. */
 export interface HeardAnswer {
   readonly address: string;
   readonly hardwareAddress: string;
 }
 
-/** What was asked for in one look, beside the witnesses and those who could become some. */
+/** The addresses with a special meaning in one check, probed in addition to the ping targets and candidates. */
 export interface Asked {
-  /** Addresses that only a peer can have: those of its links, and floating ones that are not here. */
+  /** Addresses that only a peer can have: its link addresses, and floating addresses that are not on this host. */
   readonly ofPeers: readonly string[];
-  /** An address that nobody has: who answers for it speaks for others (proxy ARP). */
+  /** An unused address. A host that replies for it is doing proxy ARP. */
   readonly ofNobody: string;
   readonly gateway: string | null;
 }
 
-/** For how long the silence of a single host that is not the gateway counts: later it may as well have been switched off. */
+/**
+ * How long missing replies count as a failure if the only ping target is not the gateway. After that, assume that the
+ * target was powered off.
+ */
 const LONE_SILENCE_MS = 60_000;
 
 export class Witnesses {
   #addresses: readonly string[] = [];
-  /** Hardware addresses of peers, and of those who answer for others. */
+  /** MAC addresses of peers, and of hosts that do proxy ARP. */
   readonly #peers = new Set<string>();
   readonly #proxies = new Set<string>();
   #silentSinceMs: number | null = null;
@@ -35,7 +39,7 @@ export class Witnesses {
     return this.#addresses;
   }
 
-  /** The answers that a host gave for itself: what a proxy says about the peers' addresses is none. */
+  /** Filters out proxy ARP replies for the peers' addresses and for the unused address. */
   genuine(answers: readonly HeardAnswer[], { ofPeers, ofNobody }: Asked): readonly HeardAnswer[] {
     for (const { address, hardwareAddress } of answers) if (address === ofNobody) this.#proxies.add(hardwareAddress);
     return answers.filter(
@@ -45,8 +49,8 @@ export class Witnesses {
   }
 
   /**
-   * Takes the genuine answers of a look and returns the witnesses that all fell silent; none where the network works or nothing
-   * is known. Only a `whole` look, which has waited for everybody, changes who is a witness.
+   * Takes the filtered replies of one check. Returns the ping targets if none of them replied, or an empty list if the
+   * network works or no targets are known. Only a `whole` check, which waits for all replies, updates the targets.
    */
   silent(answers: readonly HeardAnswer[], asked: Asked, nowMs: number, whole: boolean): readonly string[] {
     if (answers.length > 0) {
@@ -62,7 +66,7 @@ export class Witnesses {
 
   #learn(answers: readonly HeardAnswer[], { ofPeers }: Asked): void {
     for (const { address, hardwareAddress } of answers) if (ofPeers.includes(address)) this.#peers.add(hardwareAddress);
-    // A peer has more addresses than those that are known to be its own.
+    // Match peers by MAC address, because a peer may have IP addresses that are not in the configuration.
     const others = answers.filter(({ hardwareAddress }) => !this.#peers.has(hardwareAddress));
     this.#addresses = others.map(({ address }) => address);
   }

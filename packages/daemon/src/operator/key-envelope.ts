@@ -1,8 +1,8 @@
 /**
- * Seals a new shared key for one node: X25519, HKDF with SHA-256, AES-256-GCM.
+ * Encrypts a new cluster key for one node, using X25519, HKDF-SHA-256 and AES-256-GCM.
  *
- * The ring already encrypts what travels on it, but with the key that is being replaced. Sealed like this, the new key stays
- * unknown to whoever has recorded the traffic and later learns the old key.
+ * Ring traffic is already encrypted, but with the key that is being replaced. This second layer keeps the new key
+ * secret from an attacker who records the traffic and later obtains the old key.
  */
 import {
   createCipheriv,
@@ -17,7 +17,7 @@ import {
 const CIPHER = 'aes-256-gcm';
 const KEY_BYTES = 32;
 const TAG_BYTES = 16;
-/** A key pair serves one rotation, and each direction of it seals one message: the nonce never repeats under a key. */
+/** A fixed nonce is safe: each key pair is used for one rotation, and each derived key encrypts one message. */
 const NONCE = new Uint8Array(12);
 
 export interface EnvelopeKeys {
@@ -36,13 +36,13 @@ function sharedKey(own: KeyObject, other: string, context: string): Uint8Array {
   return new Uint8Array(hkdfSync('sha256', secret, new Uint8Array(0), `nyx key rotation ${context}`, KEY_BYTES));
 }
 
-/** `context` names rotation and recipient; the recipient must know it too. */
+/** Encrypts `key` for `recipient`. `context` identifies the rotation and the recipient, who must use the same value. */
 export function sealKey(key: Uint8Array, own: EnvelopeKeys, recipient: string, context: string): string {
   const cipher = createCipheriv(CIPHER, sharedKey(own.privateKey, recipient, context), NONCE);
   return Buffer.concat([cipher.update(key), cipher.final(), cipher.getAuthTag()]).toString('base64');
 }
 
-/** Throws where it was not sealed for this recipient by that sender. */
+/** Decrypts a key. Throws unless `sender` encrypted it for this recipient. */
 export function openKey(sealed: string, own: EnvelopeKeys, sender: string, context: string): Uint8Array {
   const bytes = Buffer.from(sealed, 'base64');
   const decipher = createDecipheriv(CIPHER, sharedKey(own.privateKey, sender, context), NONCE, {

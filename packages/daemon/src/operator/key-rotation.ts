@@ -1,5 +1,6 @@
 /**
- * This node's part in the replacement of the shared key: a member of a group of its own, the cipher, the file.
+ * Performs this node's I/O for cluster key rotation: messages in a dedicated process group, encryption, and the key
+ * file.
  */
 import { randomBytes } from 'node:crypto';
 import { type Log, NyxError } from '@nyx/foundation';
@@ -9,17 +10,17 @@ import { drawEnvelopeKeys, type EnvelopeKeys, openKey, sealKey } from './key-env
 import { RotationCore, type RotationInput, type RotationMessage, type RotationWork } from './rotation-core.ts';
 
 const GROUP = 'nyx.keys';
-/** All steps together; each is a few messages and one small file. */
+/** Timeout for the whole rotation. Each step needs only a few messages and one small file write. */
 const LIMIT_MS = 60_000;
 
 export interface KeyRotationOptions {
   readonly self: number;
   readonly nodes: readonly LinkedNode[];
   readonly keyFile: string;
-  /** The keys in use, the one to seal with first. */
+  /** The current keys. The first is used for encryption. */
   readonly keys: readonly Uint8Array[];
   readonly ring: Pick<RunningRing, 'socketPath' | 'replaceKeys'>;
-  /** Told of the keys that this node holds after each step. */
+  /** Called with this node's keys after each rotation step. */
   readonly onKeys: (keys: readonly Uint8Array[]) => void;
   readonly log: Log;
 }
@@ -40,7 +41,7 @@ export class KeyRotation {
     this.#core = new RotationCore(options.self, namesOf(options.nodes));
   }
 
-  /** Takes part until {@link close}. */
+  /** Joins the rotation group and takes part in rotations until {@link close} is called. */
   start(): void {
     void this.#takePart().catch((error: unknown) => {
       this.#options.log.log('warn', 'this node cannot take part in a replacement of the key', {
@@ -53,7 +54,7 @@ export class KeyRotation {
     this.#ending.abort();
   }
 
-  /** The files of this node were read anew. */
+  /** Updates the node list and the keys after the local files were reloaded. */
   filesAre(nodes: readonly LinkedNode[], keys: readonly Uint8Array[]): void {
     this.#core.names = namesOf(nodes);
     this.#keys = keys;
@@ -120,7 +121,7 @@ export class KeyRotation {
         }
         return;
       case 'offer':
-        // The initiator has drawn its own already, and has told it when it began.
+        // The initiator already generated its key pair and sent the public key in the `begin` message.
         if (!this.#asked || !this.#envelope) this.#envelope = drawEnvelopeKeys();
         this.#send({ step: 'offer', rotation: work.rotation, publicKey: this.#envelope.publicKey });
         return;
@@ -165,7 +166,10 @@ export class KeyRotation {
     }
   }
 
-  /** On disk first: a node that dies right after must come back with what the others expect. */
+  /**
+   * Writes the key file before using the keys, so that after a crash this node restarts with the keys that its peers
+   * expect.
+   */
   #take(keys: readonly Uint8Array[]): void {
     replaceKeyFile(this.#options.keyFile, keys);
     this.#keys = keys;

@@ -1,4 +1,4 @@
-/** Operators' actions on real rings: keys replaced and links changed under a load that must lose nothing. */
+/** Tests key rotation and link changes on real rings under load. No message may be lost. */
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -102,7 +102,10 @@ async function startAll(): Promise<void> {
   await vi.waitUntil(() => takePart() === COUNT, { timeout: DEADLINE_MS });
 }
 
-/** Sends on every node until it is told to stop, and returns how many messages of each came back to each in which order. */
+/**
+ * Multicasts from every node until `stop` is called, and checks that each node receives every sender's messages in
+ * order.
+ */
 function load(): { stop(): Promise<void> } {
   let isOver = false;
   const sent = members.map(() => 0);
@@ -117,7 +120,7 @@ function load(): { stop(): Promise<void> } {
       for await (const event of group.events) {
         if (event.type !== 'message') continue;
         const [from = 0, number = 0] = Buffer.from(event.payload).toString().split(' ').map(Number);
-        // Each sender counts: a gap or a repetition shows at once.
+        // Each sender numbers its messages, so a gap or a duplicate fails here.
         expect(number).toBe((received.get(from) ?? number - 1) + 1);
         received.set(from, number);
         if (isOver && from === index && number === sent[index]) return;
@@ -154,7 +157,7 @@ test('the key is replaced on all nodes with no message lost and no ring formed a
   const former = members.map(({ keyFile }) => readFileSync(keyFile, 'utf8'));
   const before = rings();
   const running = load();
-  // Refused until the node that is asked has heard of all others itself, which their presence in the group does not tell.
+  // Retry: the request is rejected until this node's own group client has seen all other nodes join.
   const told = await vi.waitFor(() => members[1]?.client.rotateKey(), { timeout: DEADLINE_MS });
   expect(told).toEqual([
     expect.stringContaining('Every node has taken a new key'),
@@ -207,7 +210,7 @@ test('what a running ring cannot take over is refused by name, and a missing nod
   await vi.waitUntil(() => one.ring.status().groups.every(({ members: joined }) => joined.length === 2), {
     timeout: DEADLINE_MS,
   });
-  // Until its own client has heard that node 3 is gone, it asks it all the same, and is refused for another reason.
+  // Retry: until the group client learns that node 3 is gone, the rotation starts and fails with a different error.
   let refusal: unknown = null;
   const isNamed = async (): Promise<boolean> => {
     refusal = await one.client.rotateKey().catch((error: unknown) => error);

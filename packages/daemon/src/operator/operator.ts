@@ -1,13 +1,13 @@
-/** What an operator may ask of the ring process of this node, joined to the running ring: reading its files again, replacing the key. */
+/** Operator commands that the ring process handles: reloading the local files and rotating the cluster key. */
 import { type Log, NyxError } from '@nyx/foundation';
 import type { OperatorActions, RunningRing } from '@nyx/membership';
 import { KeyRotation } from './key-rotation.ts';
 import { applyReload, type LocalFiles, ringNodes } from './reload.ts';
 
 export interface OperatorOptions {
-  /** What the ring was started with. */
+  /** The settings and keys that the ring was started with. */
   readonly files: LocalFiles;
-  /** Reads the files of this node. Throws a `NyxError` with every mistake in them. */
+  /** Reads this node's configuration and key files. Throws a `NyxError` that lists every error in them. */
   readonly read: () => LocalFiles;
   readonly log: Log;
 }
@@ -27,7 +27,7 @@ export class Operator {
     this.#files = options.files;
   }
 
-  /** Goes with the ring that was started with {@link actions}. */
+  /** Attaches to the running ring, which must have been started with {@link actions}. */
   attach(ring: RunningRing): void {
     this.#ring = ring;
     const { settings, keys } = this.#files;

@@ -1,20 +1,22 @@
 /**
- * Reads this node's files again while the ring runs, and takes over what may change without a restart: keys, nodes, links and quorum.
+ * Applies changes in this node's files to the running ring. Keys, nodes, links and quorum settings can change without a
+ * restart.
  *
- * Anything else that differs is refused as a whole, with its names, so that a file is either in force or not.
+ * If any other setting differs, the whole reload is rejected and the error names those settings. A file is never partly
+ * applied.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { type LocalSettings, localDifferences } from '@nyx/crm/configuration';
 import { NyxError } from '@nyx/foundation';
 import type { LinkedNode, RingQuorumOptions, RunningRing } from '@nyx/membership';
 
-/** What a node is started with, as far as its files say it. */
+/** The contents of a node's configuration file and key file. */
 export interface LocalFiles {
   readonly settings: LocalSettings;
   readonly keys: readonly Uint8Array[];
 }
 
-/** The nodes and the quorum of a node's files, as its ring takes them. */
+/** Converts the node list and quorum settings to the ring's option format. */
 export const ringNodes = ({
   nodes,
   quorum,
@@ -27,8 +29,8 @@ export const ringNodes = ({
 });
 
 /**
- * Takes over what has changed and tells it in sentences; none where nothing has.
- * Throws `NYX_HOST_RESTART_NEEDED` where more than keys, nodes, links and quorum differ; then nothing has changed.
+ * Applies the changes and returns one sentence per change. Throws `NYX_HOST_RESTART_NEEDED`, without applying anything,
+ * if settings other than keys, nodes, links and quorum differ.
  */
 export async function applyReload(
   ring: Pick<RunningRing, 'changeNodes' | 'replaceKeys'>,
@@ -56,7 +58,7 @@ export async function applyReload(
   return told;
 }
 
-/** What is other in the ring, in sentences. */
+/** Describes the changes to nodes, links or quorum, one sentence each. */
 function ringChanges(before: LocalSettings, after: LocalSettings): readonly string[] {
   const namesOf = ({ nodes }: LocalSettings): string => nodes.map(({ name }) => name).join(', ');
   const linksOf = ({ nodes }: LocalSettings): unknown =>

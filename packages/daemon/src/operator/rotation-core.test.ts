@@ -7,7 +7,7 @@ const NAMES = new Map([
   [3, 'three'],
 ]);
 
-/** Three nodes in one agreed order, each with the list of keys that it holds. */
+/** Simulates three nodes that receive messages in one agreed order. Each node has its own key list. */
 class Bed {
   readonly nodes = new Map([...NAMES.keys()].map((id) => [id, new RotationCore(id, NAMES)]));
   readonly keys = new Map([...NAMES.keys()].map((id) => [id, ['old']]));
@@ -15,7 +15,7 @@ class Bed {
   readonly order: { readonly node: number; readonly message: RotationMessage }[] = [];
   /** Called after each change of a node's keys. */
   onKeys: () => void = () => {};
-  /** A step that fails on a node. */
+  /** Makes the given step fail on the given node. */
   broken: { readonly node: number; readonly step: string } | null = null;
 
   constructor(present: readonly number[] = [1, 2, 3]) {
@@ -30,7 +30,7 @@ class Bed {
     this.give(id, { type: 'ask', rotation, publicKey: `public ${id}` });
   }
 
-  /** Delivers what was said, up to so many messages. */
+  /** Delivers up to `count` queued messages to all nodes. */
   deliver(count = 1000): void {
     for (let each = 0; each < count; each += 1) {
       const next = this.order.shift();
@@ -70,7 +70,7 @@ class Bed {
     }
   }
 
-  /** Whether every node can open what any other seals: it seals with the first of its keys that the other holds. */
+  /** True if every pair of nodes shares a key. A sender encrypts with the first of its keys that the recipient has. */
   get understandEachOther(): boolean {
     const lists = [...this.keys.values()];
     return lists.every((one) => lists.every((other) => one.some((key) => other.includes(key))));

@@ -1,45 +1,45 @@
 /**
- * The replacement of the cluster's shared key on all nodes at once, while the ring runs.
+ * State machine that rotates the cluster key on all nodes while the ring is running.
  *
- * Every node takes part; one, which was asked, leads. Each step is begun when all nodes have confirmed the one before, so
- * that any two nodes share a key at any time: all hold the new key before anyone seals with it, and all
- * seal with it before anyone forgets another. Where it stops half-way, the nodes understand each other still, and asking
- * again finishes it. The cipher, the file and the clock are the shell's.
+ * The node that receives the request coordinates. A step starts only after all nodes have confirmed the previous one,
+ * so any two nodes always share a key: all nodes store the new key before any node encrypts with it, and all encrypt
+ * with it before any node deletes the old key. If a rotation is interrupted, the nodes can still communicate, and it
+ * can be retried. The caller provides encryption, file access and timers.
  */
 
-/** What the nodes say to each other, in the agreed order. Keys travel sealed for one node each. */
+/** Rotation messages, delivered in agreed order. The new key is encrypted separately for each node. */
 export type RotationMessage =
   | { readonly step: 'begin'; readonly rotation: string; readonly publicKey: string }
   | { readonly step: 'offer'; readonly rotation: string; readonly publicKey: string }
   | { readonly step: 'hold'; readonly rotation: string; readonly sealed: Readonly<Record<string, string>> }
   | { readonly step: 'use' | 'drop'; readonly rotation: string }
-  /** The sender has carried out a step, and its file says so on disk. */
+  /** Confirms that the sender has completed a step and written its key file. */
   | { readonly step: 'held' | 'used' | 'dropped'; readonly rotation: string }
   | { readonly step: 'failed'; readonly rotation: string; readonly reason: string };
 
 export type RotationInput =
-  /** This node was asked to replace the key. */
+  /** An operator requested a rotation on this node. */
   | { readonly type: 'ask'; readonly rotation: string; readonly publicKey: string }
-  /** The nodes that take part now. */
+  /** The current members of the rotation group. */
   | { readonly type: 'members'; readonly nodes: readonly number[] }
   | { readonly type: 'message'; readonly node: number; readonly message: RotationMessage }
-  /** What was to be carried out on this node has been, or could not be. */
+  /** The result of a local step: `done` on success, the next variant on failure. */
   | { readonly type: 'done'; readonly rotation: string; readonly step: 'offer' | 'hold' | 'use' | 'drop' }
   | { readonly type: 'trouble'; readonly rotation: string; readonly reason: string }
-  /** The time for it is up. */
+  /** The rotation timed out. */
   | { readonly type: 'timeout' };
 
 export type RotationWork =
   | { readonly type: 'send'; readonly message: RotationMessage }
-  /** Draw a key pair for this rotation and send it as an offer. */
+  /** Generate a key pair for this rotation and send the public key as an offer. */
   | { readonly type: 'offer'; readonly rotation: string }
-  /** Draw the new key and send it to each node, sealed with what it offered. */
+  /** Generate the new cluster key and send it to each node, encrypted with that node's public key. */
   | { readonly type: 'distribute'; readonly rotation: string; readonly offers: ReadonlyMap<number, string> }
-  /** Open the new key, write it behind the present ones, and take it into use as one that is understood. */
+  /** Decrypt the new key, append it to the key file, and start accepting it for incoming traffic. */
   | { readonly type: 'hold'; readonly rotation: string; readonly initiatorKey: string; readonly sealed: string }
-  /** Write it before the others, and seal with it. */
+  /** Move the new key to the front of the key file and start encrypting with it. */
   | { readonly type: 'use'; readonly rotation: string }
-  /** Forget the others. */
+  /** Delete all keys except the new one. */
   | { readonly type: 'drop'; readonly rotation: string }
   | { readonly type: 'answer'; readonly refusal: string | null };
 
@@ -73,7 +73,7 @@ const AWAITED: Readonly<Record<AwaitedStep, string>> = {
 
 export class RotationCore {
   readonly #self: number;
-  /** All nodes of the cluster. */
+  /** The names of all configured nodes, by node ID. */
   names: ReadonlyMap<number, string>;
   #members: readonly number[] = [];
   #leading: Leading | null = null;
@@ -85,7 +85,7 @@ export class RotationCore {
     this.names = names;
   }
 
-  /** Takes one input and returns the work owed for it, in order. Nothing that other nodes send makes it throw. */
+  /** Processes one input and returns the work to perform, in order. Never throws on messages from other nodes. */
   step(input: RotationInput): readonly RotationWork[] {
     switch (input.type) {
       case 'ask':
@@ -134,7 +134,7 @@ export class RotationCore {
   #onMessage(node: number, message: RotationMessage): void {
     switch (message.step) {
       case 'begin':
-        // Of two that began at once the one that comes first in the agreed order goes on, on every node.
+        // If two rotations start at once, every node follows the one that is first in the agreed order.
         if (this.#following) {
           if (this.#leading?.rotation === message.rotation) {
             this.#leading = null;

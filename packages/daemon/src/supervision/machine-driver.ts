@@ -1,6 +1,6 @@
 /**
- * Drives an xstate machine in real time: its delays become timers of this process, and every custom action is
- * given to `perform`. What a transition asks for is read by the same pure functions that the controller uses.
+ * Runs an XState machine in real time: delays become timers, and each custom action is passed to `perform`. Transitions
+ * are evaluated with the same pure functions that the controller uses.
  */
 import { advance, begin, type MachineStep } from '@nyx/crm';
 import type { AnyStateMachine, EventFromLogic, SnapshotFrom } from 'xstate';
@@ -8,11 +8,11 @@ import type { AnyStateMachine, EventFromLogic, SnapshotFrom } from 'xstate';
 export interface MachineDriver<Machine extends AnyStateMachine> {
   readonly snapshot: SnapshotFrom<Machine>;
   send(event: EventFromLogic<Machine>): void;
-  /** Forgets every delayed event. */
+  /** Cancels all pending timers. */
   stop(): void;
 }
 
-/** Starts `machine`. `perform` is called with the name of each action that the machine names, in order. */
+/** Starts `machine` and calls `perform` with the name of each action that it emits, in order. */
 export function driveMachine<Machine extends AnyStateMachine>(
   machine: Machine,
   perform: (action: string) => void,
@@ -43,7 +43,7 @@ export function driveMachine<Machine extends AnyStateMachine>(
     send({ type: id } as EventFromLogic<Machine>);
   };
 
-  // In a turn of its own, so that `perform` may already use the driver that is returned here.
+  // Defer the initial actions, so that `perform` can use the returned driver.
   queueMicrotask(() => carryOut(first));
   return {
     get snapshot() {

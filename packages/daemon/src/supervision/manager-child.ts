@@ -1,6 +1,6 @@
 /**
- * The manager as a child process: starts it, ends it, and starts it again as {@link managerLifecycle}
- * decides. The ring never waits for it.
+ * Runs the manager as a child process, and starts, kills and restarts it as {@link managerLifecycle} decides. The ring
+ * never blocks on the manager.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,24 +12,30 @@ import { managerLifecycle } from './manager-lifecycle.ts';
 
 const MANAGER_PROGRAM = fileURLToPath(new URL('../nyx-manager.ts', import.meta.url));
 
-/** Left to itself the part of the heap for new objects grows to 48 MB at the first burst, and stays so. The manager needs no more than this, and takes no longer. */
+/**
+ * By default V8's young generation grows to 48 MB at the first burst of work and never shrinks. This limit saves that
+ * memory without slowing the manager.
+ */
 const YOUNG_HEAP = '--max-semi-space-size=4';
 
-/** How a manager ended. `left` says that it took leave: nothing runs on this node any more. */
+/** How the manager exited. `left` means a graceful shutdown: no resources run on this node. */
 export type ManagerFarewell = 'left' | 'died';
 
-/** The manager ends with this status once this node runs nothing and the cluster knows that it leaves. */
+/**
+ * The manager's exit status after a graceful shutdown: no resources run here and the cluster knows that the node is
+ * leaving.
+ */
 export const MANAGER_LEFT_STATUS = 64;
 
 export interface ManagerChild {
   readonly view: RingStatus['manager'];
-  /** It missed its beats: it is killed, and its death starts it again. */
+  /** Kills the manager because it missed its heartbeats. It is then restarted. */
   unresponsive(reason: string): void;
-  /** Asks it to move everything away and to leave. Settles when it has ended. */
+  /** Asks the manager to move all resources away and leave the cluster. Resolves when the manager has exited. */
   leave(): Promise<ManagerFarewell>;
   /**
-   * Does not start it again, gives it `graceMs` to end by itself, since it may be answering whoever asked it to
-   * leave, and then ends it. What it had started goes on.
+   * Disables restarts and kills the manager after `graceMs`. The delay lets it reply to the client that requested the
+   * shutdown. Resources keep running.
    */
   end(graceMs: number): Promise<void>;
 }
@@ -39,10 +45,13 @@ const stateInWords = (value: unknown): RingStatus['manager']['state'] => {
   return value === 'starting' || value === 'resting' ? 'restarting' : 'up';
 };
 
-/** Starts the manager with the command line that this process was given, and keeps it running. */
+/** Starts the manager with this process's arguments and restarts it whenever it fails. */
 export function superviseManager(commandLine: readonly string[], log: Log, onLeft: () => void): ManagerChild {
   let child: ChildProcess | null = null;
-  /** Settles once the child heeds SIGTERM, which it tells by closing its channel. Before that the signal would kill it. */
+  /**
+   * Resolves once the child has installed its SIGTERM handler, which it signals by closing the IPC channel. An earlier
+   * SIGTERM would kill it.
+   */
   let heedsSignal: Promise<void> = Promise.resolve();
   let farewell: ((how: ManagerFarewell) => void) | null = null;
 

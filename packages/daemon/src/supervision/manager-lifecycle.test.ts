@@ -4,7 +4,7 @@ import { type LifecycleEvent, managerLifecycle, restMs } from './manager-lifecyc
 
 type Snapshot = SnapshotFrom<typeof managerLifecycle>;
 
-/** Runs events through the machine and returns the snapshot with the names of the actions on the way. */
+/** Sends events to the machine. Returns the final snapshot, the actions performed and the pending delays. */
 function live(events: readonly (LifecycleEvent | 'rest' | 'stable')[]) {
   let [snapshot, actions] = initialTransition(managerLifecycle);
   const performed = actions.map(({ type }) => type);

@@ -1,15 +1,14 @@
 /**
- * The life of the manager as the ring process sees it: when it is started again, and after what wait.
+ * State machine that decides when the ring process restarts the manager. The caller starts and kills the process.
  *
- * The machine decides alone; whoever drives it starts and ends the process. The first death is answered
- * at once, because the cluster cannot act meanwhile; a manager that keeps dying is given longer and
- * longer rests, so that a broken installation does not burn the processor that the ring needs. It is
- * never given up: the ring below stays useful, and the fault may pass.
+ * The first restart is immediate, because the cluster cannot act without the manager. Repeated crashes back off
+ * exponentially, so that a broken installation does not take CPU time from the ring. Restarts never stop, because the
+ * ring is still useful and the fault may be temporary.
  */
 import { assign, setup } from 'xstate';
 
 interface LifecycleContext {
-  /** Deaths since the manager last stayed up for {@link STABLE_AFTER_MS}. */
+  /** Number of crashes since the manager last stayed up for {@link STABLE_AFTER_MS}. */
   readonly deaths: number;
   readonly restarts: number;
   readonly reason: string;
@@ -21,12 +20,12 @@ export type LifecycleEvent =
   | { readonly type: 'unresponsive' }
   | { readonly type: 'stop' };
 
-/** A manager that has run this long has recovered, and its next death is answered at once again. */
+/** Uptime after which the manager counts as stable and the restart backoff is reset. */
 export const STABLE_AFTER_MS = 30_000;
 const REST_FIRST_MS = 250;
 const REST_MAX_MS = 10_000;
 
-/** How long to rest after this many deaths in a row: none, 250 ms, 500 ms, ... at most 10 s. */
+/** Returns the restart delay after this many consecutive crashes: 0, 250 ms, 500 ms, and so on up to 10 s. */
 export const restMs = (deaths: number): number =>
   deaths <= 1 ? 0 : Math.min(REST_MAX_MS, REST_FIRST_MS * 2 ** (deaths - 2));
 

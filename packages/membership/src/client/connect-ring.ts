@@ -1,9 +1,9 @@
 /**
- * The client library's connection to the ring: requests out, answers and events in.
+ * The client library's connection to the ring process: sends requests, and receives replies and events.
  *
- * Events that the program does not take are kept, and once they are many the socket is no longer read,
- * unless an answer is awaited: reading on is then the only way to get it. The ring in turn holds back, and in the
- * end turns away, a program that does not read.
+ * Unread events are queued. When too many are queued, the socket is paused, unless the client is waiting for a reply
+ * that it can only get by reading on. The ring then applies backpressure, and eventually disconnects a client that does
+ * not read.
  */
 import { connect, type Socket } from 'node:net';
 import { ERROR_CATALOGUE, type Incarnation, type NodeId, NyxError, type NyxErrorCode } from '@nyx/foundation';
@@ -32,14 +32,14 @@ import {
 } from './view-codec.ts';
 
 export const DEFAULT_RING_SOCKET = '/run/nyx/ring.sock';
-/** The longest message to a group. */
+/** Maximum size of a group message. */
 export const MESSAGE_BYTES_MAX = 16 * 1024 * 1024;
-/** With so many events waiting the socket is no longer read. */
+/** The socket is paused when more than this many events are unread. */
 const WAITING_EVENTS_MAX = 4096;
 const DEFAULT_STATUS_INTERVAL_MS = 1000;
-/** How long the disks of all members may take to be waited for. */
+/** Default time to wait for all members to persist a change of expected votes. */
 const DURABLE_WITHIN_MS = 10_000;
-/** How long a ring that does not take the farewell holds up the program. */
+/** How long `close` waits for the ring to process the disconnect message. */
 const FAREWELL_WITHIN_MS = 2000;
 
 interface Pending<Value> {
@@ -48,8 +48,8 @@ interface Pending<Value> {
 }
 
 /**
- * Connects to the ring's socket and settles once the ring has named this client.
- * Throws `NYX_RING_UNREACHABLE` where no ring answers, `NYX_RING_FORMAT_UNKNOWN` where no common format exists.
+ * Connects to the ring's socket and resolves once the ring has assigned a client ID. Throws `NYX_RING_UNREACHABLE` if
+ * the ring is not listening, or `NYX_RING_FORMAT_UNKNOWN` if the two sides have no protocol version in common.
  */
 export async function connectRing(options: RingClientOptions = {}): Promise<RingClient> {
   const path = options.socketPath ?? DEFAULT_RING_SOCKET;
@@ -57,7 +57,7 @@ export async function connectRing(options: RingClientOptions = {}): Promise<Ring
   const connection = new RingConnection(socket, path);
   const close = (): void => connection.close();
   options.signal?.addEventListener('abort', close, { once: true });
-  // One signal may outlive any number of connections.
+  // Remove the listener, because one abort signal may be reused for many connections.
   socket.once('close', () => options.signal?.removeEventListener('abort', close));
   if (options.signal?.aborted) connection.close();
   await connection.welcomed;
@@ -74,7 +74,7 @@ class RingConnection implements RingClient {
   readonly #requests = new Map<number, Pending<RingFrameBody>>();
   readonly #encodings = new SentEncodings<null>(multicastFrameEncoding);
   readonly #messages = new ReceivedEncodings<{ readonly group: string; readonly sender: GroupMember }>();
-  /** In the order of sending; the ring tells how many it has taken over. */
+  /** Pending multicasts in send order. The ring acknowledges them with a cumulative count. */
   readonly #multicasts: Pending<void>[] = [];
   readonly #groups = new Map<string, UnreadEvents<GroupEvent>>();
   readonly #views = new Set<UnreadEvents<MembershipView>>();
@@ -99,7 +99,7 @@ class RingConnection implements RingClient {
     this.#writer = new FrameWriter(socket);
     this.closed = this.#closing.promise;
     this.welcomed = this.#welcome.promise;
-    // Whoever awaits neither must not be ended by a rejection that nobody handles.
+    // Avoid an unhandled rejection if the caller never awaits this promise.
     this.welcomed.catch(() => {});
     socket.on('connect', () => socket.write(encodePreamble(CLIENT_FORMAT, CLIENT_FORMAT)));
     socket.on('data', (chunk) => this.#onData(chunk));
@@ -238,8 +238,8 @@ class RingConnection implements RingClient {
   }
 
   /**
-   * The ring hangs up, not this side: a write of the ring's to a closed socket fails, and Node then drops what it has not read yet,
-   * the farewell included.
+   * Sends the disconnect message and waits for the ring to close the socket. If the client closed first, the ring's
+   * next write would fail and Node.js would discard the ring's unread input, including this message.
    */
   #sayFarewell(): void {
     this.#post({ type: 'farewell' });
@@ -289,12 +289,12 @@ class RingConnection implements RingClient {
     events.end();
   }
 
-  /** Sends a request to which no answer of its own comes. */
+  /** Sends a request that has no reply. */
   #post(body: RequestBody): void {
     if (!this.#ended) this.#writer.send(ClientFrame.encode({ request: 0, body }));
   }
 
-  /** Sends a request and gives the ring's answer, which is of that type. */
+  /** Sends a request and returns the ring's reply, which must have the given type. */
   async #ask<Type extends RingFrameBody['type'] = 'done'>(
     body: RequestBody,
     type?: Type,
@@ -335,7 +335,7 @@ class RingConnection implements RingClient {
         continue;
       }
       const { request, body } = RingFrame.decode(frame);
-      // What a later release tells besides is not for this one.
+      // Ignore frame types that a later release has added.
       if (body !== null) this.#onFrame(request, body);
     }
   }
@@ -395,7 +395,7 @@ class RingConnection implements RingClient {
     }
   }
 
-  /** Who has not taken the status before is given the newest alone: nobody wants to catch up with those in between. */
+  /** Queues a status update only for readers that have no unread one, so that a slow reader builds up no backlog. */
   #onStatus(json: string): void {
     const status = parseRingStatus(json);
     for (const queue of this.#statuses) {
@@ -424,12 +424,12 @@ class RingConnection implements RingClient {
     for (const { resolve } of taken) resolve();
   }
 
-  /** The program has taken an event, or waits for an answer. */
+  /** Called when the program reads an event or starts waiting for a reply. */
   #resumeIfDue(): void {
     if (this.#socket.isPaused()) this.#balance();
   }
 
-  /** Reads the socket or leaves it, by how much waits for the program and whether the program waits for the ring. */
+  /** Pauses the socket if too many events are unread and no reply is pending. Otherwise resumes it. */
   #balance(): void {
     if (this.#ended) return;
     let waiting = 0;

@@ -1,7 +1,4 @@
-/**
- * A queue that is read with `for await`: what is pushed comes out in order and without a gap, then the
- * end or the error. One reader at a time.
- */
+/** A queue for one `for await` reader. It yields all pushed events in order, and then ends or throws. */
 export class UnreadEvents<Event> implements AsyncIterable<Event> {
   readonly #onTaken: () => void;
   readonly #events: Event[] = [];
@@ -9,12 +6,12 @@ export class UnreadEvents<Event> implements AsyncIterable<Event> {
   #waiting: { resolve: (result: IteratorResult<Event>) => void; reject: (error: Error) => void } | null = null;
   #end: { readonly error: Error | null } | null = null;
 
-  /** `onTaken` is called when the reader has taken an event or has given up. */
+  /** `onTaken` is called when the reader consumes an event or stops iterating. */
   constructor(onTaken: () => void = () => {}) {
     this.#onTaken = onTaken;
   }
 
-  /** Events that nobody has taken yet. */
+  /** Number of unread events. */
   get length(): number {
     return this.#events.length - this.#first;
   }
@@ -34,7 +31,7 @@ export class UnreadEvents<Event> implements AsyncIterable<Event> {
     }
   }
 
-  /** Ends the queue: with an error the reader is given it after the last event. */
+  /** Ends the queue. If `error` is given, it is thrown to the reader after the last event. */
   end(error: Error | null = null): void {
     if (this.#end) return;
     this.#end = { error };
@@ -73,7 +70,7 @@ export class UnreadEvents<Event> implements AsyncIterable<Event> {
     });
   }
 
-  /** Drops what was taken once it is the larger part, so that taking stays cheap. */
+  /** Removes consumed events once they fill half of the array, which keeps reads amortized O(1). */
   #compact(): void {
     if (this.#first * 2 < this.#events.length) return;
     this.#events.splice(0, this.#first);

@@ -22,7 +22,7 @@ test('frames come out as they were put in, wherever the stream is cut', () => {
           const length = cuts[turn % cuts.length] ?? 1;
           reader.push(stream.subarray(at, at + length));
           at += length;
-          // Now and then it is not asked at once, and chunks gather.
+          // Read only after every third chunk, so that chunks accumulate.
           if (turn % 3 === 0) for (let frame = reader.next(); frame !== null; frame = reader.next()) read.push(frame);
         }
         for (let frame = reader.next(); frame !== null; frame = reader.next()) read.push(frame);

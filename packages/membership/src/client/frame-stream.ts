@@ -1,26 +1,27 @@
 /**
- * Frames on a stream of bytes: a preamble that names the formats, then length and content of each frame.
+ * Framing for the ring's Unix socket: a preamble with the supported protocol versions, followed by length-prefixed
+ * frames.
  *
- * Used by both ends of the ring's socket. It keeps no more than one frame that is not whole, and none longer than {@link FRAME_BYTES_MAX}.
+ * Used by both client and server. At most one incomplete frame is buffered, of at most {@link FRAME_BYTES_MAX} bytes.
  */
-/** The format that this program speaks on the ring's socket. */
+/** The client protocol version that this release uses. */
 export const CLIENT_FORMAT = 1;
 export const PREAMBLE_BYTES = 6;
-/** The longest frame: the longest message to a group and what belongs to it. */
+/** Maximum frame size: the largest group message plus its headers. */
 export const FRAME_BYTES_MAX = 17 * 1024 * 1024;
-/** The length of a frame's length. */
+/** Size of a frame's length prefix. */
 export const LENGTH_BYTES = 4;
 const SIGN = 'nyxr';
-/** Longer chunks are kept as they are. */
+/** Chunks are merged only up to this size. */
 const MERGED_BYTES_MAX = 8192;
 const NO_BYTES = new Uint8Array(0);
 
-/** The first bytes of a connection: that it is Nyx, and the formats from `lowest` to `highest`. */
+/** Encodes the first bytes of a connection: a magic string and the range of supported protocol versions. */
 export function encodePreamble(lowest: number, highest: number): Uint8Array {
   return Uint8Array.from([...Buffer.from(SIGN, 'latin1'), lowest, highest]);
 }
 
-/** The range of formats of a preamble, or `null` where the bytes are none. */
+/** Returns the version range in a preamble, or `null` if the bytes are not a valid preamble. */
 export function decodePreamble(bytes: Uint8Array): { readonly lowest: number; readonly highest: number } | null {
   const sign = String.fromCharCode(...bytes.subarray(0, SIGN.length));
   if (bytes.length < PREAMBLE_BYTES || sign !== SIGN) return null;
@@ -29,7 +30,7 @@ export function decodePreamble(bytes: Uint8Array): { readonly lowest: number; re
   return lowest <= highest ? { lowest, highest } : null;
 }
 
-/** Writes the length that a frame begins with. */
+/** Writes a frame's length prefix (big-endian). */
 export function writeLength(into: Uint8Array, offset: number, length: number): void {
   into[offset] = length >>> 24;
   into[offset + 1] = length >>> 16;
@@ -37,9 +38,9 @@ export function writeLength(into: Uint8Array, offset: number, length: number): v
   into[offset + 3] = length;
 }
 
-/** Puts frames together from chunks as they arrive. A frame that lies within one chunk is not copied. */
+/** Reassembles frames from stream chunks. A frame that lies within one chunk is not copied. */
 export class FrameReader {
-  /** What was not taken yet of the chunks before the last ones. */
+  /** The oldest chunk, of which the bytes from `#offset` on are unread. */
   #first: Uint8Array = NO_BYTES;
   #offset = 0;
   readonly #others: Uint8Array[] = [];
@@ -56,12 +57,12 @@ export class FrameReader {
     }
   }
 
-  /** In how many pieces what was not taken yet is kept. */
+  /** Number of buffers that contain unread data. */
   get chunkCount(): number {
     return this.#others.length + (this.#offset < this.#first.length ? 1 : 0);
   }
 
-  /** The first `count` bytes, taken out, or `null` while they have not all arrived. */
+  /** Removes and returns the first `count` bytes, or returns `null` if fewer are buffered. */
   take(count: number): Uint8Array | null {
     if (this.#bytes < count) return null;
     this.#bytes -= count;
@@ -70,7 +71,7 @@ export class FrameReader {
     return this.#first.subarray(this.#offset - count, this.#offset);
   }
 
-  /** The next whole frame, `null` while there is none, or `too-long` where the announced length is out of bounds. */
+  /** Returns the next complete frame, `null` if there is none yet, or `too-long` if its length exceeds the limit. */
   next(): Uint8Array | 'too-long' | null {
     if (this.#bytes < LENGTH_BYTES) return null;
     if (this.#first.length - this.#offset < LENGTH_BYTES) this.#joinHead();
@@ -85,7 +86,7 @@ export class FrameReader {
     return this.take(length);
   }
 
-  /** Puts short chunks together, equals first: a program that writes byte by byte must not cost a buffer for each. */
+  /** Merges small chunks pairwise, so that a client that writes byte by byte does not cost one buffer per byte. */
   #merge(): void {
     for (;;) {
       const last = this.#others.at(-1);
@@ -96,14 +97,14 @@ export class FrameReader {
     }
   }
 
-  /** Makes the first chunk hold all of a frame's length, which lies on a seam. */
+  /** Concatenates the chunks when a length prefix spans a chunk boundary. */
   #joinHead(): void {
     this.#first = Buffer.concat([this.#first.subarray(this.#offset), ...this.#others]);
     this.#offset = 0;
     this.#others.length = 0;
   }
 
-  /** Takes `count` bytes out that lie in several chunks; only they are copied. */
+  /** Removes `count` bytes that span several chunks, and copies only those bytes. */
   #joined(count: number): Uint8Array {
     const whole = Buffer.allocUnsafe(count);
     let filled = 0;

@@ -1,16 +1,16 @@
 /**
- * Sends frames on a socket: those of one moment together, because small writes cost more than their bytes.
+ * Writes frames to a socket, batching those from the same tick because small writes are expensive.
  *
- * Short frames are put down one behind the other in a stretch of memory that is written in one piece and never
- * written to again; long payloads are handed to the socket as they are.
+ * Short frames are copied into a buffer whose contents are never overwritten. Long payloads are passed to the socket
+ * without copying.
  */
 import type { Socket } from 'node:net';
 import type { PayloadEncoding } from '../core/payload-encoding.ts';
 import { LENGTH_BYTES, writeLength } from './frame-stream.ts';
 
-/** Copying less than this is cheaper than one more piece in a write. */
+/** Payloads below this size are copied, which is cheaper than an extra buffer in the write. */
 const LONG_BYTES = 4096;
-/** Each stretch is twice as long as the one before it, within these bounds: most connections say little. */
+/** Each new buffer doubles in size within these limits. They start small because most connections send little. */
 const STRETCH_BYTES_MIN = 4096;
 const STRETCH_BYTES_MAX = 65_536;
 
@@ -19,7 +19,7 @@ const NO_BYTES = new Uint8Array(0);
 export class FrameWriter {
   readonly #socket: Socket;
   #stretch: Uint8Array = NO_BYTES;
-  /** What lies between these two in the stretch is not among the pieces yet. */
+  /** The range of the current buffer that has not been added to `#pieces` yet. */
   #from = 0;
   #to = 0;
   #pieces: Uint8Array[] = [];
@@ -30,12 +30,12 @@ export class FrameWriter {
     this.#socket = socket;
   }
 
-  /** Bytes that the other side has not taken yet. */
+  /** Number of bytes that are queued but not yet written to the socket. */
   get unreadBytes(): number {
     return this.#pendingBytes + this.#socket.writableLength;
   }
 
-  /** Sends a frame with this content once the present callback has ended. It must not be written to again. */
+  /** Queues a frame to be sent after the current callback returns. The caller must not modify `content` afterwards. */
   send(content: Uint8Array): void {
     this.#reserve(LENGTH_BYTES);
     writeLength(this.#stretch, this.#to, content.length);
@@ -45,7 +45,7 @@ export class FrameWriter {
     this.#flushSoon();
   }
 
-  /** Sends a frame of `payload` in `encoding` likewise. */
+  /** Like `send`, for a frame that consists of `payload` with a precomputed header `encoding`. */
   sendPayload(encoding: PayloadEncoding, payload: Uint8Array): void {
     const headLength = encoding.headLength(payload.length);
     const frameLength = headLength + payload.length;
@@ -57,7 +57,7 @@ export class FrameWriter {
     this.#flushSoon();
   }
 
-  /** Hands everything to the socket now. */
+  /** Writes all queued frames to the socket immediately. */
   flush(): void {
     this.#isFlushDue = false;
     this.#endPiece();

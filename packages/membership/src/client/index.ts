@@ -1,4 +1,4 @@
-/** The client library of the ring: membership, quorum, groups and status over its unix socket. */
+/** Client library for the ring: membership, quorum, process groups and status over a Unix socket. */
 export type * from '../contract.ts';
 export { connectRing, DEFAULT_RING_SOCKET, MESSAGE_BYTES_MAX } from './connect-ring.ts';
 export type { GroupHandle, RingClient, RingClientOptions } from './ring-client.ts';

@@ -1,87 +1,92 @@
 /**
- * The face of the client library. A program connects to the ring's unix socket, watches membership and
- * quorum, joins groups, reports what it has isolated and shows the ring's status.
+ * Public interface of the client library. A program connects to the ring's Unix socket to watch membership and quorum,
+ * join process groups, report fenced nodes and read the ring's status.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
 import type { SupervisedProcess, SupervisionOptions } from './supervised-process.ts';
 
 export interface RingClientOptions {
-  /** The ring's socket; `/run/nyx/ring.sock` by default. */
+  /** Path of the ring's socket. Defaults to `/run/nyx/ring.sock`. */
   readonly socketPath?: string;
-  /** Ends everything this client does. */
+  /** Closes the client when aborted. */
   readonly signal?: AbortSignal;
 }
 
-/** Membership of one process group. */
+/** This process's membership in one process group. */
 export interface GroupHandle {
   readonly self: GroupMember;
   /**
-   * Configurations and messages in the agreed order, without a gap, from this process's own joining on.
-   * Ends when the group is left; throws `NYX_RING_CONNECTION_LOST` when the ring is gone.
+   * All configuration changes and messages since this process joined, in agreed order and without gaps. Ends when the
+   * process leaves the group. Throws `NYX_RING_CONNECTION_LOST` if the connection to the ring is lost.
    */
   readonly events: AsyncIterable<GroupEvent>;
   /**
-   * Resolves when the ring has taken the message over; it waits while the ring holds senders back. Until then the
-   * payload must not be written to: it is not copied. A `safe` message is
-   * delivered to anyone only once every member of the ring has received it; `agreed`, the default, does not wait for that.
+   * Sends a message to the group. Resolves when the ring has accepted it, which flow control can delay. The payload is
+   * not copied, so do not modify it until then. A `safe` message is delivered only after every ring member has received
+   * it. An `agreed` message (the default) does not wait for that.
    */
   multicast(payload: Uint8Array, guarantee?: 'agreed' | 'safe'): Promise<void>;
   leave(): Promise<void>;
 }
 
 export interface RingClient {
-  /** The present view first, then every change, until the connection ends. */
+  /** Yields the current membership view and then every change, until the connection closes. */
   membership(): AsyncIterable<MembershipView>;
   join(group: string): Promise<GroupHandle>;
   status(): Promise<RingStatus>;
-  /** Tells every member that this incarnation of a node was isolated, by whoever isolated it. */
+  /** Informs all members that this incarnation of a node has been fenced. */
   reportFenced(node: NodeId, incarnation: Incarnation): Promise<void>;
   /**
-   * Each member that misses a heartbeat on every link, from now on, and each that answers after that. Silence of so little time has many causes:
-   * it is when to look at a node by other means, and nothing else follows from it.
+   * Yields an event when a member misses a heartbeat on every link, and another when it responds again. Such a short
+   * gap has many causes: use it only as a cue to probe the node by other means.
    */
   silences(): AsyncIterable<PeerSilence>;
   /**
-   * Has the ring go on without this start of a node now, instead of once it has been silent for the suspicion timeout. For whoever knows by
-   * other means that it is dead. One that answers after all is let in again. Changes nothing where the node is no member, or in another start.
+   * Removes this incarnation of a node from the ring now, without waiting for the suspicion timeout. Use it when the
+   * node is known to be dead. If the node responds after all, it rejoins. Has no effect if the node is not a member or
+   * has another incarnation.
    */
   giveUp(node: NodeId, incarnation: Incarnation): Promise<void>;
   /**
-   * The status at once and then every `intervalMs` (1000 by default, 50 at least), until the connection ends. A program that
-   * is slow to read is given fewer.
+   * Yields the status immediately and then every `intervalMs` (default 1000, minimum 50), until the connection closes.
+   * A slow reader skips updates.
    */
   watchStatus(intervalMs?: number): AsyncIterable<RingStatus>;
-  /** Puts this process under the ring's supervision; one process a connection. It is checked once it has called `start`. */
+  /**
+   * Registers this process for supervision by the ring, at most once per connection. Health checks begin after `start`.
+   */
   supervise(options: SupervisionOptions): Promise<SupervisedProcess>;
   /**
-   * Tells whether anything runs on this node that must run once in the cluster; say so before it is started, and after it has
-   * stopped. Until it is told, something may. An armed watchdog resets a node that runs something and lost its quorum.
+   * Reports whether this node runs any resource that must be active on only one node. Report true before starting such
+   * a resource and false after stopping it. The initial value is true. An armed watchdog resets a node that loses
+   * quorum while the value is true.
    */
   tellOccupied(occupied: boolean): Promise<void>;
   /**
-   * Sets the expected votes of the quorum; at least the votes of all nodes. Settles with true once they are in force, which is
-   * once they are durable on every member, and with false where that is still under way after `withinMs` (10000 by default).
+   * Sets the expected votes, which must be at least the sum of all nodes' votes. Resolves to true once every member has
+   * persisted the value and it takes effect, or to false if that takes longer than `withinMs` (default 10000).
    */
   expectVotes(votes: number, withinMs?: number): Promise<boolean>;
   /**
-   * Ends the wait for all nodes after a start (`wait-for-all`): this node counts all as seen since its boot, as if they had been.
-   * Only for whoever knows by other means that nobody else went on without it: the wait is what keeps two nodes that start apart from
-   * acting both. The other members of the present ring are not told, those of the next one are. `reason` goes to the log. Changes nothing where the
-   * wait is over, or none was configured.
+   * Cancels `wait-for-all`: this node behaves as if it had seen all nodes since boot. Call it only if no other node can
+   * have run the cluster in the meantime, because the wait prevents split brain when two nodes start while partitioned.
+   * Other members learn of the change when the next ring forms. `reason` is logged. Has no effect if the node is not
+   * waiting.
    */
   endWaitForAll(reason: string): Promise<void>;
-  /** Has the ring's process read its files again, and settles with what was taken over, in sentences. */
+  /** Makes the ring process reload its configuration and key files. Resolves to one sentence per applied change. */
   reloadFiles(): Promise<readonly string[]>;
-  /** Has the shared key replaced on all nodes, and settles once all have forgotten the former one. */
+  /** Rotates the cluster key on all nodes. Resolves once all nodes have deleted the old key. */
   rotateKey(): Promise<readonly string[]>;
-  /** Asks the ring to take leave in order (peers see `left`) and to end. */
+  /** Asks the ring process to leave the cluster gracefully and exit. Peers see the node as `left`. */
   leaveCluster(): Promise<void>;
-  /** Settles when the connection has ended, with the reason. */
+  /** Resolves with the reason when the connection closes. */
   readonly closed: Promise<Error>;
   /**
-   * Leaves all groups and the supervision in order, behind what was sent before. A program that ends itself awaits `closed` first:
-   * until then the ring may take it for dead, as it does where it has not come to the farewell within 2 s.
+   * Leaves all groups and ends supervision gracefully, after all earlier requests. Await `closed` before exiting, or
+   * the ring may treat the process as crashed. That also happens if the ring does not process the disconnect within 2
+   * s.
    */
   close(): void;
 }

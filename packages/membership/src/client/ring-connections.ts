@@ -1,8 +1,8 @@
 /**
- * Connects to the ring again and again.
+ * Reconnects to the ring whenever the connection is lost.
  *
- * Each connection is a new client of the ring: it joins its groups anew. What the former one was told is no
- * longer true when the next one begins, which is why this is a loop of the program and not hidden from it.
+ * Each connection is a new client that must rejoin its groups, and state from the previous connection is stale. For
+ * that reason reconnection is an explicit loop in the program and is not transparent.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
@@ -12,8 +12,8 @@ import type { RingClient, RingClientOptions } from './ring-client.ts';
 const RETRY_MS = 250;
 
 /**
- * Gives a connection, and when it has ended another one, as soon as a ring answers. It ends with `options.signal`.
- * Throws what {@link connectRing} throws, except that no ring answers: that is waited for.
+ * Yields a connection, and a new one each time the previous one closes, until `options.signal` is aborted. Retries
+ * while the ring is unreachable, and throws any other error from {@link connectRing}.
  */
 export async function* ringConnections(options: RingClientOptions = {}): AsyncGenerator<RingClient, void, undefined> {
   while (!options.signal?.aborted) {
@@ -22,7 +22,7 @@ export async function* ringConnections(options: RingClientOptions = {}): AsyncGe
       yield ring;
       await ring.closed;
     }
-    // A retry that is cut short by the signal ends the loop at its head.
+    // If the signal aborts the delay, the loop condition ends the loop.
     await delay(RETRY_MS, undefined, options.signal ? { signal: options.signal } : {}).catch(() => {});
   }
 }

@@ -1,57 +1,68 @@
-/** A program's side of its supervision: it is asked for signs of life, or gives them by itself. */
+/** Client side of process supervision: the program either answers pings or sends heartbeats itself. */
 import type { SupervisionRecovery } from '../contract.ts';
 
 export interface SupervisionOptions {
-  /** Unique among the supervised processes of this host. A program that is started again is known by it. */
+  /** Unique name among the supervised processes on this host. It identifies the program across restarts. */
   readonly name: string;
-  /** Longer silence than this is a failure. 0: none is, only the end of the process. */
+  /** Maximum time between heartbeats. With 0, only the exit of the process counts as a failure. */
   readonly intervalMs: number;
-  /** What follows a failure. `quit`: the process is ended. `restart`: it is ended and started again. `report`: it is told. */
+  /**
+   * Action on failure: `quit` terminates the process, `restart` terminates and restarts it, `report` only reports the
+   * failure.
+   */
   readonly recovery: SupervisionRecovery;
   /**
-   * With this the ring asks twice in an interval, and the process is well while the answer is `true`, in time. Without it
-   * the process must call `beat` by itself.
+   * Health check that the ring calls twice per interval. The process is healthy while it returns `true` in time.
+   * Without this option, the process must call `beat` itself.
    */
   readonly isHealthy?: () => boolean | Promise<boolean>;
-  /** `start` waits until this partition is quorate, and the loss of quorum is a failure. */
+  /** If true, `start` waits until this partition is quorate, and losing quorum counts as a failure. */
   readonly whileQuorate?: boolean;
-  /** `false`: the node's watchdog is fed even while this process is not well. */
+  /** If false, the node's watchdog is still fed while this process is unhealthy. */
   readonly vital?: boolean;
 }
 
-/** A process under supervision. It is not checked before {@link SupervisedProcess.start}. */
+/** A supervised process. Health checks begin with {@link SupervisedProcess.start}. */
 export interface SupervisedProcess {
-  /** How often the program was started again before. */
+  /** Number of times the program has been restarted. */
   readonly instance: number;
-  /** What the former instance has stored, or `null`. */
+  /** The state stored by the previous instance, or `null`. */
   readonly state: Uint8Array | null;
-  /** Begins the checking; settles once it has begun, which with `whileQuorate` takes a quorum. */
+  /** Starts health checks and resolves once they are active. With `whileQuorate`, that requires quorum. */
   start(): Promise<void>;
-  /** Ends the checking for now: neither silence nor, unless it is to be restarted, the end of the process is a failure. */
+  /**
+   * Pauses health checks. Missed heartbeats are then not a failure, and neither is an exit unless recovery is
+   * `restart`.
+   */
   stop(): Promise<void>;
-  /** A sign of life. */
+  /** Sends a heartbeat. */
   beat(): void;
-  /** Keeps up to 1 MiB for the next instance of this program, in place of what was kept. The ring keeps it in memory. */
+  /**
+   * Stores up to 1 MiB for the next instance of this program, replacing any earlier state. The ring keeps it in memory
+   * only.
+   */
   store(state: Uint8Array): Promise<void>;
-  /** Declares this process beyond recovery: nothing is restarted, and unless it is not vital, the watchdog is no longer fed. */
+  /**
+   * Marks this process as permanently failed. It is not restarted, and if it is vital, the watchdog is no longer fed.
+   */
   markFailed(reason: string): Promise<void>;
 }
 
-/** What a supervised process asks of the ring. */
+/** Requests that a supervised process sends to the ring. */
 type SupervisionRequest =
   | { readonly type: 'start-checks' | 'stop-checks' }
   | { readonly type: 'store-state'; readonly state: Uint8Array }
   | { readonly type: 'mark-failed'; readonly reason: string };
 
-/** What this needs of the connection. */
+/** The connection methods that supervision needs. */
 export interface SupervisionLine {
   register(options: SupervisionOptions): Promise<{ readonly instance: number; readonly state: Uint8Array | null }>;
-  /** Settles once the ring has done it. */
+  /** Sends a request and resolves once the ring has processed it. */
   ask(request: SupervisionRequest): Promise<void>;
   beat(): void;
 }
 
-/** Registers this process. `onPing` of the result answers the ring's questions. */
+/** Registers this process for supervision. Call the returned `onPing` for each ping from the ring. */
 export async function superviseBy(
   line: SupervisionLine,
   options: SupervisionOptions,
@@ -59,7 +70,7 @@ export async function superviseBy(
   const { instance, state } = await line.register(options);
   const { isHealthy } = options;
   const answer = async (): Promise<void> => {
-    // A check that throws is a check that was not passed: the silence tells the ring.
+    // A check that throws counts as failed. The ring detects that from the missing heartbeat.
     const isWell = await Promise.resolve(isHealthy?.() ?? true).catch(() => false);
     if (isWell) line.beat();
   };

@@ -1,4 +1,6 @@
-/** Views and group events, to and from the messages of `proto/client.proto`. What is decoded is checked. */
+/**
+ * Converts membership views and group events to and from the messages in `proto/client.proto`. Decoding validates them.
+ */
 import { isIncarnation, isNodeId, isNodeName } from '@nyx/foundation';
 import type {
   AbsentPeer,
@@ -22,7 +24,7 @@ type Configuration = RingFrameBodyOf<'group-configuration'>;
 type Membership = RingFrameBodyOf<'membership'>;
 type Element<List> = List extends readonly (infer Each)[] ? Each : never;
 
-/** Thrown where a message of the other side is not what the protocol says. */
+/** Thrown when a received message violates the protocol. */
 export class MalformedFrame extends Error {
   override readonly name = 'MalformedFrame';
 }
@@ -53,7 +55,7 @@ function decodeRing(ring: Configuration['ring']): RingId {
   return { seq, representative: checked(representative, isAnyNodeId, 'a representative') };
 }
 
-/** Checks a member of a group. */
+/** Decodes and validates a group member. */
 export function decodeGroupMember(member: RingFrameBodyOf<'welcome'>['self']): GroupMember {
   const { node, incarnation, client } = required(member, 'a group member');
   return {
@@ -65,13 +67,13 @@ export function decodeGroupMember(member: RingFrameBodyOf<'welcome'>['self']): G
 
 const NO_BYTES = new Uint8Array(0);
 
-/** How the ring's frames of one sender's messages to a group are encoded. */
+/** Returns the precomputed frame header for delivering one sender's messages to a group. */
 export const groupMessageEncoding = (group: string, sender: GroupMember): PayloadEncoding =>
   new PayloadEncoding(
     RingFrame.encode({ request: 0, body: { type: 'group-message', group, sender, payload: NO_BYTES } }),
   );
 
-/** How a client's frames of messages to a group are encoded that need not be safe. */
+/** Returns the precomputed frame header for a client's `agreed` multicasts to a group. */
 export const multicastFrameEncoding = (group: string): PayloadEncoding =>
   new PayloadEncoding(
     ClientFrame.encode({ request: 0, body: { type: 'multicast', group, payload: NO_BYTES, safe: false } }),

@@ -1,13 +1,13 @@
 /**
- * Where the links end and the ring begins.
+ * Interface between the link layer and the ring layer.
  *
- * The links turn datagrams of several networks into frames from known peers: opened, checked for
- * replay, put together from fragments. They also tell whom they can no longer reach. The ring turns
- * frames into membership and order and knows nothing of addresses, keys or sockets.
+ * The link layer turns datagrams from several networks into frames from known peers: it decrypts them, rejects replays
+ * and reassembles fragments. It also reports unreachable peers. The ring layer provides membership and message
+ * ordering, and knows nothing about addresses, keys or sockets.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 
-/** A whole frame of the ring protocol from a peer whose present session was proven. Frames may be lost, doubled or overtake each other. */
+/** A complete ring protocol frame from a peer with a verified session. Frames may be lost, duplicated or reordered. */
 export interface PeerFrame {
   readonly type: 'peer-frame';
   readonly from: NodeId;
@@ -15,13 +15,16 @@ export interface PeerFrame {
   readonly frame: Uint8Array;
 }
 
-/** The round trip to this peer has failed on every link; it goes into the failed set at once. */
+/** Heartbeats to this peer have timed out on every link. The ring adds the peer to the failed set immediately. */
 export interface PeerSuspected {
   readonly type: 'peer-suspected';
   readonly node: NodeId;
 }
 
-/** A peer answers on at least one link, in this incarnation. It comes before any {@link PeerFrame} of that incarnation. */
+/**
+ * This incarnation of a peer responds on at least one link. Always precedes any {@link PeerFrame} from that
+ * incarnation.
+ */
 export interface PeerReachable {
   readonly type: 'peer-reachable';
   readonly node: NodeId;
@@ -30,7 +33,10 @@ export interface PeerReachable {
 
 export type LinkEvent = PeerFrame | PeerSuspected | PeerReachable;
 
-/** A frame for one peer, or for each peer that can be reached. The links choose the way, cut it in fragments and seal it. */
+/**
+ * A frame for one peer or for all reachable peers. The link layer chooses the link, and fragments and encrypts the
+ * frame.
+ */
 export interface FrameToSend {
   readonly to: NodeId | 'all';
   readonly frame: Uint8Array;

@@ -1,4 +1,4 @@
-/** The codec of ordered entries: what is encoded comes back, and no bytes make it throw. */
+/** Tests the codec for ordered entries: round trips, and robustness against arbitrary input. */
 import { incarnation, nodeId } from '@nyx/foundation';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -43,7 +43,7 @@ const entry: fc.Arbitrary<Entry> = fc.oneof(
   fc.constant<Entry>({ type: 'node-leave' }),
 );
 
-/** For comparing: byte arrays of any class as arrays of numbers. */
+/** Converts byte arrays of any class to plain number arrays, so that they compare equal. */
 const plain = (value: unknown): unknown => {
   if (value instanceof Uint8Array) return [...value];
   if (Array.isArray(value)) return value.map(plain);

@@ -1,7 +1,7 @@
 /**
- * What members tell each other in agreed order, and its encoding.
+ * The entries that members multicast in agreed order, and their encoding.
  *
- * Decoding never throws: an entry without a possible meaning is `null`, and every member drops it alike.
+ * Decoding never throws. An invalid entry decodes to `null`, so every member drops it consistently.
  */
 import { type Incarnation, isIncarnation, isNodeId, type NodeId } from '@nyx/foundation';
 import type { ValueOf } from '@nyx/foundation/protobuf';
@@ -14,7 +14,7 @@ import { ReceivedEncodings } from '../remembered-encodings.ts';
 import { RING_SEQ_MAX } from '../ring/frames.ts';
 import type { PeerKnowledge } from '../ring/peer-ledger.ts';
 
-/** The longest name of a group, in UTF-16 code units. */
+/** Maximum length of a group name, in UTF-16 code units. */
 export const GROUP_NAME_LENGTH_MAX = 128;
 
 export interface MulticastEntry {
@@ -30,7 +30,7 @@ export interface GroupJoinEntry {
   readonly client: number;
 }
 
-/** Why a client leaves a group by its own or its connection's doing. */
+/** Reasons for leaving a group that originate in the client or its connection, as opposed to a node failure. */
 export type ClientLeaveReason = Extract<GroupLeaveReason, 'leave' | 'process-died' | 'too-slow'>;
 
 export interface GroupLeaveEntry {
@@ -45,38 +45,40 @@ export interface LocalGroup {
   readonly clients: readonly number[];
 }
 
-/** A member's first entry in a ring: its clients' groups, and what it knows of absent peers. */
+/**
+ * The first entry that a member sends in a new ring: its clients' group memberships and its knowledge of absent peers.
+ */
 export interface SynchronisationEntry {
   readonly type: 'synchronisation';
   readonly groups: readonly LocalGroup[];
   readonly peers: readonly PeerKnowledge[];
   readonly guards: readonly GuardKnowledge[];
-  /** The expected votes that are durable on the sender. */
+  /** The expected votes that the sender has persisted. */
   readonly votes: SetVotes;
-  /** Whether the sender counts all nodes as seen since its boot or last orderly leave. */
+  /** True if the sender has seen all nodes since its boot or its last graceful shutdown. */
   readonly allSeen: boolean;
 }
 
-/** News of a node that is no member. */
+/** A state update for a node that is not a member. */
 export interface PeerEntry {
   readonly type: 'peer';
   readonly knowledge: PeerKnowledge;
 }
 
-/** What guards the sender from now on; `null`: nothing. */
+/** Publishes the sender's watchdog guarantees, or `null` if it no longer has an armed watchdog. */
 export interface GuardEntry {
   readonly type: 'guard';
   readonly guard: GuardKnowledge | null;
 }
 
-/** The sender has waited long enough for the reset of a lost node. */
+/** The sender has waited long enough for a lost node's watchdog to have reset that node. */
 export interface ResetAwaitedEntry {
   readonly type: 'reset-awaited';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
-/** Expected votes: proposed, or durable on the sender. */
+/** Proposes a value for expected votes, or confirms that the sender has persisted it. */
 export interface VotesEntry {
   readonly type: 'votes-proposed' | 'votes-stored';
   readonly set: SetVotes;
@@ -100,7 +102,7 @@ export type Entry =
 const LEAVE_REASONS: readonly ClientLeaveReason[] = ['leave', 'process-died', 'too-slow'];
 const PEER_STATES: readonly AbsentPeerState[] = ['never-seen', 'lost', 'fenced', 'left'];
 
-/** The type of a message of `proto/ring.proto` among the entries. */
+/** The wire types of entries, as defined in `proto/ring.proto`. */
 type EntryBody = NonNullable<ValueOf<typeof protocol.Entry>['body']>;
 type BodyOf<Type extends EntryBody['type']> = Extract<EntryBody, { readonly type: Type }>;
 type Wire<Type extends EntryBody['type']> = Omit<BodyOf<Type>, 'type'>;
@@ -134,7 +136,7 @@ const peerBody = ({ node, incarnation, ringSeq, state }: PeerKnowledge): Wire<'p
   state: PEER_STATES.indexOf(state),
 });
 
-/** The entry that `bytes` hold, or `null`. A payload shares memory with `bytes`. */
+/** Decodes an entry, or returns `null` if it is invalid. A decoded payload shares memory with `bytes`. */
 export function decodeEntry(bytes: Uint8Array): Entry | null {
   let body: EntryBody | null;
   try {
@@ -147,7 +149,7 @@ export function decodeEntry(bytes: Uint8Array): Entry | null {
 
 const NO_BYTES = new Uint8Array(0);
 
-/** Decodes entries as {@link decodeEntry} does, and faster where they are like earlier ones but for their payload. */
+/** Like {@link decodeEntry}, with a fast path for multicasts that differ from an earlier one only in their payload. */
 export class EntryDecoder {
   readonly #multicasts = new ReceivedEncodings<Omit<MulticastEntry, 'payload'>>();
 

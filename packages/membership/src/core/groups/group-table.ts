@@ -1,4 +1,4 @@
-/** Who is in which process group. It changes only in the agreed order, so all members of a ring hold the same. */
+/** Process group membership table. It changes only in agreed order, so it is identical on all members of a ring. */
 import type { NodeId } from '@nyx/foundation';
 import type { GroupMember } from '../../contract.ts';
 
@@ -13,17 +13,17 @@ const NOBODY: readonly GroupMember[] = [];
 export class GroupTable {
   #groups = new Map<string, readonly GroupMember[]>();
 
-  /** Ascending by node, then by client; empty where there is no such group. */
+  /** Returns the group's members sorted by node and client ID, or an empty list if the group does not exist. */
   members(group: string): readonly GroupMember[] {
     return this.#groups.get(group) ?? NOBODY;
   }
 
-  /** All groups with a member, in the order of their names. */
+  /** Returns the sorted names of all non-empty groups. */
   names(): readonly string[] {
     return [...this.#groups.keys()].sort();
   }
 
-  /** False where it was a member already. */
+  /** Adds a member. Returns false if it is already in the group. */
   add(group: string, member: GroupMember): boolean {
     const members = this.members(group);
     if (members.some((other) => sameMember(other, member))) return false;
@@ -31,7 +31,7 @@ export class GroupTable {
     return true;
   }
 
-  /** False where it was no member. */
+  /** Removes a member. Returns false if it was not in the group. */
   remove(group: string, member: GroupMember): boolean {
     const left = this.members(group).filter((other) => !sameMember(other, member));
     if (left.length === this.members(group).length) return false;
@@ -40,7 +40,7 @@ export class GroupTable {
     return true;
   }
 
-  /** The clients of one node in each of its groups. */
+  /** Returns one node's clients, by group. */
   ofNode(node: NodeId): readonly { readonly group: string; readonly clients: readonly number[] }[] {
     return this.names()
       .map((group) => ({ group, clients: this.#clientsOf(group, node) }))

@@ -1,20 +1,20 @@
 /**
- * Which nodes an armed watchdog guards, and which lost node all members hold for reset.
+ * Tracks which nodes have an armed watchdog (a "guard"), and when all members agree that a lost node has been reset.
  *
- * Like the peer ledger it changes only with configurations and by what was said in agreed order, so all
- * members know the same. Each member's own word counts for itself; of an absent node counts what was last known of its
- * last incarnation. It does not measure time: a member says when its own waiting is over.
+ * Like the peer ledger, it changes only on configuration changes and ordered entries, so it is identical on all
+ * members. Each member is the authority for its own watchdog. For an absent node, the last known values of its last
+ * incarnation apply. The ledger has no clock: each member announces when its own wait is over.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { GuardTerms } from '../../contract.ts';
 
-/** The guard of one start of a node. */
+/** The watchdog guarantees of one incarnation of a node. */
 export interface GuardKnowledge extends GuardTerms {
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
-/** What one member told at the start of a ring. */
+/** The watchdog guarantees that one member announced when the ring formed. */
 export interface GuardsTold {
   readonly sender: NodeId;
   readonly guards: readonly GuardKnowledge[];
@@ -31,30 +31,30 @@ export class GuardLedger {
     this.#self = self;
   }
 
-  /** This node's own guard, to be told at the start of each ring. */
+  /** Sets this node's watchdog guarantees, which are announced in each new ring. */
   setOwn(guard: GuardKnowledge | null): void {
     this.#own = guard;
   }
 
-  /** A ring of these members was entered: what was agreed about resets in the former one has to be said again. */
+  /** Enters a new ring. Reset confirmations from the previous ring are discarded and must be sent again. */
   enter(members: readonly NodeId[]): void {
     this.#members = members;
     this.#votes.clear();
   }
 
-  /** What to tell the members of a new ring. */
+  /** Returns the guarantees to announce in a new ring: this node's and those of absent nodes. */
   tell(): readonly GuardKnowledge[] {
     const absent = [...this.#known.values()].filter(({ node }) => node !== this.#self && !this.#members.includes(node));
     return this.#own === null ? absent : [this.#own, ...absent];
   }
 
-  /** A member has said in agreed order what guards it: `null` for nothing any more. */
+  /** Records a member's published watchdog guarantees. `null` withdraws them. */
   said(sender: NodeId, guard: GuardKnowledge | null): void {
     if (guard === null) this.#known.delete(sender);
     else if (guard.node === sender) this.#known.set(sender, guard);
   }
 
-  /** Puts together what all members have told. `lastIncarnation` is that of an absent node, by what all agree on. */
+  /** Merges all members' announcements. `lastIncarnation` returns the agreed last incarnation of an absent node. */
   synchronise(told: readonly GuardsTold[], lastIncarnation: (node: NodeId) => Incarnation | null): void {
     this.#known.clear();
     for (const { sender, guards } of told) {
@@ -71,12 +71,12 @@ export class GuardLedger {
     return guard && guard.incarnation === incarnation ? guard : null;
   }
 
-  /** All that is known, by node. */
+  /** Returns all known guarantees, sorted by node ID. */
   all(): readonly GuardKnowledge[] {
     return [...this.#known.values()].sort((left, right) => left.node - right.node);
   }
 
-  /** A member's waiting for the reset of that node is over. True where it now is for every member. */
+  /** Records that `sender` has waited long enough for the reset of `node`. Returns true once all members have. */
   waited(sender: NodeId, node: NodeId, incarnation: Incarnation): boolean {
     const key = `${node} ${incarnation}`;
     const votes = this.#votes.get(key) ?? new Set<NodeId>();
@@ -85,7 +85,7 @@ export class GuardLedger {
   }
 }
 
-/** The more cautious of two accounts. */
+/** Merges two reports about a watchdog, keeping the longer of each time. */
 function longer(one: GuardKnowledge | undefined, other: GuardKnowledge): GuardKnowledge {
   if (!one || one.incarnation !== other.incarnation) return other;
   return {

@@ -1,11 +1,11 @@
-/** What a watchdog promises of the node that it guards, and what the others may conclude from that. */
+/** Computes from a node's watchdog guarantees how long its peers must wait before treating it as reset. */
 import type { GuardTerms } from '../../contract.ts';
 
-/** Timers of watchdogs are inexact: so much longer than promised they may take, in parts of their timeout. */
+/** Allowance for inaccurate watchdog timers, as a fraction of the timeout. */
 const TIMER_INEXACTNESS = 0.1;
 const MARGIN_MS_MIN = 1000;
 
-/** Added to what a guarded node promises before it counts as reset. */
+/** Returns the safety margin that is added before a node counts as reset by its watchdog. */
 export const marginMs = (terms: GuardTerms): number =>
   Math.max(MARGIN_MS_MIN, Math.ceil(terms.watchdogTimeoutMs * TIMER_INEXACTNESS));
 
@@ -13,17 +13,19 @@ export const marginMs = (terms: GuardTerms): number =>
 const TIMEOUTS_PER_COUNTDOWN = 2;
 
 /**
- * The feeds that can follow a node's last permission to feed: the permitted one, which a stall can delay, and the one that Linux
- * performs when the process dies and the device is closed. `WatchdogCore` allows no third one.
+ * Maximum number of feeds after a node last decides that it may feed: that feed itself, which a stall can delay, and
+ * the one that Linux performs when the process dies and the device is closed. `WatchdogCore` prevents a third.
  */
 const LATE_FEEDS_MAX = 2;
 
 /**
- * Milliseconds from the last heartbeat heard of a partitioned node until its watchdog has certainly reset it.
+ * Returns the time in milliseconds from the last heartbeat received from a partitioned node until its watchdog has
+ * certainly reset it.
  *
- * The node's last permission to feed is at most `detectionMs` after that heartbeat. No check of the clock can keep a stalled process from
- * feeding later, but the device can: a feed takes effect only before the running countdown ends. Each late feed therefore adds one
- * countdown at most, however long the stall is. The proof and its assumptions are in `docs/internals/membership/watchdog.md`.
+ * The node last decides to feed at most `detectionMs` after that heartbeat. A stalled process can still feed later, and
+ * no clock check prevents that. However, a feed only takes effect before the current countdown ends, so each late feed
+ * adds at most one countdown, however long the stall is. See `docs/internals/membership/watchdog.md` for the proof and
+ * its assumptions.
  */
 export function resetWithinMs(terms: GuardTerms): number {
   const countdownMs = TIMEOUTS_PER_COUNTDOWN * terms.watchdogTimeoutMs;
@@ -31,6 +33,6 @@ export function resetWithinMs(terms: GuardTerms): number {
   return terms.detectionMs + latenessMs + countdownMs + marginMs(terms);
 }
 
-/** Why self-fencing cannot be relied upon in a cluster with two nodes. */
+/** Explains why self-fencing is unsafe in a two-node cluster. */
 export const TWO_NODE_REFUSAL =
   'with two-node each of the two is quorate by itself, so neither is reset by its watchdog when they lose each other';

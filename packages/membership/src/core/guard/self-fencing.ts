@@ -1,15 +1,15 @@
 /**
- * When this node may hold a lost peer for reset by the peer's own watchdog.
+ * Decides when this node may assume that a lost peer has been reset by its own watchdog.
  *
- * Only in a quorate partition that needs a majority, only of a peer that had published an armed watchdog, and only once
- * the promised time since the last answer that this node had from it is over. Every member waits by its own clock and
- * ears; the peer counts as fenced once all have said that their waiting is over.
+ * This partition must have a majority quorum, the peer must have published an armed watchdog, and the guaranteed reset
+ * time must have passed since this node last heard from the peer. Each member waits on its own clock. The peer counts
+ * as fenced once all members have announced that their wait is over.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { MembershipView } from '../../contract.ts';
 import { resetWithinMs } from './guard-terms.ts';
 
-/** A peer for whose reset this node has waited long enough. */
+/** A lost peer whose watchdog reset time has passed on this node. */
 export interface ResetPeer {
   readonly node: NodeId;
   readonly incarnation: Incarnation;
@@ -17,16 +17,19 @@ export interface ResetPeer {
 
 export class SelfFencing {
   readonly #heardAtMs: (node: NodeId) => number;
-  /** What was said in which ring. */
+  /** The peers that this node has already announced as reset in the current ring. */
   readonly #said = new Set<string>();
   #ring = '';
 
-  /** `heardAtMs` tells when a node was last heard, or when this node began to listen. */
+  /** `heardAtMs` returns when a node was last heard from, or else when this node started listening. */
   constructor(heardAtMs: (node: NodeId) => number) {
     this.#heardAtMs = heardAtMs;
   }
 
-  /** The peers whose time is over, each once a ring, and when to look again (`null`: when the membership changes). */
+  /**
+   * Returns the peers whose reset time has passed (each once per ring) and the time of the next check. `atMs` is `null`
+   * if no check is needed until the membership changes.
+   */
   look(view: MembershipView, nowMs: number): { readonly reset: readonly ResetPeer[]; readonly atMs: number | null } {
     const { ring } = view.configuration;
     const ringName = `${ring.seq} ${ring.representative}`;

@@ -1,35 +1,38 @@
 /**
- * Whether this node's watchdog device is fed.
+ * Decides whether to feed this node's watchdog. The caller operates the device.
  *
- * It is while the ring and all vital processes are healthy and, once the node has been quorate since its boot,
- * while it stays quorate or runs nothing. *Stays quorate* is not taken from the membership alone, which a
- * stall of this process would leave standing: a quorum of the members must have answered what this node sent
- * within the detection time that it publishes. The device itself is the shell's.
+ * The watchdog is fed while the ring and all vital processes are healthy. Once the node has been quorate since boot, it
+ * must also stay quorate or run no resources. The membership view alone does not prove quorum, because it goes stale if
+ * this process stalls. So a quorum of members must also have answered a heartbeat sent within the published detection
+ * time.
  *
- * Opening the device and setting its timeout feed it too, so each needs the same permission as a write. Otherwise a ring process that is
- * restarted again and again would keep a partitioned host alive while its peers count it as fenced (`guard-terms.ts`).
+ * Opening the device and setting its timeout also feed it, so they need the same permission as a write. Otherwise a
+ * ring process in a restart loop would keep a partitioned host alive while its peers count it as fenced (see
+ * `guard-terms.ts`).
  */
 import type { GuardTerms, WatchdogView } from '../../contract.ts';
 
-/** The device is fed, and the question asked, so many times in its timeout. */
+/** Number of health checks, and therefore feeds, per watchdog timeout. */
 const FEEDS_PER_TIMEOUT = 5;
 const FEED_MS_MAX = 1000;
-/** After a restart the device is still counting down, so the permission to open it is checked often. */
+/**
+ * Retry interval for opening the device. It is short because the device is still counting down after a process restart.
+ */
 const OPEN_RETRY_MS = 50;
-/** A ring that has not formed for so many detection times is not healthy. */
+/** The ring counts as unhealthy if forming takes longer than this many detection times. */
 const FORMING_DETECTIONS = 20;
 const FORMING_MS_MIN = 30_000;
 
-/** What this node knows of itself at one moment. */
+/** A snapshot of this node's health. */
 export interface WatchdogFacts {
   readonly troubles: readonly { readonly name: string; readonly reason: string }[];
   readonly isOperational: boolean;
   readonly quorate: boolean;
-  /** A single node of two is a quorum: nobody's answer is needed. */
+  /** True in two-node mode, where one node is a quorum and no reply from a peer is needed. */
   readonly twoNode: boolean;
-  /** How long ago what a quorum of the members has answered was sent; infinite where there never was an answer. */
+  /** Age of the newest heartbeat that a quorum of members has answered, or infinity if there is none. */
   readonly answeredMs: number;
-  /** Whether anything may run here that must run once in the cluster. */
+  /** True if this node may be running a resource that must be active on only one node. */
   readonly runsResources: boolean;
 }
 
@@ -37,21 +40,24 @@ export type WatchdogInput =
   | { readonly type: 'opened'; readonly timeoutMs: number; readonly nowMs: number }
   | { readonly type: 'unusable'; readonly reason: string; readonly nowMs: number }
   | { readonly type: 'look'; readonly facts: WatchdogFacts; readonly nowMs: number }
-  /** The members were told that they are quorate: between two looks that may be and be over again. */
+  /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
-  /** The ring process ends. `inOrder`: nothing of the node is left that the others could miss. */
+  /** The ring process is exiting. `inOrder` is true for a graceful shutdown, after which the node needs no fencing. */
   | { readonly type: 'end'; readonly inOrder: boolean; readonly nowMs: number };
 
 export interface WatchdogEffects {
-  /** `open` is answered with `opened` or `unusable`. `disarm` also applies to a device that only the previous process had opened. */
+  /**
+   * The device operation to perform. Answer `open` with `opened` or `unusable`. `disarm` also applies if only the
+   * previous process opened the device.
+   */
   readonly device: 'open' | 'feed' | 'disarm' | 'nothing';
-  /** To be published, where it has changed. */
+  /** The watchdog guarantees to publish. Present only if they changed. */
   readonly guard?: GuardTerms | null;
-  /** To be remembered until the next boot. */
+  /** If true, record until the next boot that the node has been quorate. */
   readonly rememberQuorate: boolean;
-  /** What has changed, for people: why the device is not fed, or `null` where it is again. */
+  /** A change to log: the reason why feeding stopped, or `null` if it resumed. */
   readonly told?: string | null;
-  /** In how many milliseconds to look again, or `null` for never. */
+  /** Milliseconds until the next check, or `null` for no further check. */
   readonly againMs: number | null;
 }
 
@@ -59,7 +65,7 @@ const NOTHING: WatchdogEffects = { device: 'nothing', rememberQuorate: false, ag
 
 export class WatchdogCore {
   readonly #detectionMs: number;
-  /** `null` while the device is not open. */
+  /** The device's timeout, or `null` while the device is not open. */
   #timeoutMs: number | null = null;
   #hasBeenQuorate: boolean;
   #operationalAtMs: number | null = null;
@@ -67,7 +73,10 @@ export class WatchdogCore {
   #starvedFor: string | null = null;
   #unusableFor: string | null = null;
 
-  /** `detectionMs`: the published time within which feeding stops. `hasBeenQuorate`: since this host's boot. */
+  /**
+   * `detectionMs` is the published time within which feeding stops. `hasBeenQuorate` covers the time since the host
+   * booted.
+   */
   constructor(detectionMs: number, hasBeenQuorate: boolean) {
     this.#detectionMs = detectionMs;
     this.#hasBeenQuorate = hasBeenQuorate;
@@ -113,7 +122,7 @@ export class WatchdogCore {
     };
   }
 
-  /** Whether one feed is permitted. `facts` must have been read after the previous feed returned. */
+  /** True if one feed is permitted. `facts` must have been read after the previous feed returned. */
   mayFeed(facts: WatchdogFacts, nowMs: number): boolean {
     return this.#reasonToStarve(facts, nowMs) === null;
   }
@@ -158,7 +167,10 @@ export class WatchdogCore {
   }
 }
 
-/** How long ago what members with a quorum of votes have answered was sent. Each member with its votes; this node's answer is immediate. */
+/**
+ * Returns the age of the newest heartbeat that members with a quorum of votes have answered. The local node counts with
+ * age 0.
+ */
 export function quorumAnsweredMs(
   members: readonly { readonly votes: number; readonly answeredMs: number }[],
   votesNeeded: number,

@@ -1,7 +1,8 @@
 /**
- * Decides which datagrams are let in: from a listed address, in a known format, of this cluster, under a key that is
- * held, for this node and link, authentic, not seen before, and of a session that was proven, unless the
- * message is one that proves a session. Everything else is counted by reason, and named where people must act.
+ * Validates incoming datagrams. A datagram is accepted if it comes from a configured address, has a known format,
+ * belongs to this cluster, uses a known key, is addressed to this node and link, is authentic, and is not a replay. Its
+ * session must be verified, unless it is a handshake message. Dropped datagrams are counted by reason, and reported if
+ * an operator must act.
  */
 import type { NodeId } from '@nyx/foundation';
 import {
@@ -17,9 +18,9 @@ import { decodeLinkMessage, type LinkMessage } from './link-codec.ts';
 import type { LinksTrace } from './links-io.ts';
 import type { PeerLinks } from './peer-links.ts';
 
-/** Keys derived for sessions that were not proven, kept so that a handshake derives each once. */
+/** Size of the key cache for unverified sessions, which lets a handshake derive each key only once. */
 const STRANGE_KEYS_MAX = 32;
-/** Derivations allowed in one heartbeat interval: a flood of invented sessions must not cost this node its time. */
+/** Maximum key derivations per heartbeat interval, so that a flood of forged sessions cannot exhaust the CPU. */
 export const DERIVATIONS_MAX = 64;
 
 export interface ArrivedDatagram {
@@ -37,14 +38,16 @@ export type Admission =
       readonly message: LinkMessage;
       readonly isProven: boolean;
     }
-  /** `wantsHello`: an authentic peer speaks in a session that was not proven; a hello would settle it. */
+  /**
+   * `wantsHello` is set if an authenticated peer used an unverified session. Sending it a hello starts the handshake.
+   */
   | { readonly admitted: false; readonly trace: LinksTrace | null; readonly wantsHello: PeerLinks | null };
 
 export interface AdmissionOptions {
   readonly self: NodeId;
   readonly keyring: Keyring;
   readonly ledger: DropLedger;
-  /** The peer at `address` on `link`, if it is listed. */
+  /** Returns the configured peer that has `address` on `link`, if any. */
   readonly peerAt: (link: number, address: string) => PeerLinks | undefined;
 }
 
@@ -67,12 +70,12 @@ export class DatagramAdmission {
     this.#strangeKeys.clear();
   }
 
-  /** Begins a new interval of the allowance for derivations. */
+  /** Resets the key derivation budget for a new interval. */
   renewAllowance(): void {
     this.#derivationsLeft = DERIVATIONS_MAX;
   }
 
-  /** Opens and checks one datagram. It never throws. */
+  /** Decrypts and validates one datagram. Never throws. */
   admit(datagram: ArrivedDatagram): Admission {
     const { link, sourceAddress, bytes, nowMs } = datagram;
     const peer = this.#options.peerAt(link, sourceAddress);

@@ -1,8 +1,8 @@
 /**
- * Counts the datagrams that were turned away, by reason, and keeps what people must settle.
+ * Counts dropped datagrams by reason, and records the rejections that an operator must fix.
  *
- * Anyone can send to the ring's ports, so everything here is bounded, and a reason is traced when it
- * first appears and then once in {@link REPEAT_MS}.
+ * Any host can send to the ring's ports, so all state here is bounded. A reason is logged when it first occurs and then
+ * once per {@link REPEAT_MS}.
  */
 import type { DropCounters } from '../../contract.ts';
 import type { LinksTrace } from './links-io.ts';
@@ -41,14 +41,14 @@ interface Refusal {
 
 export class DropLedger {
   readonly #counters = new Map<string, number>();
-  /** By peer and kind of reason, the oldest first. */
+  /** Rejections keyed by drop reason and peer, oldest first. */
   readonly #refusals = new Map<string, Refusal>();
 
   count(reason: DropReason): void {
     this.#counters.set(reason, (this.#counters.get(reason) ?? 0) + 1);
   }
 
-  /** Counts a drop that people should know of. Gives the trace that is due, if any. */
+  /** Counts a drop that the operator should see. Returns a trace event if one is due. */
   refuse(reason: DropReason, peer: string, words: string, nowMs: number): LinksTrace | null {
     this.count(reason);
     const key = `${reason} ${peer}`;
@@ -67,7 +67,7 @@ export class DropLedger {
     return isDue ? { type: 'peer-refused', peer, reason: words, count: refusal.count } : null;
   }
 
-  /** Forgets what was held against `peer`, because it has been accepted. */
+  /** Clears the rejections recorded for `peer`, because it has been accepted. */
   absolve(peer: string): void {
     for (const [key, refusal] of this.#refusals) if (refusal.peer === peer) this.#refusals.delete(key);
   }
@@ -76,7 +76,7 @@ export class DropLedger {
     return Object.fromEntries([...this.#counters].sort(([a], [b]) => (a < b ? -1 : 1)));
   }
 
-  /** What was refused within the last {@link REPEAT_MS}. */
+  /** Returns the peers rejected within the last {@link REPEAT_MS}. */
   refusedPeers(nowMs: number): readonly { readonly peer: string; readonly reason: string }[] {
     return [...this.#refusals.values()]
       .filter((refusal) => nowMs - refusal.lastMs < REPEAT_MS)

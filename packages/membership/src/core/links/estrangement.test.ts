@@ -7,13 +7,13 @@ const [STAYING, FORMER] = [0, 1];
 const FORMER_FOUND = [{ node: 2, address: expect.stringMatching(/^10\.0\.\d\.2$/), isListed: false }];
 const STAYING_FOUND = [{ node: 1, address: expect.stringMatching(/^10\.0\.\d\.1$/), isListed: true }];
 
-/** Has the first node list these nodes alone. */
+/** Sets the first node's node list to exactly these nodes. */
 function list(world: LinksWorld, ...indexes: readonly number[]): void {
   const nodes = indexes.map((index) => world.at(index).node);
   world.at(STAYING).core.reconfigure(nodes, { port: '5405' }, world.nowMs);
 }
 
-/** Two nodes of which only the second lists the other; those of `quorate` have a quorum. */
+/** Creates two nodes, of which only the second lists the other. The nodes in `quorate` have quorum. */
 function estranged(quorate: readonly number[], former: NodeSetup = {}): LinksWorld {
   const world = new LinksWorld([{}, former]);
   list(world, STAYING);
@@ -23,14 +23,14 @@ function estranged(quorate: readonly number[], former: NodeSetup = {}): LinksWor
 
 const found = (world: LinksWorld, index: number) => world.at(index).core.view(world.nowMs).estrangedPeers;
 
-/** Keeps what is sent from now on. */
+/** Records all datagrams sent from now on. */
 function record(world: LinksWorld): readonly Travelling[] {
   const recorded: Travelling[] = [];
   world.onSent = (datagram) => recorded.push(datagram);
   return recorded;
 }
 
-/** Plays all of `recorded` to both nodes, in the name of the other one, while nothing else arrives. */
+/** Blocks live traffic and replays `recorded` to both nodes, each time from the other node's address. */
 function replay(world: LinksWorld, recorded: readonly Travelling[]): void {
   world.onSent = () => {};
   world.passes = () => false;

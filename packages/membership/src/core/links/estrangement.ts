@@ -1,9 +1,10 @@
 /**
- * Finds out whether a node that holds the key has a quorum apart from this one, because only one of the two lists the other: a node that was
- * taken out while it was off, and the cluster that it comes back to.
+ * Detects conflicting node lists: another node has the cluster key and its own quorum, but only one of the two nodes
+ * lists the other. This happens when a node is removed while it is powered off and later comes back.
  *
- * Nothing is believed but a sealed answer to a fresh challenge, and no session comes of it: a node that is not listed reaches neither links
- * nor ring. What follows from the finding is for clients to decide. `docs/internals/membership/protection.md` describes the exchange.
+ * Only an authenticated reply to a fresh challenge is trusted. No session is established, so an unlisted node gets no
+ * links and cannot join the ring. Clients decide how to react. See `docs/internals/membership/protection.md` for the
+ * exchange.
  */
 import type { NodeId, Random } from '@nyx/foundation';
 import type { EstrangedPeer } from '../../contract.ts';
@@ -14,9 +15,12 @@ import { CHALLENGE_BYTES, decodeLinkMessage, type LinkMessage, type SettingsRepo
 import type { LinkSender } from './link-sender.ts';
 import type { PeerLinks } from './peer-links.ts';
 
-/** A quorate node that is not listed says so once a second. After so long without, it is taken for gone. */
+/** A quorate unlisted node reports once per second. It is considered gone after this long without a report. */
 export const ESTRANGED_MS = 10_000;
-/** In this time each kind of message of a node is answered once on each link, and so many keys are derived: a flood must not cost the listed nodes anything. */
+/**
+ * Rate limit, so that a flood cannot slow down the listed nodes. In each interval, each message type is answered once
+ * per node and link, and at most `DERIVATIONS_MAX` keys are derived.
+ */
 const INTERVAL_MS = 200;
 const DERIVATIONS_MAX = 64;
 
@@ -25,7 +29,7 @@ const NOTHING = new Uint8Array(0);
 export class Estrangement {
   readonly #sender: LinkSender;
   readonly #random: Random;
-  /** It is given no hello, so it accepts no session: it draws challenges and knows their echoes. */
+  /** Used only to issue challenges and verify their echoes. It never receives a hello, so it accepts no session. */
   #challenges: Handshake | null = null;
   readonly #found = new Map<NodeId, EstrangedPeer & { readonly untilMs: number }>();
   #interval = { endMs: Number.NEGATIVE_INFINITY, derivations: 0, answered: new Set<string>() };
@@ -35,7 +39,10 @@ export class Estrangement {
     this.#random = random;
   }
 
-  /** Takes a datagram that was not admitted. One of a node that is not listed is answered: with a challenge, and with that it is not. */
+  /**
+   * Handles a rejected datagram. If it is from an unlisted node, replies with a challenge and a notice that the node is
+   * not listed.
+   */
   takeRefused(datagram: ArrivedDatagram): void {
     const { link, sourceAddress: address, nowMs } = datagram;
     const reading = decodeHeader(datagram.bytes);
@@ -49,7 +56,8 @@ export class Estrangement {
         this.#found.set(node, { node, address, isListed: false, untilMs: nowMs + ESTRANGED_MS });
       return;
     }
-    // One that still believes an earlier session sends heartbeats, which must not take the turn of the hello that they lead to.
+    // Rate-limit per message type. A node with an old session still sends heartbeats, which must not use up the reply
+    // to its hello.
     const turn = `${node} ${link} ${message.type}`;
     if (this.#interval.answered.has(turn)) return;
     this.#interval.answered.add(turn);
@@ -59,8 +67,9 @@ export class Estrangement {
   }
 
   /**
-   * Takes the fresh word of a listed peer that it does not list this node. That holds until a link to it comes up: its silence is no sign that
-   * it has changed its mind. One without a quorum may just have been off while this node joined.
+   * Handles a fresh report from a listed peer that it does not list this node. The conflict persists until a link to
+   * the peer comes up, because silence does not show that its node list changed. An inquorate peer is ignored: it may
+   * just have been off when this node was added.
    */
   takeDenial(peer: PeerLinks, report: SettingsReport, link: number, nowMs: number): void {
     this.#sender.reportSettings(peer, link, nowMs);
@@ -69,12 +78,12 @@ export class Estrangement {
     this.#found.set(peer.id, { node: peer.id, address, isListed: true, untilMs: Number.POSITIVE_INFINITY });
   }
 
-  /** A link to `node` has come up, so each lists the other. */
+  /** Clears the conflict with `node`. Called when a link comes up, which proves that both nodes list each other. */
   forget(node: NodeId): void {
     this.#found.delete(node);
   }
 
-  /** In ascending order of node id. */
+  /** Returns the conflicting peers, sorted by node ID. */
   view(nowMs: number): readonly EstrangedPeer[] {
     return [...this.#found.values()]
       .filter(({ node, isListed, untilMs }) => nowMs < untilMs && isListed === this.#lists(node))
@@ -104,7 +113,7 @@ export class Estrangement {
   }
 
   #newChallenges(nowMs: number): Handshake {
-    // The digest of no settings at all, so that the other side accepts no session either.
+    // This digest matches no real settings, so the other node does not accept a session either.
     const settingsDigest = new Uint8Array(CHALLENGE_BYTES);
     const options = { random: this.#random, linkCount: 0, ownSession: this.#sender.session, settingsDigest };
     return new Handshake(options, nowMs);
