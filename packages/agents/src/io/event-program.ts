@@ -1,22 +1,22 @@
 /**
- * A program of the host that runs for good and prints a line for each event of the kernel. It is started anew where it ends, and ends
- * with this process.
+ * Supervises a long-running program that prints one line per kernel event. The program is restarted if it exits, and is
+ * killed when this process exits.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { agentBaseEnvironment } from './agent-environment.ts';
 
-/** The pause before it is started anew, doubled each time it ends soon. */
+/** The initial restart delay. It doubles each time the program exits soon after starting. */
 const PAUSE_FIRST_MS = 250;
 const PAUSE_MAX_MS = 60_000;
-/** One that has run for so long works on this host. */
+/** The restart delay is reset once the program has run this long. */
 const PROVEN_MS = 10_000;
-/** The kernel ends the program with the thread that has started it, however that comes to its end. */
+/** Makes the kernel kill the program when the thread that started it exits, even after a crash. */
 const ENDS_WITH_PARENT = ['setpriv', '--pdeathsig', 'KILL', '--'] as const;
 
 export interface EventProgramListener {
   onLine(line: string): void;
-  /** It runs again after a gap, in which anything may have happened. */
+  /** Called after the program was restarted. Events may have been missed in the meantime. */
   onResumed(): void;
 }
 
@@ -33,7 +33,7 @@ export class EventProgram {
     this.#listener = listener;
   }
 
-  /** Whether its events arrive now. */
+  /** True if the program is running and delivering events. */
   get isRunning(): boolean {
     return this.#child !== null;
   }

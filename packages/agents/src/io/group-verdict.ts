@@ -1,10 +1,10 @@
 /**
- * Holds what an agent says against what the kernel knows: which processes are in the resource's own control group.
+ * Verifies an agent's result against the processes in the resource's cgroup.
  *
- * An agent finds its daemon by a file or a name, and misses what the daemon has left: a worker that goes on after its master was
- * killed, and keeps the port. So a stop has succeeded only once the group is empty, and a resource of which processes are left is
- * not "not running". A start that failed needs no look of its own, because a stop follows it. Where the host has no control groups, or the
- * resource was started outside of one, the agent's word is all there is.
+ * An agent finds its daemon by pid file or name, so it misses orphans, such as a worker that survives its killed master
+ * process and keeps the port open. A stop therefore succeeds only once the cgroup is empty, and a monitor cannot report
+ * "not running" while processes remain. A failed start needs no check, because a stop follows it. If the host has no
+ * cgroups, or the resource was started outside its cgroup, the agent's result is used as is.
  */
 import type { MonotonicClock } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
@@ -17,24 +17,27 @@ export interface GroupProcess {
 }
 
 export interface GroupProcesses {
-  /** The living processes in the resource's control group, those in groups below it included; none where it has no group. */
+  /** Returns the live processes in the resource's cgroup and its child cgroups; empty if it has no cgroup. */
   processesOf(resource: string): readonly GroupProcess[];
 }
 
 /**
- * Programs that the first who needs them starts, and that serve everybody from then on. They may be in the group of a resource
- * and are not its own.
+ * Shared daemons that are started on first use and then serve the whole host. They may end up in a resource's cgroup
+ * without belonging to that resource.
  */
 const SHARED: ReadonlySet<string> = new Set(['dmeventd', 'iscsid', 'lvmpolld', 'rpc.statd', 'rpcbind', 'sapstartsrv']);
 /**
- * They tell the network of an address for a second after its start, with the agent's script that waits for them, and say nothing about whether it
- * is there.
+ * Processes that announce an IP address for a second after its start, and the agent script that waits for them. They do
+ * not indicate that the address is still configured.
  */
 const ANNOUNCERS: ReadonlySet<string> = new Set(['arping', 'send_arp', 'send_ua', 'IPaddr2']);
-/** How long what is about to end by itself may take: workers of a daemon that has just ended, a notice on its way. */
+/**
+ * How long to wait for processes that are about to exit on their own, such as the workers of a daemon that has just
+ * stopped.
+ */
 const OWN_END_MS = 500;
 const TERMINATE_MAX_MS = 5000;
-/** How long killed processes may take to be gone, however little of the operation's time is left. */
+/** The minimum wait after SIGKILL, even if the operation's timeout is nearly used up. */
 const KILL_MIN_MS = 1000;
 const POLL_MS = 20;
 const NAMED_MAX = 5;
@@ -45,7 +48,10 @@ const inWords = (processes: readonly GroupProcess[]): string => {
   return named.join(', ') + (more > 0 ? ` and ${more} more` : '');
 };
 
-/** The outcome as it is once the kernel has been asked. Ends what a successful stop has left. Never rejects. */
+/**
+ * Returns the outcome corrected by the cgroup check, and kills any processes that a successful stop left behind. Never
+ * rejects.
+ */
 export async function verdictOf(
   request: OperationRequest,
   outcome: RunOutcome,
@@ -75,7 +81,10 @@ export async function verdictOf(
   return { ...outcome, durationMs, exitReason };
 }
 
-/** Waits a moment, asks all that remain to end, then kills them. What appears meanwhile is treated alike. */
+/**
+ * Waits briefly, sends SIGTERM to the remaining processes, then sends SIGKILL. Processes that appear in the meantime
+ * are killed too.
+ */
 async function endAll(
   remaining: () => readonly GroupProcess[],
   budgetMs: number,
@@ -105,6 +114,6 @@ function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch {
-    // It has just ended.
+    // The process has already exited.
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Runs an operation by a built-in agent, and hands it over to the OCF script if the host is not in the plain state that the built-in agent handles.
- * OCF actions are idempotent, so the script can continue from wherever the built-in agent stopped.
+ * Runs an operation with a built-in agent, and falls back to the OCF script if the host is in a state that the built-in
+ * agent does not handle. OCF actions are idempotent, so the script can continue from wherever the built-in agent
+ * stopped.
  */
 import { handOverParameters } from '../core/implementation.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -8,7 +9,10 @@ import type { ResourceAgentClass } from './agent-class.ts';
 import type { AgentProcessSurroundings } from './agent-process.ts';
 import { inSteps } from './operation-steps.ts';
 
-/** Both runs share the operation's timeout. The result is the script's, and `handedOver` says why it ran. */
+/**
+ * Returns an agent class that tries `builtin`, then `script`, within one timeout. After a fallback the result is the
+ * script's, with the reason for the fallback attached.
+ */
 export const withHandOver = (
   builtin: ResourceAgentClass,
   script: ResourceAgentClass,

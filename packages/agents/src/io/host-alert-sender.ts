@@ -1,6 +1,4 @@
-/**
- * Delivers alerts from this host: by HTTP, by its mail program, by an alert agent.
- */
+/** Delivers alerts from this host through HTTP, sendmail or an alert agent. */
 import type { Log } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { postJson } from '../builtin/post-json.ts';
@@ -17,11 +15,11 @@ import {
   startAgentProcess,
 } from './agent-process.ts';
 
-/** Where every mail server has its program for mail of the host, whatever its own name. */
+/** The standard path at which every mail server installs its sendmail-compatible program. */
 const SENDMAIL = '/usr/sbin/sendmail';
 const SAID_CHARACTERS_MAX = 1000;
 
-/** The exit codes of shells and of `env` for a program that may not be run or is not there. */
+/** The exit codes of shells and `env` for a program that is not executable (126) or not found (127). */
 const NOT_RUN: readonly number[] = [126, 127];
 
 type AlertAgent = Extract<AlertAddress, { to: 'ocf' }>;
@@ -64,7 +62,10 @@ export class HostAlertSender implements AlertSender {
     };
   }
 
-  /** Its exit code says nothing: agents that leave an event out end with any. Told it is once it has ended by itself. */
+  /**
+   * Runs an alert agent. The alert counts as delivered once the agent exits, even with an error code, because agents
+   * that skip an event exit with arbitrary codes.
+   */
   async #tell(
     { program, recipient, parameters, user }: AlertAgent,
     news: AlertNews,
@@ -101,10 +102,11 @@ export class HostAlertSender implements AlertSender {
     return end.kind === 'exited' && end.exitCode === 0;
   }
 
-  /** How the program ended, or why it cannot run. */
+  /** Returns the program's outcome, or a message that says why it cannot be run. */
   async #run(request: AgentProcessRequest, user: string | null = null): Promise<AgentProcessOutcome | string> {
     const { file, args, timeoutMs } = request;
-    // A process does the check because it can be killed: each retry on a hung file system would otherwise block another thread.
+    // Check with an external process, because a process can be killed. With a file system call, each retry on a hung
+    // file system would block another thread.
     if (!(await this.#succeeds('test', ['-x', file], timeoutMs))) {
       return `this host has no program ${file} that can be run`;
     }

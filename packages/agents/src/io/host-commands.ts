@@ -1,6 +1,4 @@
-/**
- * Runs programs of the host one after the other for one operation, all within its time.
- */
+/** Runs the external commands of one operation in sequence, under a shared timeout. */
 import { agentBaseEnvironment } from './agent-environment.ts';
 import {
   type AgentProcess,
@@ -11,7 +9,7 @@ import {
 
 const OUTPUT_BYTES_MAX = 1 << 20;
 
-/** A program did not end by itself, or could not be started: what it was called for is not known. */
+/** Thrown if a command timed out, was killed or could not be started, so its effect is unknown. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
   readonly end: Exclude<AgentProcessEnd, { kind: 'exited' }>;
@@ -29,10 +27,10 @@ export interface CommandOutput {
 }
 
 export interface HostCommandsOptions {
-  /** How long all of them may take together. */
+  /** The timeout for all commands together. */
   readonly timeoutMs: number;
   readonly environment?: Readonly<Record<string, string>>;
-  /** The `cgroup.procs` file of the control group that they and all they leave running shall be in. */
+  /** The `cgroup.procs` file of the cgroup for the commands and their descendants. */
   readonly joinGroup?: string;
   readonly onStarted?: (pid: number) => void;
 }
@@ -50,7 +48,9 @@ export class HostCommands {
     this.#startedMs = surroundings.clock.nowMs();
   }
 
-  /** Throws {@link Interrupted} where the program does not end by itself, and before it starts where there is no time left. */
+  /**
+   * Runs a command. Throws {@link Interrupted} if it does not exit on its own, or if the timeout has already expired.
+   */
   async call(file: string, ...args: readonly string[]): Promise<CommandOutput> {
     const { joinGroup, onStarted } = this.#options;
     const timeoutMs = this.#options.timeoutMs - (this.#surroundings.clock.nowMs() - this.#startedMs);
@@ -73,7 +73,7 @@ export class HostCommands {
     return { exitCode: end.exitCode, stdout: new TextDecoder().decode(stdout), stderr };
   }
 
-  /** Ends the program under way, and starts no other. */
+  /** Kills the running command and prevents further ones. */
   cancel(): void {
     this.#isCancelled = true;
     this.#running?.cancel();

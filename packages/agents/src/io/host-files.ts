@@ -1,8 +1,10 @@
 /**
- * Accesses paths that come from the configuration. Such a path may be on a hung file system, and a service's user may control what it names.
+ * Accesses paths that come from the configuration. Such a path may be on a hung file system, and a service's user may
+ * control what it points to.
  *
- * A blocked system call cannot be cancelled, and it occupies one of libuv's four threads, which also write the manager's state and start
- * agents. So file calls share one thread and device calls another: however much hangs, two threads remain.
+ * A blocked system call cannot be canceled, and it occupies one of libuv's four threads, which also write the manager's
+ * state and start agents. File calls therefore share one thread and device calls another, so two threads always stay
+ * free.
  */
 import { constants, type Stats } from 'node:fs';
 import { mkdir, open, readdir, readFile, realpath, stat } from 'node:fs/promises';
@@ -11,10 +13,10 @@ import { mkdir, open, readdir, readFile, realpath, stat } from 'node:fs/promises
 const FILE_CALL_MS = 2000;
 /** The largest file that {@link readSmallFile} reads. */
 const SMALL_FILE_BYTES = 1 << 20;
-/** open(2): the descriptor only refers to the file, without opening it. Node has no constant for it. */
+/** The open(2) flag for a descriptor that only refers to a file without opening it. Node.js has no constant for it. */
 const O_PATH = 0o10000000;
 
-/** A call did not return in time, or could not begin because an earlier call is still blocked. */
+/** Thrown if a file system call did not return in time, or could not start because an earlier call is still blocked. */
 export class Unresponsive extends Error {
   override readonly name = 'Unresponsive';
 }
@@ -25,8 +27,9 @@ class CallQueue {
   #running: { readonly path: string; readonly sinceMs: number } | null = null;
 
   /**
-   * Resolves with `null` if the call fails. Rejects with {@link Unresponsive} after `limitMs`. The time that the running call has already taken
-   * counts, so that callers do not each wait again for the same hung file system.
+   * Resolves with `null` if the call fails, and rejects with {@link Unresponsive} after `limitMs`. Time already spent
+   * in the currently running call counts toward the limit, so that callers do not each wait in full for the same hung
+   * file system.
    */
   run<T>(path: string, limitMs: number, call: () => Promise<T>): Promise<T | null> {
     const { promise, resolve, reject } = Promise.withResolvers<T | null>();
@@ -58,26 +61,30 @@ const devices = new CallQueue();
 const fileCall = <T>(path: string, call: (path: string) => Promise<T>): Promise<T | null> =>
   files.run(path, FILE_CALL_MS, () => call(path));
 
-/** stat(2), or `null` if it fails. Like every function of this file, it rejects only with {@link Unresponsive}. */
+/**
+ * Returns the result of stat(2), or `null` if it fails. Like every function in this file, it rejects only with {@link
+ * Unresponsive}.
+ */
 export const fileStatus = (path: string): Promise<Stats | null> => fileCall(path, (each) => stat(each));
 
-/** The path without symbolic links, or `null` if it does not exist. */
+/** Returns the path with symbolic links resolved, or `null` if it does not exist. */
 export const canonicalPath = (path: string): Promise<string | null> => fileCall(path, (each) => realpath(each));
 
-/** The names in the directory, or `null` if it cannot be read. */
+/** Returns the names in the directory, or `null` if it cannot be read. */
 export const listDirectory = (path: string): Promise<string[] | null> => fileCall(path, (each) => readdir(each));
 
-/** Creates the directory and its parents. Resolves with whether the directory exists afterwards. */
+/** Creates the directory and its parents. Returns true if the directory exists afterwards. */
 export const ensureDirectory = async (path: string): Promise<boolean> =>
   (await fileCall(path, (each) => mkdir(each, { recursive: true }).then(() => true))) ?? false;
 
-/** The arguments or the environment of a process; none if it has ended or may not be read. */
+/** Returns the arguments or environment of a process; empty if the process has exited or is not readable. */
 export const readProcessStrings = async (pid: number, file: 'cmdline' | 'environ'): Promise<readonly string[]> =>
   (await fileCall(`/proc/${pid}/${file}`, (path) => readFile(path, 'utf8')))?.split('\0') ?? [];
 
 /**
- * Reads a regular file of at most 1 MiB; `null` if nothing is at the path. Anything else has the `text` `null` and is never opened: opening
- * a FIFO blocks, and opening a device has effects (a symbolic link to `/dev/watchdog` would arm it).
+ * Reads a regular file of at most 1 MiB. Returns `null` if the path does not exist. Any other kind of file gives
+ * `{ text: null }` and is never opened: opening a FIFO blocks, and opening a device has side effects (a symbolic link
+ * to `/dev/watchdog` would arm the watchdog).
  */
 export const readSmallFile = (path: string): Promise<{ readonly text: string | null } | null> =>
   fileCall(path, async () => {
@@ -85,7 +92,8 @@ export const readSmallFile = (path: string): Promise<{ readonly text: string | n
     try {
       const status = await reference.stat();
       if (!status.isFile() || status.size > SMALL_FILE_BYTES) return { text: null };
-      // Opened through the descriptor, it is the file that was just checked, even if the path has been replaced.
+      // Reopen through the descriptor, so that this is the file that was just checked even if the path has been
+      // replaced.
       const file = await open(`/proc/self/fd/${reference.fd}`, constants.O_RDONLY | constants.O_NONBLOCK);
       const { buffer, bytesRead } = await file.read(Buffer.alloc(status.size)).finally(() => file.close());
       return { text: buffer.toString('utf8', 0, bytesRead) };
@@ -96,7 +104,7 @@ export const readSmallFile = (path: string): Promise<{ readonly text: string | n
     }
   });
 
-/** `MAJOR:MINOR`, decoded as makedev(3) encodes it; `null` if the path is not a block device. */
+/** Returns the device number as `MAJOR:MINOR` (see makedev(3)), or `null` if the path is not a block device. */
 async function blockDeviceNumber(path: string): Promise<string | null> {
   const status = await stat(path, { bigint: true });
   if (!status.isBlockDevice()) return null;
@@ -104,15 +112,17 @@ async function blockDeviceNumber(path: string): Promise<string | null> {
   return `${(rdev >> 8n) & 0xfffn}:${(rdev & 0xffn) | ((rdev >> 12n) & 0xffffff00n)}`;
 }
 
-/** The `MAJOR:MINOR` of the block device at `path`, or `null` if there is none. */
+/** Returns the `MAJOR:MINOR` of the block device at `path`, or `null` if there is none. */
 export const deviceNumberOf = (path: string): Promise<string | null> =>
   devices.run(path, FILE_CALL_MS, () => blockDeviceNumber(path));
 
 /**
- * The `MAJOR:MINOR` of the block device at `path` if the kernel refuses an exclusive open with `EBUSY` (open(2)), as it does while the device is
- * mounted in any namespace or lazily unmounted. `null` otherwise: an absent device and a DRBD Secondary fail with other errors.
+ * Returns the `MAJOR:MINOR` of the block device at `path` if it is busy, otherwise `null`. Busy means that an exclusive
+ * open fails with `EBUSY` (open(2)), as it does while the device is mounted in any namespace or lazily unmounted. A
+ * missing device and a DRBD Secondary fail with other errors.
  *
- * The open is read-only, so it neither promotes a DRBD device nor triggers udev, and nonblocking, so DRBD does not wait for its peer.
+ * The open is read-only, so it neither promotes a DRBD device nor triggers udev. It is also nonblocking, so DRBD does
+ * not wait for its peer.
  */
 export const busyDevice = (path: string, limitMs: number): Promise<string | null> =>
   devices.run(path, Math.max(limitMs, FILE_CALL_MS), async () => {

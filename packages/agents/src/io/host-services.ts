@@ -1,6 +1,4 @@
-/**
- * The services of this host that can be resources: units of systemd and init scripts.
- */
+/** Lists and describes the systemd units and init scripts on this host that can be used as resources. */
 import { NyxError, parseAgentName, systemdUnit } from '@nyx/foundation';
 import type { HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
@@ -24,13 +22,13 @@ export class HostServices {
     this.#surroundings = surroundings;
   }
 
-  /** All of them, as `listedAgents` names them. */
+  /** Returns the agent names of all units and init scripts (`systemd:NAME`, `lsb:NAME`). */
   async list(): Promise<readonly string[]> {
     const scripts = (await listInitScripts(this.#initScripts)).map((script) => `lsb:${script}`);
     return [...(await this.#units()), ...scripts];
   }
 
-  /** What is known of the agent, which is of the class `systemd`, `lsb` or `service`. */
+  /** Returns the metadata of an agent of class `systemd`, `lsb` or `service`. */
   async metadata(agent: string): Promise<AgentMetadata | NyxError> {
     const name = parseAgentName(agent);
     if (name instanceof NyxError) return name;
@@ -60,7 +58,7 @@ export class HostServices {
     return isInitScriptEnabled(this.#initScripts, script.replace(/\.service$/, ''));
   }
 
-  /** Those of `names` that this host has; `null` where systemd does not run or does not answer. */
+  /** Returns the named units that exist on this host, or `null` if systemd is not running or does not respond. */
   async units(names: readonly string[]): Promise<readonly HostUnit[] | null> {
     const states = await this.#states(names).catch(() => null);
     return (
@@ -72,7 +70,10 @@ export class HostServices {
     );
   }
 
-  /** `null` if systemd does not run on this host. Rejects if it refuses the request or does not answer in time. */
+  /**
+   * Returns `null` if this host does not run systemd. Rejects if systemd refuses the request or does not respond in
+   * time.
+   */
   async #states(units: readonly string[]): Promise<readonly UnitState[] | null> {
     if (units.length === 0 || !(await isSystemdHost())) return null;
     return this.#systemd().show(...units);

@@ -1,8 +1,10 @@
 /**
- * Tells by the kernel's own notices that something has happened to a resource: its last process has ended, its address was removed or has
- * lost its carrier, its file system was unmounted. The monitor then runs at once and says what that means.
+ * Detects resource failures through kernel events: the resource's last process exited, its address was removed or lost
+ * carrier, or its file system was unmounted. The resource's monitor then runs immediately to determine the actual
+ * state.
  *
- * One program watches the addresses of this host for all resources, and one its mounts. Where they are missing, monitors are all there is.
+ * One `ip monitor` process watches addresses for all resources, and one `findmnt --poll` watches mounts. Without these
+ * programs, failures are detected only by the recurring monitors.
  */
 import { networkInterfaces } from 'node:os';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
@@ -15,18 +17,21 @@ import type { ResourceGroups } from './resource-groups.ts';
 interface Watched {
   part: WatchedPart;
   readonly notify: () => void;
-  /** Whether it was there when it was last looked. */
+  /** True if the address or mount was usable at the last check. */
   isThere: boolean;
 }
 
-/** The interface that has the address, while it can be used. One with a label stands there under the label. */
+/**
+ * Returns the interface that has the address, or `null` if there is none or it is down. Node.js lists a labeled address
+ * under its label, which is stripped here.
+ */
 function interfaceWith(address: string): string | null {
   const all = Object.entries(networkInterfaces());
   const [label] = all.find(([, entries]) => entries?.some((entry) => entry.address === address)) ?? [];
   return label?.split(':', 1)[0] ?? null;
 }
 
-/** What is watched, as the kernel names it. */
+/** Resolves the mount point or interface name to the form that appears in kernel events. */
 const asNamedByKernel = async (part: WatchedPart): Promise<WatchedPart> =>
   part.kind === 'mount'
     ? { ...part, directory: await mountPointOf(part.directory).catch(() => part.directory) }
@@ -61,7 +66,10 @@ export class KernelWatch implements DeathWatch {
       : { by: 'monitor interval', reason: `the program that tells of each ${kind} of this host does not run` };
   }
 
-  /** The program that would tell of the resource is started while nobody waits, and runs from then on. */
+  /**
+   * Starts the watcher program for this kind of resource in advance, so that a later resource start does not wait for
+   * it. The program then keeps running.
+   */
   prepare(request: OperationRequest): void {
     const part = watchedPart(request);
     if (part !== null) this.#programs[part.kind].start();
@@ -70,7 +78,7 @@ export class KernelWatch implements DeathWatch {
   watch(request: OperationRequest, onNotice: OnKernelNotice): void {
     const { resource } = request;
     const part = watchedPart(request);
-    // What an address or a mount leaves running is not what it consists of.
+    // For an address or mount resource, the exit of leftover processes does not mean that the resource has died.
     this.#groups.watch(resource, () => onNotice(part === null ? 'processes ended' : 'state changed'));
     if (part === null) return;
     const watched: Watched = { part, notify: () => onNotice('state changed'), isThere: true };
@@ -105,7 +113,7 @@ export class KernelWatch implements DeathWatch {
       if (part.kind !== 'address') return false;
       if (notice.kind === 'address-removed') return notice.address === part.address;
       if (notice.interfaceName !== part.interfaceName) return false;
-      // The kernel tells of an interface also where nothing has changed that matters here.
+      // The kernel also sends link events for irrelevant changes, so react only when the link becomes unusable.
       const wasThere = watched.isThere;
       watched.isThere = notice.isUsable;
       return wasThere && !notice.isUsable;

@@ -1,8 +1,8 @@
 /**
- * Resource agents of the class `lsb`: init scripts, as the Linux Standard Base 5.0 describes them.
+ * Resource agents of class `lsb`: init scripts as specified by the Linux Standard Base 5.0. They take no parameters.
  *
- * They take no parameters. Debian's hand themselves over to systemd unless told otherwise; then what they start would be
- * outside of its resource's control group, and a shutdown would end it behind the cluster's back.
+ * Debian's init scripts redirect to systemd unless `SYSTEMCTL_SKIP_REDIRECT` is set. The service would then run outside
+ * the resource's cgroup, and systemd would stop it at shutdown without the cluster knowing.
  */
 import type { OperationAction } from '../contract.ts';
 import { lsbExitCode } from '../core/lsb-exit-code.ts';

@@ -1,8 +1,7 @@
 /**
- * Obtains agents' metadata by running them, once for each state of the agent's file.
+ * Reads agent metadata by running the agent.
  *
- * An answer is kept by the file's path and modification time; a failure is not kept, so that a repaired agent
- * is asked again.
+ * Results are cached by file path and modification time. Failures are not cached, so a repaired agent is queried again.
  */
 import { stat } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
@@ -52,7 +51,7 @@ export class MetadataReader {
     this.#surroundings = surroundings;
   }
 
-  /** The metadata of `agent`, whose program is `file`, or the error that tells why there is none. */
+  /** Returns the metadata of `agent`, whose executable is `file`, or an error that explains why it is unavailable. */
   async read(agent: string, file: AgentFile): Promise<AgentMetadata | NyxError> {
     const modifiedMs = await stat(file.path).then(
       ({ mtimeMs }) => mtimeMs,

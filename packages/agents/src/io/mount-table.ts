@@ -1,15 +1,17 @@
 /**
- * Where something is mounted, as `/proc/self/mountinfo` (proc(5)) says, without touching what is mounted: a file
- * system that does not answer any more would hold up whoever asks.
+ * Reads the mount table from `/proc/self/mountinfo` (proc(5)). It never accesses the mounted file systems, because a
+ * hung one would block the caller.
  */
 import { canonicalPath } from './host-files.ts';
 import { readKernelFile } from './kernel-files.ts';
 
 export interface Mount {
   readonly mountPoint: string;
-  /** `MAJOR:MINOR` of the file system, which all of its mounts share. For btrfs it is not the number of the block device. */
+  /**
+   * The file system's `MAJOR:MINOR`, shared by all its mounts. For btrfs this is not the number of the block device.
+   */
   readonly fileSystem: string;
-  /** The device as it was given to `mount`. A bind mount has the source of the file system that it shows. */
+  /** The device as passed to `mount`. For a bind mount, this is the source of the underlying file system. */
   readonly source: string;
 }
 
@@ -19,7 +21,10 @@ const unescapeOctal = (text: string): string =>
     'latin1',
   ).toString();
 
-/** The mounts of the manager's namespace, oldest first. Throws if the table cannot be read: that must not look as if nothing were mounted. */
+/**
+ * Returns the mounts in the manager's namespace, oldest first. Throws if the table cannot be read, because an empty
+ * list would mean that nothing is mounted.
+ */
 export function mounts(): readonly Mount[] {
   const table = readKernelFile('/proc/self/mountinfo');
   if (table === '') throw new Error('/proc/self/mountinfo cannot be read');
@@ -34,12 +39,12 @@ export function mounts(): readonly Mount[] {
     });
 }
 
-/** Whether something is mounted at `mountPoint`, which has no symbolic links. */
+/** True if something is mounted at `mountPoint`, which must not contain symbolic links. */
 export const isMounted = (mountPoint: string): boolean => mounts().some((each) => each.mountPoint === mountPoint);
 
 /**
- * The directory without symbolic links, as the kernel names mount points. One that is mounted under its own name is not touched.
- * Rejects with `Unresponsive` if a file system hangs.
+ * Returns the directory with symbolic links resolved, as it appears in the mount table. A directory that is already
+ * listed there is not accessed. Rejects with `Unresponsive` if a file system hangs.
  */
 export const mountPointOf = async (directory: string): Promise<string> =>
   isMounted(directory) ? directory : ((await canonicalPath(directory)) ?? directory);

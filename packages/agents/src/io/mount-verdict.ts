@@ -1,9 +1,10 @@
 /**
- * Checks with the kernel that a Filesystem resource is stopped, whether its script or the built-in agent says so.
+ * Verifies with the kernel that a Filesystem resource is really stopped when its OCF script or built-in agent says so.
  *
- * Both agents only look at the mount point. A bind mount, a lazy unmount or a copy of the mount in another namespace keeps the file system
- * writable, and mounting it on a second host would then corrupt it. A resource that is the only user of its block device is therefore stopped only
- * when the device can be opened exclusively. Any other resource is stopped when its mount point has left the mount table.
+ * Both agents check only the mount point. A bind mount, a lazy unmount or a copy of the mount in another namespace
+ * keeps the file system writable, and mounting it on a second host would then corrupt it. A resource that is the only
+ * user of its block device therefore counts as stopped only when the device can be opened exclusively. Any other
+ * resource counts as stopped when its mount point is no longer in the mount table.
  */
 import { basename } from 'node:path';
 import type { OperationRequest } from '../contract.ts';
@@ -17,23 +18,30 @@ import { type Mount, mountPointOf, mounts } from './mount-table.ts';
 import type { MountedDevices } from './mounted-devices.ts';
 import { inSteps, type OperationSteps } from './operation-steps.ts';
 
-/** A monitor that an unmount has triggered can run before the kernel has released the device. */
+/**
+ * How long a monitor waits for the kernel to release the device. A monitor triggered by an unmount event can run before
+ * the release.
+ */
 const RELEASE_MS = 1000;
 
-/** What is left of a resource that its agent reports as stopped. */
+/** Evidence that a file system is still in use although its agent reports it as stopped. */
 interface Remains {
   readonly reason: string;
-  /** The mounts that the manager's namespace still has, newest first. */
+  /** The remaining mounts in the manager's namespace, newest first. */
   readonly mountPoints: readonly string[];
 }
 
-/** Whether a file system is active on the device, in any namespace. ext4, XFS and F2FS list their devices in `/sys/fs`. */
+/**
+ * True if a file system is active on the device, in any namespace. ext4, XFS and F2FS list their devices in `/sys/fs`.
+ */
 function hasActiveFileSystem(deviceNumber: string): boolean {
   const name = basename(readKernelLink(`/sys/dev/block/${deviceNumber}`));
   return ['ext4', 'xfs', 'f2fs'].some((type) => listKernelDirectory(`/sys/fs/${type}`).includes(name));
 }
 
-/** Whether DRBD, LVM, multipath or RAID has opened the device exclusively, in which case it cannot be mounted as well. */
+/**
+ * True if DRBD, LVM, multipath or RAID holds the device exclusively, in which case the device itself cannot be mounted.
+ */
 const isStackedOn = (deviceNumber: string): boolean =>
   listKernelDirectory(`/sys/dev/block/${deviceNumber}/holders`).length > 0;
 
@@ -54,11 +62,14 @@ const failed = (outcome: RunOutcome, { reason }: Remains): RunOutcome => ({
   exitReason: reason,
 });
 
-/** If a file system hangs, the directory is assumed to have no symbolic links. */
+/**
+ * Returns the resource's resolved mount point. If a file system hangs, the directory is assumed to contain no symbolic
+ * links.
+ */
 const mountPointIn = ({ parameters }: OperationRequest): Promise<string> =>
   mountPointOf(directoryOf(parameters)).catch(() => directoryOf(parameters));
 
-/** Wraps the class of OCF agents. Operations of other agents pass through unchanged. */
+/** Wraps the OCF agent class to verify Filesystem operations. Operations of other agents pass through unchanged. */
 export class MountVerdict implements ResourceAgentClass {
   readonly #agent: ResourceAgentClass;
   readonly #devices: MountedDevices;
@@ -93,7 +104,10 @@ export class MountVerdict implements ResourceAgentClass {
     }
   }
 
-  /** "Not running" lets another node start the resource without a stop here, so it is a failure while the device is still in use. */
+  /**
+   * Turns "not running" into a failure while the device is still in use. Otherwise another node could start the
+   * resource without a stop on this node.
+   */
   async #monitor(request: OperationRequest, steps: OperationSteps): Promise<RunOutcome> {
     const outcome = await steps.run(this.#agent);
     if (outcome.exitCode !== OCF_EXIT.notRunning) {
@@ -101,7 +115,8 @@ export class MountVerdict implements ResourceAgentClass {
       return outcome;
     }
     const directory = directoryOf(request.parameters);
-    // A standby node does not open the device: DRBD refuses to promote the peer while it is open.
+    // Do not open the device on a node that has not mounted it: DRBD refuses to promote the peer while the device is
+    // open here.
     if (this.#devices.of(directory) === undefined) return outcome;
     const reservedMs = steps.remainingMs() - RELEASE_MS;
     for (;;) {
@@ -119,13 +134,14 @@ export class MountVerdict implements ResourceAgentClass {
     await this.#remember(request, mountPoint);
     const outcome = await steps.run(this.#agent);
     if (outcome.exitCode !== OCF_EXIT.success) return outcome;
-    // Stopping "/" would kill every process of the host.
+    // Never run a stop for "/": it would kill every process on the host.
     const tried = new Set(['/']);
     for (;;) {
       const here = mounts().filter((each) => each.mountPoint === mountPoint);
       const remains = here[0] ? stillMounted(here[0].source, here) : await this.#remainsOnDevice(request, steps);
       if (remains === null) break;
-      // The script removes the device's other mounts only if it finds the resource's own. Stopping each of them avoids fencing the node.
+      // The script unmounts the device's other mounts only if the resource's own mount still exists. Run a stop for
+      // each remaining mount, because a failed stop would get the node fenced.
       const directory = remains.mountPoints.find((each) => !tried.has(each));
       if (directory !== undefined) {
         tried.add(directory);
@@ -136,12 +152,13 @@ export class MountVerdict implements ResourceAgentClass {
     return outcome;
   }
 
-  /** Remembers the resource's mount, if it exists and is a mount of the configured device. */
+  /** Records the resource's mount, if it exists and is a mount of the configured device. */
   async #remember({ parameters }: OperationRequest, mountPoint: string): Promise<void> {
     const device = exclusiveDeviceOf(parameters);
     if (device === null) return;
     for (const mount of mounts().filter((each) => each.mountPoint === mountPoint && each.source.startsWith('/'))) {
-      // A label or UUID is left to `mount`: udev's link may be missing, or point to the disk below a DRBD or multipath device.
+      // For a label or UUID, trust the device that `mount` chose. udev's link may be missing, or may point to the disk
+      // below a DRBD or multipath device.
       const isByTag = device !== parameters.device;
       if (isByTag || (await isSameDevice(device, mount.source))) this.#devices.remember(directoryOf(parameters), mount);
     }
@@ -152,7 +169,8 @@ export class MountVerdict implements ResourceAgentClass {
     if (configured === null) return null;
     const own = this.#devices.of(directoryOf(parameters));
     const device = own?.source ?? configured;
-    // The open says nothing if it hangs, or if the device was renamed while it was mounted (`lvrename`). The file system is then looked up by number.
+    // The exclusive open is inconclusive if it hangs or if the device was renamed while mounted (`lvrename`). In that
+    // case, look up the file system by device number.
     const number =
       (await busyDevice(device, steps.remainingMs() / 2).catch(() => null)) ??
       (own && hasActiveFileSystem(own.fileSystem) ? own.fileSystem : null);
@@ -160,9 +178,10 @@ export class MountVerdict implements ResourceAgentClass {
     const table = mounts();
     const left = this.#devices.mountsOf(directoryOf(parameters), table);
     if (left.length > 0) return stillMounted(device, left);
-    // These mounts belong to other resources or, if this resource never had the device mounted here, to the host.
+    // The remaining mounts belong to other resources or, if this resource never mounted the device here, to the host.
     if (table.some(({ fileSystem }) => fileSystem === (own?.fileSystem ?? number))) return null;
-    // A mistyped device that is swap space, or a disk with mounted partitions, fails to start on every node. That must not fence them all.
+    // A mistyped device, such as swap space or a disk with mounted partitions, is busy and fails to start on every
+    // node. Let the stop succeed, or all nodes would be fenced.
     if (!own && !hasActiveFileSystem(number)) return null;
     const reason = `${device} is still in use, probably after a lazy unmount or in another mount namespace; end the processes that use it`;
     return { reason, mountPoints: [] };

@@ -1,9 +1,10 @@
 /**
- * Remembers which block device each Filesystem resource has mounted on this host, until the kernel confirms that the device is released.
+ * Records which block device each Filesystem resource has mounted on this host, until the kernel confirms that the
+ * device is released.
  *
- * Once the resource's own mount is gone, the mount table cannot tell a bind mount that the resource left behind from a disk that the host uses
- * itself, such as a local `/dev/sdb1` on a node that never runs the resource. The file is under `/run`: like the mounts, it outlives the manager but
- * not a reboot.
+ * Once the resource's own mount is gone, the mount table cannot distinguish a bind mount that the resource left behind
+ * from a disk that the host uses itself, such as a local `/dev/sdb1` on a node that never runs the resource. The record
+ * is stored under `/run`, so like the mounts it survives a manager restart but not a reboot.
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { Mount } from './mount-table.ts';
@@ -21,11 +22,14 @@ function readStored(path: string): readonly (readonly [string, Mount])[] {
   }
 }
 
-/** Resources are identified by their `directory` parameter, which survives renaming a resource and renumbering a clone's instances. */
+/**
+ * The recorded mounts, keyed by the resource's `directory` parameter. That key survives renaming a resource and
+ * renumbering clone instances.
+ */
 export class MountedDevices {
   readonly #path: string;
   readonly #mounts: Map<string, Mount>;
-  /** The directories of starts that are running, whose mounts may exist before they are remembered. */
+  /** The directories of starts in progress. Their mounts may exist before they are recorded. */
   readonly starting = new Set<string>();
 
   constructor(path: string) {
@@ -33,7 +37,7 @@ export class MountedDevices {
     this.#mounts = new Map(readStored(path));
   }
 
-  /** The resource's mount as it was last seen. */
+  /** Returns the resource's last recorded mount. */
   of(directory: string): Mount | undefined {
     return this.#mounts.get(directory);
   }
@@ -48,7 +52,7 @@ export class MountedDevices {
     if (this.#mounts.delete(directory)) this.#store();
   }
 
-  /** The mounts of the resource's device in `table`, wherever they are, except those of other Filesystem resources. */
+  /** Returns all mounts of the resource's device in `table`, except those of other Filesystem resources. */
   mountsOf(directory: string, table: readonly Mount[]): readonly Mount[] {
     const own = this.of(directory);
     const others = [...this.#mounts.values()].filter((each) => each !== own && each.fileSystem === own?.fileSystem);
@@ -61,7 +65,8 @@ export class MountedDevices {
       writeFileSync(`${this.#path}.new`, JSON.stringify({ format: FORMAT, mounts: Object.fromEntries(this.#mounts) }));
       renameSync(`${this.#path}.new`, this.#path);
     } catch {
-      // A full /run must not fail the operation. The next manager learns of existing mounts from its probes.
+      // A full /run must not fail the operation. After a restart, the manager rediscovers existing mounts through its
+      // probes.
     }
   }
 }

@@ -1,4 +1,4 @@
-/** What agents this host has, what they describe, and whether a configuration fits them. */
+/** Lists the agents on this host, reads their metadata, and validates parameters against it. */
 import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_TWINS } from '../builtin/builtin-agents.ts';
@@ -85,7 +85,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     return this.#withNearest(agent, new NyxError('NYX_AGENT_NOT_INSTALLED', message, { data: { agent } }));
   }
 
-  /** The same error with a remedy that offers the nearest agent of this host, or the package to install. */
+  /** Returns the same error with a remedy that suggests a similarly named agent or the package to install. */
   async #withNearest(agent: string, error: NyxError): Promise<NyxError> {
     const isFenceAgent = agent.startsWith('fence_');
     const known = isFenceAgent ? await this.listFenceAgents() : await this.listResourceAgents();
@@ -100,7 +100,10 @@ export class NodeAgentCatalogue implements AgentCatalogue {
   }
 }
 
-/** The known agent that `agent` was most likely meant to be: by its type first, since providers are easily left out. */
+/**
+ * Returns the known agent whose name is closest to `agent`. Compares the agent type first, because users often omit the
+ * provider.
+ */
 function nearestAgent(agent: string, known: readonly string[]): string | null {
   const typeOf = (name: string): string => name.split(':').at(-1) ?? name;
   const type = nearestWord(typeOf(agent), known.map(typeOf));

@@ -1,8 +1,8 @@
 /**
- * The executor of resource agents: joins the order of each resource's operations, the classes of agents and
- * the recurring operations.
+ * The resource agent executor. It combines the per-resource operation queues, the agent classes and the recurring
+ * operations.
  *
- * See the contract `AgentExecutor` for what it promises.
+ * The guarantees are documented on the `AgentExecutor` interface.
  */
 import { assert, type Log, type MonotonicClock, type WallClock } from '@nyx/foundation';
 import type {
@@ -19,11 +19,11 @@ import { ResourceQueue } from '../core/resource-queue.ts';
 import { type OperationRun, operationResult, type ResourceAgentClass, withoutRun } from './agent-class.ts';
 import type { OperationRecords } from './operation-records.ts';
 
-/** How long a recurring operation under way may keep a single one waiting before it is killed. */
+/** How long a running recurring operation may block a one-time operation before it is killed. */
 const MAKE_ROOM_MS = 1000;
 /**
- * After a death that the monitor does not see, it is asked again after these waits: the dead stay in the process
- * table until their parent takes note, which some take seconds for, and agents look there.
+ * Delays for repeating a monitor that still reports success after the resource's processes have exited. A zombie stays
+ * in the process table until its parent reaps it, which can take seconds, and agents mistake it for a running process.
  */
 const RECHECKS_MS: readonly number[] = [200, 400, 800, 1600, 3200];
 const CHANGING_ACTIONS: ReadonlySet<string> = new Set([
@@ -35,21 +35,21 @@ const CHANGING_ACTIONS: ReadonlySet<string> = new Set([
   'migrate_from',
 ]);
 
-/** What the kernel has told of a resource: its last process has ended, or something else that it consists of has changed. */
+/** Called on a kernel event for a resource: its last process exited, or its address or mount changed. */
 export type OnKernelNotice = (notice: 'processes ended' | 'state changed') => void;
 
-/** What tells the executor that a resource may have died. */
+/** Notifies the executor that a resource may have failed. */
 export interface DeathWatch {
   detection(resource: string): DeathDetection;
-  /** The resource of `request` is looked at here, and may run here one day. */
+  /** Prepares to watch a resource that is being probed on this node and may run here later. */
   prepare(request: OperationRequest): void;
-  /** Begins to watch what `request` is about. */
+  /** Starts watching the resource of `request`. */
   watch(request: OperationRequest, onNotice: OnKernelNotice): void;
   unwatch(resource: string): void;
   close(): void;
 }
 
-/** What the executor is built from. */
+/** The executor's dependencies. */
 export interface AgentExecutorParts {
   readonly classOf: (agent: string) => ResourceAgentClass;
   readonly records: OperationRecords;
@@ -70,10 +70,10 @@ interface Recurring {
   readonly request: OperationRequest;
   timer: NodeJS.Timeout | null;
   reported: OperationResult | null;
-  /** How its death was noticed when that was reported. */
+  /** The failure detection method at the time of the last report. */
   detectedBy: DeathDetection['by'] | null;
   trigger: RecurringReport['trigger'];
-  /** The waits after which it is still asked again, because of a death that it has not seen. */
+  /** The remaining delays for repeating the monitor after a process exit that it has not yet detected. */
   rechecksMs: readonly number[];
 }
 
@@ -192,7 +192,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     return lane;
   }
 
-  /** Runs what is next for the resource, if anything may run now. */
+  /** Starts the resource's next operation, if one can run now. */
   #pump(resource: string): void {
     const lane = this.#lane(resource);
     const entry = lane.queue.next();
@@ -235,7 +235,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     recurring.trigger = 'interval';
     if (recurring.timer) clearTimeout(recurring.timer);
     void this.#run(lane, request, 0).then((result) => {
-      // Replaced or ended meanwhile, its result is about a state that nobody asks for any more.
+      // Discard the result if the recurring operation was replaced or canceled while it ran.
       if (this.#recurring.get(key) === recurring) {
         this.#armNext(recurring, result);
         this.#report(recurring, result, trigger);
@@ -278,7 +278,8 @@ export class NodeAgentExecutor implements AgentExecutor {
   #report(recurring: Recurring, result: OperationResult, trigger: RecurringReport['trigger']): void {
     const { request } = recurring;
     const { by } = this.deathDetection(request.resource);
-    // After a death there is nothing to watch, also where the monitor has yet to see that.
+    // Report a change of the detection method only on interval runs. After a kernel event the cgroup is empty, even if
+    // the monitor has not detected the failure yet.
     const isWatchedOtherwise = trigger === 'interval' && by !== recurring.detectedBy;
     const cause = recurringReportCause(request, recurring.reported, result) ?? (isWatchedOtherwise ? 'changed' : null);
     if (cause === null) return;
@@ -321,7 +322,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   #logResult(request: OperationRequest, result: OperationResult): void {
     const { resource, action, agent, operationId, intervalMs } = request;
-    // A success that needs a reason is one that the agent did not quite have.
+    // A success with an exit reason is only a partial success, and is logged as a warning.
     const isSuccess = result.exitCode === OCF_EXIT.success && result.exitReason === '';
     const isExpected = result.status === 'done' && (isSuccess || action === 'monitor');
     this.#parts.log.log(isExpected ? 'info' : 'warn', `${action} of ${resource}: ${this.#inWords(result)}`, {

@@ -1,8 +1,8 @@
 /**
- * Runs fence agents by their standard input protocol.
+ * Runs fence agents through their stdin protocol. It does not decide which node to fence.
  *
- * Decides nothing about whom to fence. An action has succeeded only where its agent ended in time and said so;
- * a timeout, a signal or an agent that cannot be run leaves the target's state unknown.
+ * An action succeeds only if the agent exits in time and reports success. After a timeout, a signal or a failure to run
+ * the agent, the target's state is unknown.
  */
 import { type Log, NyxError } from '@nyx/foundation';
 import type { FenceExecutor, FenceRequest, FenceResult, OperationStatus } from '../contract.ts';
@@ -24,7 +24,7 @@ import {
 import type { MetadataReader } from './metadata-reader.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 
-/** How much of an action's time may go by until the agent has described itself. */
+/** The fraction of an action's timeout that may be spent reading the agent's metadata. */
 const METADATA_SHARE = 0.25;
 
 export interface FenceExecutorParts {
@@ -52,7 +52,7 @@ function ending(status: OperationStatus, exitReason: string, errorCode?: FenceRe
   return errorCode === undefined ? result : { ...result, errorCode };
 }
 
-/** Says how the agent's process ended; a failure's reason is what the agent printed about it. */
+/** Converts the process outcome to a fence result. The reason for a failure is taken from the agent's output. */
 function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome: AgentProcessOutcome): Ending {
   const secrets = secretValues(request);
   const stdoutTail = printableTail(outcome.stdout, OUTPUT_TAIL_MAX, secrets);
@@ -78,7 +78,10 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
   }
 }
 
-/** The metadata, or `null` where there is none in time: fencing goes on without it, in the newer spelling. */
+/**
+ * Returns the metadata, or `null` if it is not available in time. Fencing then proceeds without metadata, using the
+ * newer parameter names.
+ */
 async function within(reading: Promise<AgentMetadata | NyxError>, limitMs: number): Promise<AgentMetadata | null> {
   const late = Promise.withResolvers<null>();
   const timer = setTimeout(() => late.resolve(null), limitMs);

@@ -1,7 +1,8 @@
 /**
- * Resource agents of the class `ocf`: programs under `OCF_ROOT/resource.d/PROVIDER/TYPE`.
+ * Resource agents of class `ocf`: executables at `OCF_ROOT/resource.d/PROVIDER/TYPE`.
  *
- * Follows the OCF resource agent API 1.1: one argument, the action; everything else through the environment.
+ * Follows the OCF resource agent API 1.1: the action is the only argument, and everything else is passed in the
+ * environment.
  */
 import { ocfEnvironment } from '../core/ocf-environment.ts';
 import { findOcfAgent } from './agent-files.ts';

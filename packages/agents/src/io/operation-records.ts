@@ -1,12 +1,12 @@
 /**
- * A record on disk of every agent's process while it runs, so that the successor of a manager that died finds
- * the agents that are still at work.
+ * Keeps an on-disk record of every running agent process, so that a manager restarted after a crash can find the agents
+ * that are still running.
  *
- * A record is written before the process starts and completed with its id and start time right after. One that
- * was never completed is matched by the marker in the process's environment. Records lie under `/run`: they do
- * not outlive the host's boot, and neither do processes.
+ * A record is written before the process starts; the pid and start time are added right after. If the manager crashes
+ * in between, the process is found by a marker in its environment. Records are stored under `/run`, so like the
+ * processes they do not survive a reboot.
  *
- * The record of an interrupted operation stays, with the processes that were killed, until all of them have exited.
+ * The record of an interrupted operation lists the killed processes, and is kept until all of them have exited.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,14 +21,14 @@ import {
   processIdentity,
 } from './process-identity.ts';
 
-/** The environment variable by which an agent's process is known. */
+/** The environment variable that links an agent process to its record. */
 export const OPERATION_MARKER = 'NYX_OPERATION';
 
 const FORMAT = 1;
 const SUFFIX = '.json';
 const POLL_MS = 20;
 const KILL_WAIT_MS = 5000;
-/** Actions that change nothing, so that it does not matter when their processes exit. */
+/** Actions without side effects. It does not matter if their processes outlive the operation. */
 const READ_ONLY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'validate-all', 'meta-data']);
 
 type KilledProcess = Pick<ProcessIdentity, 'pid' | 'startTicks'>;
@@ -48,11 +48,11 @@ interface StoredOperation {
   readonly timeoutMs: number;
   readonly pid: number | null;
   readonly startTicks: number | null;
-  /** Set once the operation has been interrupted. */
+  /** The killed processes; set once the operation has been interrupted. */
   readonly killed?: readonly KilledProcess[];
 }
 
-/** What is recorded of a run, of resource and fence agents alike. */
+/** The fields recorded for an operation of a resource agent or fence agent. */
 export type RecordedOperation = Pick<OperationRequest, 'operationId' | 'resource' | 'agent' | 'action' | 'timeoutMs'>;
 
 const pause = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
@@ -78,7 +78,7 @@ function killGroup(pid: number): readonly KilledProcess[] {
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
-    // Nothing is left of the group.
+    // The process group no longer exists.
     return [];
   }
   return livingProcesses()
@@ -87,12 +87,12 @@ function killGroup(pid: number): readonly KilledProcess[] {
 }
 
 function writeStored(path: string, stored: StoredOperation): void {
-  // Renamed into place: whoever reads it finds a whole record, whenever this process dies.
+  // Write and rename, so that a reader never sees a partial record even if this process crashes.
   writeFileSync(`${path}.new`, JSON.stringify(stored), { mode: 0o600 });
   renameSync(`${path}.new`, path);
 }
 
-/** The record of one run. */
+/** The on-disk record of one operation. */
 export class RunRecord {
   /** The value of {@link OPERATION_MARKER} in the environment of the process. */
   readonly marker = randomUUID();
@@ -135,14 +135,17 @@ export class OperationRecords {
   }
 
   /**
-   * The run is over. `isInterrupted`: its process did not exit by itself, so the rest of its process group is killed, and the operation is
-   * {@link unfinished} until all members have exited.
+   * Ends the record of an operation. `isInterrupted` means that its process did not exit on its own: the rest of the
+   * process group is then killed, and the operation stays {@link unfinished} until all members have exited.
    */
   end({ marker, stored }: RunRecord, isInterrupted = false): void {
     this.#retire(marker + SUFFIX, stored, isInterrupted && stored.pid !== null ? killGroup(stored.pid) : []);
   }
 
-  /** An interrupted operation on the resource that can still take effect, or `null`. Includes those that the sweep found. */
+  /**
+   * Returns an interrupted operation on the resource that can still take effect, or `null`. Includes operations found
+   * by the startup sweep.
+   */
   unfinished(resource: string): UnfinishedOperation | null {
     for (const [name, stored] of this.#interrupted) {
       const survivor = stored.killed?.find(isAlive);
@@ -166,11 +169,12 @@ export class OperationRecords {
     try {
       writeStored(path, { ...stored, killed });
     } catch {
-      // With a full /run the earlier record stays, from which a successor still finds the first process.
+      // If /run is full, the earlier record remains, and a restarted manager can still find the main process through
+      // it.
     }
   }
 
-  /** See {@link AgentExecutor.sweepLeftovers}. Records of this process's own runs are left alone. */
+  /** See {@link AgentExecutor.sweepLeftovers}. Skips the records of this manager's own operations. */
   async sweep(waitMs: number): Promise<LeftoverOperation[]> {
     const names = readdirSync(this.#directory).filter((name) => !this.#own.has(name));
     const swept = names.map((name) => (name.endsWith(SUFFIX) ? this.#sweepOne(name, waitMs) : this.#discard(name)));
@@ -212,7 +216,7 @@ function readStored(path: string): StoredOperation | null {
   }
 }
 
-/** The process of a record, where it still runs. */
+/** Returns the process that a record refers to, or `null` if it is no longer running. */
 async function identify(stored: StoredOperation, marker: string): Promise<ProcessIdentity | null> {
   if (stored.pid === null || stored.startTicks === null) return findSessionLeader(OPERATION_MARKER, marker);
   return isSameProcessAlive(stored.pid, stored.startTicks) ? processIdentity(stored.pid) : null;

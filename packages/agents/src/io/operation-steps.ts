@@ -1,20 +1,26 @@
-/** Composes one operation of several steps, such as agent runs and checks, that share its timeout and its cancellation. */
+/**
+ * Builds one operation from several steps, such as agent runs and checks, that share one timeout and are canceled
+ * together.
+ */
 import type { OperationRequest } from '../contract.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
 import type { AgentProcessSurroundings } from './agent-process.ts';
 
 type Clocks = Pick<AgentProcessSurroundings, 'clock' | 'wallClock'>;
 
-/** Time is charged in whole units of this, so that an agent that starts at once is told the configured timeout. Scripts round it down to seconds. */
+/**
+ * Elapsed time is deducted from the timeout in multiples of this value, so an agent that starts immediately gets the
+ * full configured timeout. This matters because scripts round the timeout down to whole seconds.
+ */
 const CHARGED_UNIT_MS = 100;
 const POLL_MS = 20;
 
 export interface OperationSteps {
-  /** The time that is left of the operation's timeout; negative when it is over. */
+  /** Returns the time left until the operation's timeout; negative once it has expired. */
   remainingMs(): number;
-  /** Runs the operation by `agentClass` in the time that is left, with other `parameters` if they are given. */
+  /** Runs the operation with `agentClass` in the remaining time, optionally with different `parameters`. */
   run(agentClass: ResourceAgentClass, parameters?: OperationRequest['parameters']): Promise<RunOutcome>;
-  /** Waits briefly before a check is repeated. Resolves with `false` once the operation has timed out or is cancelled. */
+  /** Waits briefly before a check is repeated. Resolves with `false` if the operation has timed out or was canceled. */
   pause(): Promise<boolean>;
 }
 

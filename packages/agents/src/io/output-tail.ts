@@ -1,4 +1,4 @@
-/** Keeps the last bytes of a stream, however much comes: the bound on what one agent can make Nyx remember. */
+/** Keeps only the last bytes of a stream, which bounds the memory that an agent's output can use. */
 export class OutputTail {
   readonly #bytesMax: number;
   readonly #chunks: Uint8Array[] = [];
@@ -9,7 +9,7 @@ export class OutputTail {
   }
 
   add(chunk: Uint8Array): void {
-    // A copy: the chunk's memory belongs to whoever read it.
+    // Copy the chunk, because the caller may reuse its buffer.
     this.#chunks.push(Uint8Array.from(chunk));
     this.#byteCount += chunk.length;
     let oldest = this.#chunks[0];

@@ -1,9 +1,10 @@
 /**
- * Standard streams for agents that behave as they expect.
+ * Provides real pipes for the standard streams of agents.
  *
- * Node gives a child socket pairs, and a shell script that writes to `/dev/stderr` fails on a socket. Pipes
- * behave as agents expect. Node opens none but named ones. They are made ahead of need, several by one call of `mkfifo`, and each is
- * unlinked as soon as both its ends are open, so nothing that an agent leaves running shares one with a later run.
+ * Node.js connects a child through socket pairs, and a shell script that writes to `/dev/stderr` fails on a socket.
+ * Node.js can open only named pipes, so the pool creates them in advance, several per `mkfifo` call. Each pipe is
+ * unlinked as soon as both ends are open, so a daemon left running by one agent never shares a pipe with a later
+ * operation.
  */
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -16,14 +17,14 @@ import type { HostProcesses, Pipe } from './start-process.ts';
 const BATCH_COUNT = 16;
 const REFILL_BELOW_COUNT = 6;
 
-/** Named pipes that wait to be opened, where the host offers no others. */
+/** A pool of named pipes, used if the host provides no way to open anonymous pipes. */
 export class PipePool {
   readonly #directory: string;
   readonly #openPipe: HostProcesses['openPipe'] | null;
   readonly #ready: string[] = [];
   #making: Promise<void> | null = null;
 
-  /** `directory` belongs to the pool alone; what a predecessor left in it is removed. */
+  /** The pool owns `directory` and removes any files that a previous pool left there. */
   constructor(directory: string, openPipe: HostProcesses['openPipe'] | null) {
     this.#directory = directory;
     this.#openPipe = openPipe;
@@ -31,7 +32,7 @@ export class PipePool {
     for (const name of readdirSync(directory)) rmSync(join(directory, name), { force: true });
   }
 
-  /** A pipe for the manager to read what the child writes to the other end. */
+  /** Opens a pipe for a child's output, which the manager reads. */
   async openOutput(): Promise<Pipe> {
     if (this.#openPipe !== null) return this.#openPipe();
     const path = await this.#take();
@@ -49,8 +50,8 @@ export class PipePool {
   }
 
   /**
-   * A file descriptor from which a child reads `input` and then the end. It is an unlinked file that only root may
-   * open, not a pipe: a script that reads `/dev/stdin` opens it again, and would wait for a writer for good.
+   * Returns a file descriptor from which a child reads `input` and then EOF. It is an unlinked file with mode 0600 and
+   * not a pipe, because a script that reopens a pipe through `/dev/stdin` would wait forever for a writer.
    */
   openInput(input: string): number {
     const path = this.#freshPath();
@@ -62,20 +63,23 @@ export class PipePool {
     }
   }
 
-  /** Makes the first pipes, so that the first agent does not wait for them. */
+  /** Creates the first batch of pipes, so that the first agent does not have to wait for them. */
   async prepare(): Promise<void> {
     if (this.#openPipe === null && this.#ready.length === 0) await this.#make();
   }
 
-  /** Removes the pipes that nobody took. */
+  /** Removes the unused pipes. */
   async close(): Promise<void> {
     await this.#making?.catch(() => {});
     for (const path of this.#ready.splice(0)) rmSync(path, { force: true });
-    // It stays where a successor has pipes in it.
+    // This fails, harmlessly, if a newer pool already has pipes in the directory.
     await rmdir(this.#directory).catch(() => {});
   }
 
-  /** No number that a successor would count too: the `mkfifo` of a manager that was killed may still be at work here. */
+  /**
+   * Returns a random path. A counter could collide with a `mkfifo` that a killed manager left running in this
+   * directory.
+   */
   #freshPath(): string {
     return join(this.#directory, randomUUID());
   }
@@ -84,14 +88,14 @@ export class PipePool {
     if (this.#ready.length < REFILL_BELOW_COUNT) {
       const making = this.#make();
       if (this.#ready.length === 0) await making;
-      // Its failure is reported to whoever finds the pool empty.
+      // A failure to refill is reported later, to the caller that finds the pool empty.
       else making.catch(() => {});
     }
     const path = this.#ready.shift();
     return path ?? this.#take();
   }
 
-  /** Makes some pipes; calls that come while it does so share one making. */
+  /** Creates a batch of pipes. Concurrent calls share the same batch. */
   #make(): Promise<void> {
     this.#making ??= this.#makeBatch().finally(() => {
       this.#making = null;

@@ -1,24 +1,25 @@
 /**
- * Tells processes apart for good: a process id is reused, a process id with its start time is not.
+ * Identifies processes by pid and start time, because a pid alone can be reused.
  *
- * Reads `/proc`, as proc(5) describes it.
+ * Reads `/proc` as described in proc(5).
  */
 import { readProcessStrings } from './host-files.ts';
 import { listKernelDirectory, readKernelFile } from './kernel-files.ts';
 
-/** Ticks of process times in a second: fixed at 100 on Linux for every program outside the kernel. */
+/** USER_HZ, the unit of process times in `/proc`. It is always 100 on Linux. */
 const TICKS_PER_SECOND = 100;
 const SCHED_OTHER = 0;
-// Positions behind the command's name, which is in parentheses and may itself hold anything.
+// Field indexes in `/proc/PID/stat`, counted after the command name. That name is in parentheses and may contain any
+// character.
 const [STATE, GROUP, SESSION, THREADS, START_TICKS, POLICY] = [0, 2, 3, 17, 19, 38];
 
 export interface ProcessIdentity {
   readonly pid: number;
-  /** When it started, in ticks since the host's boot. */
+  /** The start time, in clock ticks since boot. */
   readonly startTicks: number;
   readonly groupId: number;
   readonly sessionId: number;
-  /** It has ended and only waits for its parent to notice. */
+  /** True if the process has exited but its parent has not reaped it yet. */
   readonly isZombie: boolean;
 }
 
@@ -27,16 +28,16 @@ function statFields(pid: number | 'self'): string[] | null {
   return stat === '' ? null : stat.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
 
-/** The ids of all processes. */
+/** Returns the pids of all processes. */
 export const processIds = (): readonly number[] => listKernelDirectory('/proc').map(Number).filter(Number.isInteger);
 
-/** The processes that have not exited. */
+/** Returns all processes that have not exited. */
 export const livingProcesses = (): readonly ProcessIdentity[] =>
   processIds()
     .flatMap((pid) => processIdentity(pid) ?? [])
     .filter(({ isZombie }) => !isZombie);
 
-/** The process that has `pid` now, or `null` where none has. */
+/** Returns the process that currently has `pid`, or `null`. */
 export function processIdentity(pid: number): ProcessIdentity | null {
   const fields = statFields(pid);
   if (!fields) return null;
@@ -51,7 +52,7 @@ export function processIdentity(pid: number): ProcessIdentity | null {
   };
 }
 
-/** Whether the process with this id and start still runs. */
+/** True if the process with this pid and start time is still running. */
 export function isSameProcessAlive(pid: number, startTicks: number): boolean {
   const identity = processIdentity(pid);
   return identity !== null && identity.startTicks === startTicks && !identity.isZombie;
@@ -63,9 +64,10 @@ export function processAgeMs(identity: ProcessIdentity): number {
   return Math.max(0, (uptimeSeconds - identity.startTicks / TICKS_PER_SECOND) * 1000);
 }
 
-/** The session leader whose environment holds `variable=value`, or `null`. */
+/** Returns the session leader whose environment contains `variable=value`, or `null`. */
 export async function findSessionLeader(variable: string, value: string): Promise<ProcessIdentity | null> {
-  // Newest first: the search ends at a process whose memory cannot be read, and an agent is among the newest.
+  // Search newest first. The agent is among the newest processes, and a process with unreadable memory would block the
+  // rest of the search.
   for (const identity of livingProcesses().toSorted((left, right) => right.startTicks - left.startTicks)) {
     if (identity.sessionId !== identity.pid) continue;
     const environment = await readProcessStrings(identity.pid, 'environ').catch((): readonly string[] => []);
@@ -74,7 +76,7 @@ export async function findSessionLeader(variable: string, value: string): Promis
   return null;
 }
 
-/** Whether this process is scheduled as ordinary processes are, not in real time. */
+/** True if this process uses the normal scheduling policy and not a real-time one. */
 export function hasOrdinaryScheduling(): boolean {
   const policy = statFields('self')?.[POLICY];
   return policy === undefined || Number(policy) === SCHED_OTHER;

@@ -1,6 +1,6 @@
 /**
- * Runs resource agents that are programs, one process an operation, in the control group of their resource. How the programs
- * of a class are found, called and understood is its {@link ProgramConvention}.
+ * Runs resource agents that are external programs, with one process per operation, in the resource's cgroup. A {@link
+ * ProgramConvention} defines how the programs of an agent class are found, called and interpreted.
  */
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -28,22 +28,22 @@ import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts'
 
 const METADATA_BYTES_MAX = 1 << 20;
 
-/** What the programs of a class have in common. */
+/** The calling convention of an agent class, such as OCF or LSB. */
 export interface ProgramConvention {
   find(agent: string): Promise<AgentFileOrMissing>;
-  /** The program's one argument; `null` for an action that programs of this class do not have. */
+  /** Returns the program's only argument, or `null` if the agent class does not support the action. */
   argument(request: OperationRequest): string | null;
-  /** The whole environment; `base` is what the host gives. */
+  /** Returns the complete environment, built on the host's `base` environment. */
   environment(
     request: OperationRequest,
     file: AgentFile,
     base: Readonly<Record<string, string>>,
   ): Readonly<Record<string, string>>;
-  /** What the program's exit code means, as an exit code of the OCF. */
+  /** Maps the program's exit code to an OCF exit code. */
   exitCode(request: OperationRequest, exitCode: number): number;
 }
 
-/** How a process ended that is no program of its own convention, in the words and codes of a result. */
+/** Converts the way a process ended to the status, exit code and exit reason of an operation result. */
 export function describeEnd(
   end: AgentProcessEnd,
   request: Pick<OperationRequest, 'timeoutMs'>,
@@ -83,19 +83,24 @@ function runOutcome(request: OperationRequest, outcome: AgentProcessOutcome): Ru
   return { ...rest, ...described, exitReason: `${described.exitReason}: ${said}` };
 }
 
-/** What an agent that ended by itself has to say: nothing where all is well, and in a probe that finds nothing. */
+/**
+ * Returns the exit reason of an agent that exited on its own. It is empty on success, and for a probe that reports "not
+ * running" without an explicit reason.
+ */
 function reasonOf(request: OperationRequest, exitCode: number, given: string, said: string): string {
   const isProbe = request.action === 'monitor' && request.intervalMs === 0;
   if (exitCode === OCF_EXIT.success || exitCode === OCF_EXIT.runningPromoted) return '';
   if (given !== '' || (isProbe && exitCode === OCF_EXIT.notRunning)) return given;
-  // An agent without exit reasons: its exit code says what kind of failure it takes this for, and its output why.
+  // The agent set no exit reason, so combine the meaning of its exit code with the error from its output.
   const meaning = exitCode === OCF_EXIT.genericError ? '' : describeOcfExit(exitCode);
   return said.includes(meaning) ? said : [meaning, said].filter((words) => words !== '').join(': ');
 }
 
-/** The control groups of resources, where the host has any. */
+/** The resources' cgroups, if the host supports them. */
 export interface AgentGroups extends GroupProcesses {
-  /** The `cgroup.procs` file to start in, or `null` to stay where the manager is. */
+  /**
+   * Returns the `cgroup.procs` file of the cgroup to run the operation in, or `null` to stay in the manager's cgroup.
+   */
   groupFor(request: OperationRequest): string | null;
 }
 
@@ -128,7 +133,8 @@ export class ProgramClass implements ResourceAgentClass {
     const execute = async (): Promise<RunOutcome> => {
       const agent = await this.#convention.find(request.agent);
       if ('missing' in agent) return withoutRun('not-installed', agent.missing, now(), 'NYX_AGENT_NOT_INSTALLED');
-      // The shell that enters the control group could only say this with an exit code that agents use too.
+      // Check for a missing interpreter here. The wrapper shell that joins the cgroup would report it with an exit code
+      // that agents also use.
       const flaw = await interpreterFlaw(agent.path);
       if (flaw !== null) return withoutRun('error', flaw, now(), 'NYX_AGENT_NOT_RUNNABLE');
       const argument = this.#convention.argument(request);

@@ -1,4 +1,7 @@
-/** The programs of the host that a built-in agent runs for one operation, on record while they do, as an agent's own process is. */
+/**
+ * Runs external programs for one operation of a built-in agent, and keeps an operation record for them as for an agent
+ * process.
+ */
 import type { HostPrograms, ProgramEnd } from '../builtin/builtin-agent.ts';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { printableTail } from '../core/printable-text.ts';
@@ -10,10 +13,10 @@ import { HostCommands } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords, type RunRecord } from './operation-records.ts';
 import type { AgentGroups } from './program-class.ts';
 
-/** What nobody waits for is over by then, or killed. */
+/** Background programs are killed after this time. */
 const LEFT_MAX_MS = 60_000;
 
-/** The programs that built-in agents have started without waiting for them, while they run. */
+/** The running background programs that built-in agents have started. */
 export type LeftPrograms = Set<{ readonly resource: string; readonly started: Promise<AgentProcess> }>;
 
 export class RecordedPrograms implements HostPrograms {
@@ -79,19 +82,19 @@ export class RecordedPrograms implements HostPrograms {
     return this.#groups.processesOf(this.#request.resource);
   }
 
-  /** Ends the program under way, and starts no other. */
+  /** Kills the running program and prevents further ones. */
   cancel(): void {
     this.#isCancelled = true;
     this.#running?.cancel();
   }
 
-  /** The operation is over. */
+  /** Ends the operation record. Call this when the operation has finished. */
   end(): void {
     if (this.#record) this.#records.end(this.#record, this.#running !== null);
   }
 
   async #run(group: string | null, file: string, args: readonly string[]): Promise<ProgramEnd> {
-    // Most monitors come to their answer without a program, and need no record.
+    // Create the record lazily, because most monitors run no external program.
     this.#record ??= this.#records.begin(this.#request);
     const record = this.#record;
     const commands = new HostCommands(

@@ -1,8 +1,8 @@
-/** Refuses what is no resource agent. */
+/** Rejects operations whose agent name is not a valid resource agent. */
 import type { NyxError, WallClock } from '@nyx/foundation';
 import { type OperationRun, type ResourceAgentClass, withoutRun } from './agent-class.ts';
 
-/** An agent class whose every operation is refused with `error`. */
+/** Returns an agent class that fails every operation with `error`. */
 export function refusingClass(error: NyxError, wallClock: WallClock): ResourceAgentClass {
   return {
     run(): OperationRun {

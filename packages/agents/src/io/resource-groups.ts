@@ -1,10 +1,10 @@
 /**
- * A control group for each resource, so that the kernel tells when the last of its processes has ended.
+ * Keeps one cgroup per resource, so that the kernel reports when the resource's last process exits.
  *
- * Actions that bring processes into being run in their resource's group; every other action stays outside, so
- * that what is in the group once an action has ended is the resource. A resource without processes (an address,
- * a mount) has an empty group, and its state is known from monitors alone. Groups outlive the manager: its
- * successor finds them by the resources' names and watches them again.
+ * Actions that can start processes run in the resource's cgroup and all other actions run outside it, so after an
+ * action the cgroup contains exactly the resource's processes. A resource without processes (an address, a mount) has
+ * an empty cgroup, which gives no information. The cgroups survive a manager restart; the new manager finds them by
+ * resource name and watches them again.
  */
 import { type FSWatcher, mkdirSync, readdirSync, readFileSync, rmdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ interface Watched {
   wasPopulated: boolean;
 }
 
-// A resource's name holds letters, digits and `_.:-` alone, but the kernel keeps names with a dot to itself.
+// Resource names may contain dots, but the kernel reserves names with a dot for its cgroup control files.
 const groupName = (resource: string): string => `resource-${resource.replaceAll(/[^A-Za-z0-9_:-]/g, '+')}`;
 
 function processesBelow(directory: string): readonly GroupProcess[] {
@@ -37,7 +37,7 @@ function processesBelow(directory: string): readonly GroupProcess[] {
     const below = readdirSync(directory, { withFileTypes: true }).filter((entry) => entry.isDirectory());
     return [...own.flatMap(processNamed), ...below.flatMap(({ name }) => processesBelow(join(directory, name)))];
   } catch {
-    // The group was never made, or has just been removed.
+    // The cgroup was never created, or has just been removed.
     return [];
   }
 }
@@ -46,7 +46,7 @@ function processNamed(pid: number): readonly GroupProcess[] {
   try {
     return [{ pid, name: printable(readFileSync(`/proc/${pid}/comm`, 'utf8')) }];
   } catch {
-    // It has just ended.
+    // The process has already exited.
     return [];
   }
 }
@@ -54,7 +54,7 @@ function processNamed(pid: number): readonly GroupProcess[] {
 export class ResourceGroups implements AgentGroups {
   readonly #root: ControlGroupRoot;
   readonly #watched = new Map<string, Watched>();
-  /** The groups of resources that somebody else starts, each in a group of its own. */
+  /** The cgroup directories of resources that systemd starts, by resource name. */
   readonly #adopted = new Map<string, string>();
   readonly #listeners = new Map<string, () => void>();
 
@@ -71,12 +71,12 @@ export class ResourceGroups implements AgentGroups {
       mkdirSync(directory, { recursive: true });
       return join(directory, 'cgroup.procs');
     } catch {
-      // Started outside, it is watched by its monitors, which `detection` then says.
+      // The resource then starts outside a cgroup, and `detection` reports that only monitors detect its failure.
       return null;
     }
   }
 
-  /** The resource's processes are in the group `directory`, which others make and remove. */
+  /** Records that the resource's processes are in the cgroup `directory`, which systemd creates and removes. */
   adopt(resource: string, directory: string): void {
     if (this.#adopted.get(resource) === directory && this.#watched.has(resource)) return;
     this.#adopted.set(resource, directory);
@@ -101,7 +101,7 @@ export class ResourceGroups implements AgentGroups {
       : { by: 'monitor interval', reason: 'the control group of the resource is not watched' };
   }
 
-  /** `onDeath` is called whenever the resource's last process has ended. */
+  /** Calls `onDeath` whenever the last process of the resource exits. */
   watch(resource: string, onDeath: () => void): void {
     this.#listeners.set(resource, onDeath);
     if (!this.#watched.has(resource)) this.#begin(resource);
@@ -115,7 +115,7 @@ export class ResourceGroups implements AgentGroups {
       watcher.on('error', () => this.#forget(resource));
       this.#watched.set(resource, { watcher, wasPopulated: this.#isPopulated(resource) });
     } catch {
-      // It was never started in a group of its own on this node, or the host has no watches left.
+      // The resource was never started in its own cgroup on this node, or the host has run out of inotify watches.
     }
   }
 
@@ -127,7 +127,7 @@ export class ResourceGroups implements AgentGroups {
     try {
       rmdirSync(directory);
     } catch {
-      // It holds processes, or was never made; an empty one left over is used again by the next start.
+      // The cgroup still has processes or was never created. The next start reuses a leftover cgroup.
     }
   }
 

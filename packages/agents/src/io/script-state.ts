@@ -1,6 +1,6 @@
 /**
- * Whether an agent's script is as its package brought it, by the digests that dpkg keeps. Where the host has none, nobody can say, and the script counts
- * as changed: whoever has written something into it means it to run.
+ * Checks an agent's script against dpkg's checksums to see whether it was modified. Without checksums the script counts
+ * as modified, because an administrator who edited the script expects it to run.
  */
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
@@ -15,10 +15,10 @@ const versionOf = async (path: string): Promise<string> => {
 };
 
 export class ScriptStates {
-  /** By path: the answer, and the versions of the files that it was made from. */
+  /** The cached result for each script path, with the file versions that it was computed from. */
   readonly #known = new Map<string, { readonly versions: string; readonly state: ScriptState }>();
 
-  /** Never rejects. */
+  /** Returns whether the script is as packaged, modified or missing. Never rejects. */
   async of(file: AgentFileOrMissing): Promise<ScriptState> {
     if ('missing' in file) return 'missing';
     const { path } = file;

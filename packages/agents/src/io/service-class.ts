@@ -1,8 +1,8 @@
 /**
- * Resource agents of the class `service`: the systemd unit of that name if the host has one, or else the init script.
+ * Resource agents of class `service`: the systemd unit of that name if the host has one, otherwise the init script.
  *
- * The question to systemd is part of the operation: it counts toward the timeout and can be cancelled. Without an answer the operation fails,
- * because the init script knows nothing about a unit that may be running.
+ * The query to systemd is part of the operation, so it counts toward the timeout and can be canceled. If systemd does
+ * not respond, the operation fails, because the init script knows nothing about a unit that may be running.
  */
 import type { OperationRequest } from '../contract.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';

@@ -1,39 +1,42 @@
-/** How the process of an agent comes to be: a leader of its own session in `/`, with nothing open but its standard streams. */
+/** Spawns an agent process in a new session, with `/` as its working directory and only its standard streams open. */
 import { spawn } from 'node:child_process';
 
 export interface ProcessCommand {
-  /** A path, or a name that is looked for in the `PATH` of `environment`. */
+  /** A path, or a name to look up in the `PATH` of `environment`. */
   readonly file: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** `null`: it reads `/dev/null`. */
+  /** `null` means `/dev/null`. */
   readonly stdinFd: number | null;
   readonly stdoutFd: number;
   readonly stderrFd: number;
 }
 
-/** How it ended, or why there never was one. One of the two others is `null`. */
+/** How a process ended, or the error that prevented it from starting. Either `exitCode` or `signal` is `null`. */
 export type ProcessEnd =
   | { readonly error: Error }
   | { readonly error: null; readonly exitCode: number | null; readonly signal: string | null };
 
-/** Starts a process and gives its id; `undefined` where it cannot be started. `onEnd` is called once. Never rejects. */
+/** Starts a process and returns its pid, or `undefined` if it cannot be started. Calls `onEnd` once. Never rejects. */
 export type StartProcess = (command: ProcessCommand, onEnd: (end: ProcessEnd) => void) => Promise<number | undefined>;
 
-/** Both ends of an open pipe, as file descriptors that the holder closes. */
+/** The file descriptors of both ends of a pipe. The caller must close them. */
 export interface Pipe {
   readonly readFd: number;
   readonly writeFd: number;
 }
 
-/** What this host offers beyond Node's own means. */
+/** Native replacements for Node.js's own ways to spawn processes and create pipes. */
 export interface HostProcesses {
   readonly start: StartProcess;
-  /** Opens a pipe that no process inherits unasked. */
+  /** Opens a close-on-exec pipe. */
   readonly openPipe: () => Pipe;
 }
 
-/** By Node's own means, which copy the page tables of the whole process: that costs the more the larger it is. */
+/**
+ * Spawns with `child_process`, which copies the manager's page tables, so the cost grows with the manager's memory
+ * size.
+ */
 export const startByNode: StartProcess = async ({ file, args, environment, stdinFd, stdoutFd, stderrFd }, onEnd) => {
   const child = spawn(file, args, {
     cwd: '/',

@@ -1,9 +1,9 @@
 /**
- * Resource agents of the class `systemd`: units of the host, started and stopped through `systemctl`.
+ * Resource agents of class `systemd`: units that are started and stopped through `systemctl`.
  *
- * `systemctl` waits by itself until a job is done; what it leaves unsettled is waited for here, within the operation's
- * time. While the cluster runs a unit, a drop-in has it follow the cluster (`unit-drop-in.ts`). The
- * unit's own control group takes the place of the resource's.
+ * `systemctl` waits for its job to finish. If the unit is still starting or stopping after that, this class waits
+ * within the operation's timeout. While the cluster runs a unit, a drop-in file puts it under cluster control
+ * (`unit-drop-in.ts`). The unit's own cgroup serves as the resource's cgroup.
  */
 import { join } from 'node:path';
 import { parseAgentName, systemdUnit } from '@nyx/foundation';
@@ -33,25 +33,25 @@ import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts'
 import { describeEnd } from './program-class.ts';
 import { isSystemdHost, NO_SYSTEMD, SystemdTimeout, SystemdUnits } from './systemd-units.ts';
 
-/** A unit is given back to the host while nobody waits for it. */
+/** The timeout for removing a unit's drop-in file, which happens in the background. */
 const RELEASE_TIMEOUT_MS = 60_000;
 
-/** The control groups of resources, of which systemd makes those of its units. */
+/** The resources' cgroups. For a unit, systemd creates the cgroup and Nyx adopts it. */
 export interface UnitGroups extends GroupProcesses {
   adopt(resource: string, directory: string): void;
 }
 
-/** What an operation comes to where all its commands have ended by themselves. */
+/** The result of an operation whose commands all exited on their own. */
 interface Answer {
   readonly exitCode: number;
   readonly exitReason: string;
-  /** Why this host has no such unit that could run. */
+  /** Set if the unit is missing or cannot be loaded on this host; gives the reason. */
   readonly missing?: string;
 }
 
 const SUCCESS: Answer = { exitCode: OCF_EXIT.success, exitReason: '' };
 
-/** The unit that an agent `systemd:UNIT` or `service:NAME` means. */
+/** Returns the unit name for the agent `systemd:UNIT` or `service:NAME`. */
 export function unitOf(agent: string): string {
   const name = parseAgentName(agent);
   return 'type' in name ? systemdUnit(name.type) : agent;
@@ -131,7 +131,7 @@ export class SystemdClass implements ResourceAgentClass {
     const missing = before ? unusable(unit, before) : null;
     if (!before || missing !== null) return notInstalled(missing);
     await units.take(unit, before);
-    // A unit that has failed too often is not started again before its failures are forgotten, which are the cluster's to count.
+    // Reset the failed state, or systemd's start rate limit could block the start. The cluster counts failures itself.
     if (before.activeState === 'failed') await units.systemctl('reset-failed', '--', unit);
     const { state, error } = await units.change('start', unit);
     await this.#adopt(request, state);
@@ -147,10 +147,11 @@ export class SystemdClass implements ResourceAgentClass {
     const unit = unitOf(request.agent);
     const [before, cluster] = await units.show(unit, CLUSTER_UNIT);
     if (before) await this.#adopt(request, before);
-    // A start that timed out while it waited for another unit has left its job in the queue. The stop replaces that job.
+    // Also stop a unit that has a queued job: a start that timed out while waiting for another unit leaves one behind,
+    // and the stop replaces it.
     if (before && (runs(before) !== false || before.hasJob)) {
-      // What starts before nyxd stops after it: while nyxd is being stopped, an orderly stop of the unit would wait for
-      // nyxd, which waits for the unit.
+      // The unit is ordered before nyxd, so systemd stops it after nyxd. While nyxd is shutting down, a normal stop
+      // would deadlock: the unit waits for nyxd, and nyxd waits for the unit.
       const mode = cluster?.hasJob ? ['--job-mode=ignore-dependencies'] : [];
       const { state, error } = await units.change('stop', unit, ...mode);
       if (runs(state)) return { exitCode: OCF_EXIT.genericError, exitReason: error ?? '' };
@@ -166,7 +167,8 @@ export class SystemdClass implements ResourceAgentClass {
     await this.#adopt(request, state);
     const exitCode = monitorExitCode(state);
     if (exitCode === OCF_EXIT.success) {
-      // It may have run before the cluster took it over.
+      // Install the drop-in file here too, because the unit may have been running before the cluster began to manage
+      // it.
       if (!isProbe) await units.take(unit, state);
       return SUCCESS;
     }
@@ -186,7 +188,7 @@ export class SystemdClass implements ResourceAgentClass {
 
   #release(unit: string): void {
     const commands = new HostCommands({ timeoutMs: RELEASE_TIMEOUT_MS }, this.#surroundings);
-    // What remains of it says the truth again with the next start, and is gone with the next boot.
+    // Ignore errors: a leftover drop-in file is valid again at the next start, and a reboot removes it.
     new SystemdUnits(commands).release(unit).catch(() => {});
   }
 }
@@ -197,7 +199,7 @@ const notInstalled = (missing: string | null): Answer => ({
   missing: missing ?? 'systemd does not know the unit',
 });
 
-/** The outcome of an operation that `SystemdUnits` has ended with `error`. */
+/** Returns the outcome of an operation during which `SystemdUnits` threw `error`. */
 export function failedOutcome(request: OperationRequest, error: unknown, startedAtMs: number): RunOutcome {
   const reason = error instanceof Error ? error.message : String(error);
   if (!(error instanceof Interrupted)) return withoutRun('error', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');

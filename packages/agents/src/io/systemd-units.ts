@@ -1,8 +1,9 @@
 /**
- * Asks and tells the host's systemd about units, through `systemctl`.
+ * Queries and controls systemd units through `systemctl`.
  *
- * systemd drops its connections and accepts no new ones while it executes itself again, which every upgrade of systemd or libc causes. Units
- * keep running meanwhile, so silence says nothing about them: every request is repeated until systemd answers or the time is up.
+ * systemd drops its connections and accepts no new ones while it re-executes, which happens on every upgrade of systemd
+ * or libc. Units keep running during that time, so a missing reply says nothing about them. Every request is retried
+ * until systemd replies or the timeout expires.
  */
 import { access, mkdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -20,7 +21,7 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   );
 
-/** As sd_booted(3) tells whether systemd is in charge of the host. */
+/** True if the host was booted with systemd, using the same check as sd_booted(3). */
 export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system');
 
 export const NO_SYSTEMD = 'systemd does not run on this host';
@@ -29,7 +30,7 @@ const POLL_MS = 100;
 const SAID_LINES = 50;
 const SAID_CHARACTERS_MAX = 4096;
 
-/** The time ran out while systemd did not answer. */
+/** Thrown if the timeout expired while systemd was not responding. */
 export class SystemdTimeout extends Interrupted {
   constructor({ end }: Interrupted, lastError: string) {
     super(end);
@@ -37,17 +38,17 @@ export class SystemdTimeout extends Interrupted {
   }
 }
 
-/** Every method throws {@link Interrupted} when the time of `commands` is up or they are cancelled. */
+/** A client for systemd. Every method throws {@link Interrupted} if `commands` times out or is canceled. */
 export class SystemdUnits {
   readonly #commands: HostCommands;
-  /** The error of the last `systemctl`, if it got no answer. */
+  /** The error message of the last `systemctl` call, if that call got no reply from systemd. */
   #silence: string | null = null;
 
   constructor(commands: HostCommands) {
     this.#commands = commands;
   }
 
-  /** Runs `systemctl` until systemd answers, with success or with an error. The request must be safe to repeat. */
+  /** Retries `systemctl` until systemd replies, with success or an error. The request must be safe to repeat. */
   async systemctl(...args: readonly string[]): Promise<CommandOutput> {
     for (;;) {
       const answer = await this.#attempt(args);
@@ -55,7 +56,10 @@ export class SystemdUnits {
     }
   }
 
-  /** Runs `systemctl` once. Returns `null`, after a pause, if systemd did not answer; it may have received the request all the same. */
+  /**
+   * Runs `systemctl` once. Returns `null`, after a pause, if systemd did not reply. systemd may still have received the
+   * request.
+   */
   async #attempt(args: readonly string[]): Promise<CommandOutput | null> {
     const output = await this.#commands.call('systemctl', ...args).catch((error: unknown) => {
       const isTimeout = error instanceof Interrupted && error.end.kind === 'timed-out';
@@ -68,7 +72,10 @@ export class SystemdUnits {
     return null;
   }
 
-  /** The state of each of `units`, in their order. Throws if systemd refuses the request, as it does for an invalid name. */
+  /**
+   * Returns the state of each of `units`, in order. Throws if systemd rejects the request, for example for an invalid
+   * name.
+   */
   async show(...units: readonly string[]): Promise<readonly UnitState[]> {
     const answer = await this.systemctl('show', `--property=${UNIT_PROPERTIES}`, '--', ...units);
     if (answer.exitCode === 0) return readUnitStates(answer.stdout);
@@ -76,10 +83,11 @@ export class SystemdUnits {
   }
 
   /**
-   * Starts or stops `unit`, and returns its state afterwards with the error that systemd reported, or `null`.
+   * Starts or stops `unit`. Returns its resulting state, and the error that systemd reported or `null`.
    *
-   * A job outlives the connection that asked for it. After a lost connection the request is therefore repeated only if the unit does not show
-   * the job's result yet; otherwise a start that failed meanwhile would run twice. A repeated request joins a job that is still queued.
+   * A job outlives the connection that requested it. After a lost connection, the request is therefore repeated only if
+   * the unit does not show the job's result yet; otherwise a start that failed in the meantime would run twice. A
+   * repeated request joins a job that is still queued.
    */
   async change(
     verb: 'start' | 'stop',
@@ -95,7 +103,7 @@ export class SystemdUnits {
     }
   }
 
-  /** The unit's state once it neither starts nor stops. */
+  /** Waits until the unit is neither starting nor stopping, and returns its state. */
   async settled(unit: string): Promise<UnitState> {
     for (;;) {
       const [state] = await this.show(unit);
@@ -104,12 +112,12 @@ export class SystemdUnits {
     }
   }
 
-  /** The line in which the unit's last run told what is wrong; empty where the journal has none. */
+  /** Returns the most informative error line from the unit's last run; empty if the systemd journal has none. */
   async lastWords({ invocation }: UnitState): Promise<string> {
     return invocation === '' ? '' : tellingLine(await this.#journal(`_SYSTEMD_INVOCATION_ID=${invocation}`));
   }
 
-  /** What systemd itself has logged of the unit last. */
+  /** Returns systemd's own most recent log messages about the unit. */
   told(unit: string): Promise<string> {
     return this.#journal('_PID=1', `UNIT=${unit}`);
   }
@@ -120,7 +128,7 @@ export class SystemdUnits {
     return printableTail(new TextEncoder().encode(stdout), SAID_CHARACTERS_MAX);
   }
 
-  /** From the return on, `unit` follows the cluster. `state` is what is known of it. */
+  /** Puts `unit` under cluster control by installing the drop-in file. `state` is the unit's current state. */
   async take(unit: string, state: UnitState): Promise<void> {
     const path = dropInPath(unit);
     if (state.dropIns.includes(path) && (await exists(path))) return;
@@ -129,17 +137,20 @@ export class SystemdUnits {
     await this.#reread(unit, (dropIns) => dropIns.includes(path));
   }
 
-  /** `unit` is the host's again. */
+  /** Returns control of `unit` to the host by removing the drop-in file. */
   async release(unit: string): Promise<void> {
     const path = dropInPath(unit);
     if (!(await exists(path))) return;
     await rm(path, { force: true });
-    // Others may have files there too.
+    // The directory may contain other drop-in files.
     await rmdir(dirname(path)).catch(() => {});
     await this.#reread(unit, (dropIns) => !dropIns.includes(path));
   }
 
-  /** systemd reads the files of a unit that nothing refers to whenever it needs them; a reload, which is slow, is for the others. */
+  /**
+   * Runs the slow `daemon-reload` only if systemd has not picked up the change. systemd rereads the files of an
+   * unreferenced unit on every access.
+   */
   async #reread(unit: string, isRead: (dropIns: readonly string[]) => boolean): Promise<void> {
     const [state] = await this.show(unit);
     if (state && !isRead(state.dropIns)) await this.systemctl('daemon-reload');

@@ -1,8 +1,8 @@
 /**
- * Keeps a resource from counting as stopped while an interrupted operation on it can still take effect.
+ * Prevents a resource from counting as stopped while an interrupted operation on it can still take effect.
  *
- * A process in uninterruptible sleep survives SIGKILL and completes its system call first. A `mount` that timed out on a stalled disk therefore
- * mounts the file system when the disk recovers, possibly after another node has mounted it.
+ * A process in uninterruptible sleep survives SIGKILL until its system call completes. A `mount` that timed out on a
+ * stalled disk therefore mounts the file system when the disk recovers, possibly after another node has mounted it.
  */
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { type ResourceAgentClass, withoutRun } from './agent-class.ts';
@@ -10,13 +10,16 @@ import type { AgentProcessSurroundings } from './agent-process.ts';
 import type { OperationRecords, UnfinishedOperation } from './operation-records.ts';
 import { inSteps } from './operation-steps.ts';
 
-/** Killed processes that are not stuck are gone after this time. */
+/** How long a monitor waits for killed processes to exit. A process that is not stuck exits within this time. */
 const MONITOR_WAIT_MS = 1000;
 
 const inWords = ({ action, pid }: UnfinishedOperation): string =>
   `process ${pid} of an earlier ${action} was killed but has not exited, so the ${action} can still take effect`;
 
-/** A stop first waits for the processes of interrupted operations, and times out if they remain. A monitor fails instead of reporting "not running". */
+/**
+ * Wraps an agent class. A stop first waits for the processes of interrupted operations, and times out if they remain. A
+ * monitor fails instead of reporting "not running".
+ */
 export const afterUnfinishedOperations = (
   agentClass: ResourceAgentClass,
   records: OperationRecords,

@@ -1,8 +1,8 @@
 /**
- * The typed client of the REST API: one method a route. Every refusal comes back as a `NyxError` with
- * the code, the sentence and the remedy that the server gave, and the HTTP status in `data.status`.
+ * The typed client of the REST API, with one method per route. A rejected request throws a `NyxError` with the server's
+ * code, message and remedy, and the HTTP status in `data.status`.
  *
- * It needs no server code and starts fast, because `nyxctl` begins with it.
+ * This module imports no server code, so that `nyxctl` starts quickly.
  */
 import type {
   AgentManual,
@@ -51,108 +51,113 @@ import { followStream } from './event-stream.ts';
 import { withCurrentNames } from './older-status.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
 
-/** Whether a change is waited for: `null` returns once it is accepted. */
+/** How long to wait for a change to complete. Passing `null` instead returns as soon as the change is accepted. */
 export interface Wait {
   readonly timeoutMs: number;
 }
 
-/** What a follower of the journal is told. `missed`: entries before `oldest` are no longer kept. */
+/** An item of the event log stream. `missed` means that entries before `oldest` have already been discarded. */
 export type FollowedEvent =
   | { readonly type: 'entry'; readonly entry: JournalEntry }
   | { readonly type: 'missed'; readonly oldest: number };
 
 export interface ApiClient {
   status(): Promise<StatusView>;
-  /** The status now and after each change, until `signal` aborts; throws when the connection ends. */
+  /** Yields the current status, and again after each change, until `signal` aborts. Throws if the connection ends. */
   followStatus(signal?: AbortSignal): AsyncIterable<StatusView>;
   nodes(): Promise<NodeStatus[]>;
   resources(): Promise<ResourceStatus[]>;
   events(after: number): Promise<EventList>;
-  /** Entries after `after`, then each new one, until `signal` aborts; throws when the connection ends. */
+  /**
+   * Yields the event log entries after `after`, then each new one, until `signal` aborts. Throws if the connection
+   * ends.
+   */
   followEvents(after: number, signal?: AbortSignal): AsyncIterable<FollowedEvent>;
   configuration(): Promise<CurrentConfiguration>;
   checkConfiguration(document: string, origin: string): Promise<ConfigurationCheck>;
-  /** What would happen if; changes nothing. */
+  /** Simulates a scenario without changing anything. */
   simulate(request: SimulationRequest): Promise<Simulation>;
-  /** Why the resource is where it is. */
+  /** Explains the current placement of the resource. */
   why(resource: string): Promise<WhyAnswer>;
-  /** Why the resource is not on the node, with `role` in that role. */
+  /** Explains why the resource is not running on the node, or not in `role` if one is given. */
   whyNot(resource: string, node: string, role: 'Promoted' | null): Promise<WhyNotAnswer>;
-  /** What would follow if the assumptions held. */
+  /** Predicts what the cluster would do under the given assumptions. */
   whatIf(assume: readonly string[]): Promise<WhatIfAnswer>;
-  /** The documents that were in force, the latest first. */
+  /** Returns the configuration revisions, newest first. */
   configurationHistory(): Promise<ConfigurationRevision[]>;
-  /** The document that was in force at a version. */
+  /** Returns the configuration at the given version. */
   configurationAt(version: number): Promise<RevisionWithDocument>;
-  /** `base`: the version from which the document was made, where that is known. */
+  /** Applies a configuration. `change.base` is the version that the new configuration was derived from, if known. */
   configure(change: ConfigurationChange, wait: Wait | null): Promise<CommandAnswer>;
-  /** What would follow from the change; it is not made. */
+  /** Returns the effects that a configuration change would have, without applying it. */
   planConfiguration(change: ConfigurationChange): Promise<ConfigurationPlan>;
   standby(nodes: readonly string[] | 'all', stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   unstandby(nodes: readonly string[] | 'all', wait: Wait | null): Promise<CommandAnswer>;
   fence(node: string, confirm: string, wait: Wait | null): Promise<CommandAnswer>;
-  /** Switches the node off and on again, to see that others take over. */
+  /** Powers the node off and on again to verify that the other nodes take over. */
   startFailoverTest(node: string, wait: Wait | null): Promise<CommandAnswer>;
   reportFailoverTest(node: string, report: FailoverTestReport): Promise<CommandAnswer>;
-  /** What to know before {@link recover}; absent nodes are looked for on the network. */
+  /** Returns the facts to review before {@link recover}, including whether absent nodes respond on the network. */
   recovery(): Promise<Recovery>;
-  /** Has every host of the cluster looked at. */
+  /** Runs the `nyxctl doctor` checks on every host of the cluster. */
   examine(): Promise<Examination>;
-  /** The agents of the node that is asked. */
+  /** Returns the agents installed on the node that serves the request. */
   agents(): Promise<InstalledAgents>;
   manualOf(agent: string): Promise<AgentManual>;
-  /** Has the device asked for the power of its targets; switches nothing. */
+  /** Queries a fence device for the power state of its targets, without fencing any node. */
   testDevice(device: string): Promise<TestReport>;
-  /** Has the node that is asked send a test message. */
+  /** Sends a test alert from the node that serves the request. */
   testAlert(alert: string): Promise<TestReport>;
   attributes(): Promise<NotedAttribute[]>;
-  /** The entries that tell of outages, also those that the journal has dropped. */
+  /** Returns the event log entries about outages, including those that the event log has already discarded. */
   outages(): Promise<JournalEntry[]>;
-  /** Says that these absent nodes are off. */
+  /** Confirms that the given absent nodes are powered off, so that the cluster can run without them. */
   recover(confirm: readonly string[], wait: Wait | null): Promise<CommandAnswer>;
-  /** Leaves nodes and resources alone, or the cluster where none is named; or ends that. */
+  /** Turns maintenance mode on or off for the given nodes and resources, or for the whole cluster if none are given. */
   maintenance(
     change: { readonly on: boolean; readonly nodes: readonly string[]; readonly resources: readonly string[] },
     wait: Wait | null,
   ): Promise<CommandAnswer>;
-  /** Keeps the resource stopped, ends that, or stops and starts it. */
+  /** Stops the resource and keeps it stopped, allows it to start again, or restarts it. */
   hold(verb: 'stop' | 'start' | 'restart', resource: string, wait: Wait | null): Promise<CommandAnswer>;
   move(resource: string, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
-  /** `ticket` is one that a constraint is about. */
+  /** Sets the state of a ticket. A constraint must refer to `ticket`. */
   ticket(ticket: string, state: TicketState, wait: Wait | null): Promise<CommandAnswer>;
   cleanup(resource: string | null, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
   leave(stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   announceRestart(withinMs: number): Promise<CommandAnswer>;
-  /** The ring of the node that is asked. */
+  /** Returns the ring status of the node that serves the request. */
   ring(): ReturnType<RingOperations['status']>;
-  /** Replaces the cluster key on all nodes; takes as long as a minute. */
+  /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
-  /** Has the node that is asked take over changed keys, nodes and links from its files. */
+  /** Makes the node that serves the request reload keys, nodes and links from its files. */
   reload(): Promise<RingReport>;
   expectVotes(votes: number): Promise<ExpectedVotesReport>;
-  /** An invitation for `nyxctl join` on another host, valid for an hour. */
+  /** Creates an invitation for `nyxctl join` on another host, valid for one hour. */
   invite(): Promise<CreatedInvitation>;
-  /** Has the cluster take this host in. The token of the endpoint is the secret of an invitation. */
+  /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
   certificate(): Promise<CertificateView>;
   tokens(): Promise<TokenSummary[]>;
   createToken(name: string, scope: TokenScope): Promise<CreatedToken>;
   revokeToken(name: string): Promise<void>;
-  /** The users of the cluster. */
+  /** Returns the cluster's users. */
   users(): Promise<User[]>;
-  /** Lets somebody sign in with this password from now on, and ends their sessions. */
+  /** Creates the user or sets a new password and scope, and ends the user's sessions. */
   putUser(name: string, password: string, scope: TokenScope): Promise<CommandAnswer>;
   removeUser(name: string): Promise<CommandAnswer>;
   endSessions(name: string): Promise<CommandAnswer>;
-  /** A code by which somebody signs in as that user at the node that is asked, once and within five minutes. */
+  /**
+   * Creates a one-time sign-in code for the user. It is valid for five minutes, on the node that serves the request.
+   */
   createSignInCode(name: string): Promise<SignInCode>;
-  /** Signs in; the endpoint needs no token for that. */
+  /** Signs in. The endpoint needs no token for this call. */
   signIn(by: { readonly name: string; readonly password: string } | { readonly code: string }): Promise<CreatedSession>;
-  /** Who the endpoint's token belongs to. */
+  /** Returns the identity that the endpoint's token belongs to. */
   session(): Promise<SessionView>;
-  /** Ends all sessions of the user whose session the endpoint's token is. */
+  /** Ends all sessions of the signed-in user. */
   signOut(): Promise<void>;
-  /** Changes that user's password; the answer has the only session that they have then. */
+  /** Changes the signed-in user's password. Returns a new session, which replaces all of the user's sessions. */
   changePassword(passwords: { readonly old: string; readonly new: string }): Promise<CreatedSession>;
 }
 
@@ -161,19 +166,23 @@ const waitQuery = (wait: Wait | null): Record<string, string> =>
 
 const segment = encodeURIComponent;
 
-/** A manager that cannot say in this time how things are is as good as down. */
+/** A manager that cannot report its status within this time is treated as down. */
 const STATUS_TIMEOUT_MS = 5_000;
 
-/** How much longer than the server's own deadline the client waits for the answer that says so. */
+/**
+ * Extra time that the client waits beyond the server's deadline, so that it receives the server's own timeout response.
+ */
 const ANSWER_GRACE_MS = 5_000;
-/** What depends on this answer is whether a service is moved: worth waiting for on a busy host. */
+/** The timeout for announcing a manager restart. It is long because a failed announcement causes services to move. */
 const ANNOUNCEMENT_TIMEOUT_MS = 30_000;
-/** Longer than the ring itself lets any of this take, so that its own words arrive. */
+/** Longer than the ring's own timeouts, so that the client receives the ring's error message. */
 const RING_TIMEOUT_MS = 75_000;
 
-/** Where nothing is waited for but that a change is accepted: on a busy host that takes its time too. */
+/** The timeout when waiting only for a change to be accepted, which can be slow on a busy host. */
 const ACCEPTANCE_TIMEOUT_MS = 120_000;
-/** On a busy host an answer takes its time; the server may take more, and nobody waits for that. */
+/**
+ * The timeout for queries, which can be slow on a busy host. The client gives up even if the server is still working.
+ */
 const QUESTION_TIMEOUT_MS = 60_000;
 
 const inspectionCalls = (
@@ -201,7 +210,7 @@ function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' |
 
 type AccessCalls = Pick<ApiClient, 'invite' | 'join' | 'tokens' | 'createToken' | 'revokeToken'>;
 
-/** Who is let in: hosts by invitations, clients by tokens. */
+/** The calls that grant access: invitations for hosts, and API tokens for clients. */
 function accessCalls(transport: Transport): AccessCalls {
   const post = <Answer>(path: string, body?: unknown): Promise<Answer> =>
     transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
@@ -256,7 +265,10 @@ const rehearsalCalls = (change: Change): Pick<ApiClient, 'rehearse' | 'reportReh
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
 });
 
-/** A client of one node's API; `reason` is why it changes what it changes, for the journal. Nothing is connected until the first call; there is nothing to close. */
+/**
+ * Creates a client for one node's API. `reason` is recorded in the event log with each change. The client connects only
+ * when a method is called and does not need to be closed.
+ */
 export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   const transport = createTransport(endpoint);
   const ask = <Answer>(path: string, options: RequestOptions = {}): Promise<Answer> =>

@@ -1,4 +1,4 @@
-/** However a stream is cut into pieces on its way, the same messages come out. */
+/** Tests that the parser yields the same messages however the stream is split into chunks. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createStreamParser, type StreamMessage } from './event-stream.ts';
