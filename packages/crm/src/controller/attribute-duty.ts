@@ -13,7 +13,7 @@ const TIMER = 'attributes/';
 
 const NOT_IN_STEP: Refusal = {
   code: 'NYX_CLUSTER_NOT_READY',
-  message: 'this node does not know the cluster yet',
+  message: 'this node has not received the cluster state yet',
 };
 
 export class AttributeDuty {

@@ -138,7 +138,7 @@ export class DiskDuty {
     }
     if (id !== SNAPSHOT_TIMER) return false;
     for (const [token, purpose] of this.#purposes) {
-      if (purpose.type === 'snapshot') this.takeWritten(token, 'it takes too long', replica, effects);
+      if (purpose.type === 'snapshot') this.takeWritten(token, 'the write timed out', replica, effects);
     }
     return true;
   }
@@ -184,9 +184,11 @@ export class DiskDuty {
 /** Up to which entry two journals say the same. */
 function agreedSeq(one: ClusterState, other: ClusterState): number {
   const entries = new Map(other.journal.map((entry) => [entry.seq, entry]));
-  const differing = one.journal.find(({ seq, at, by, message }) => {
+  const differing = one.journal.find(({ seq, at, by, kind, node, resource, cause }) => {
     const found = entries.get(seq);
-    return found?.at !== at || found.by !== by || found.message !== message;
+    // Messages are not compared: different versions of Nyx may word the same event differently.
+    if (found?.at !== at || found.by !== by || found.kind !== kind) return true;
+    return found.node !== node || found.resource !== resource || found.cause !== cause;
   });
   return differing ? differing.seq - 1 : Number.POSITIVE_INFINITY;
 }

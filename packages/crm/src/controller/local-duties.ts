@@ -197,7 +197,7 @@ export class LocalDuties {
         const sent = this.#sending.get(input.operationId);
         this.#sending.delete(input.operationId);
         const isGivenUp = this.#givenUp.delete(input.operationId) && result.status === 'cancelled';
-        const exitReason = sent && isGivenUp ? `its target ${sent.target} was isolated` : result.exitReason;
+        const exitReason = sent && isGivenUp ? `the migration target ${sent.target} was fenced` : result.exitReason;
         effects.send.push({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) });
         return;
       }
@@ -238,7 +238,7 @@ export class LocalDuties {
         });
         return;
       default:
-        return assertNever(input, 'every input is taken');
+        return assertNever(input, 'every input type is handled');
     }
   }
 

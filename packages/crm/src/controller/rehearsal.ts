@@ -43,7 +43,8 @@ export function rehearse(
 ): Rehearsal {
   // Such members first agree on a state, which may be another one than this node has.
   if (command.type === 'recover' && (rest.standing === 'apart' || !quorate)) {
-    const message = 'what would be started is not known yet: the nodes that are here plan once they may decide';
+    const message =
+      'cannot predict which resources would start: the remaining nodes schedule resources only after the recovery';
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
   }
   const context: ApplyContext = {
@@ -67,7 +68,7 @@ export function rehearse(
   commitProposals(context);
   const after = modelOf(context, quorate);
   if (!before || !after)
-    return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node does not know the cluster yet' });
+    return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node has not received the cluster state yet' });
   // The end of a maintenance forgets what runs, to look anew. It is taken to be found as it was left, not to be stopped.
   const found = command.type === 'maintenance' ? { ...after, history: before.history } : after;
   return { refusal: null, consequences: consequences(before, found) };

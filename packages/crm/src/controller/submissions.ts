@@ -44,11 +44,11 @@ const FOUND_MAX = 200;
 export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
   const { configuration } = view;
   if (!view.ready || !configuration)
-    return { code: 'NYX_CLUSTER_NOT_READY', message: `this node takes no commands: ${view.reason}` };
+    return { code: 'NYX_CLUSTER_NOT_READY', message: `cannot accept commands yet: ${view.reason}` };
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') {
     return {
       code: 'NYX_CLUSTER_NOT_QUORATE',
-      message: 'this partition is not quorate, so it may not decide for the cluster',
+      message: 'this partition does not have quorum, so it cannot change the cluster',
     };
   }
   if (command.type === 'standby' && !command.stopServices) {
@@ -86,21 +86,21 @@ function moveRefusal(
       .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
   const places = placesIn(plan);
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  const remedy = `See why with: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  const remedy = `To see why, run: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
   if (to === null && places.length === 0)
     return {
       code,
-      message: `${resource} cannot move: it would ${isPromotable ? 'be promoted' : 'run'} nowhere`,
+      message: `cannot move ${resource}: it could not ${isPromotable ? 'be promoted' : 'run'} on any other node`,
       remedy,
     };
-  if (to !== null && !places.includes(to)) return { code, message: `${resource} cannot move to ${to}`, remedy };
+  if (to !== null && !places.includes(to)) return { code, message: `cannot move ${resource} to ${to}`, remedy };
   const later = planAfterMove(view, configuration, model, plan);
   const [elsewhere] = later === null ? [] : placesIn(later).filter((node) => !places.includes(node));
   if (elsewhere === undefined) return null;
   return {
     code,
-    message: `${resource} would not stay on ${listed(places)}: ${elsewhere} counts for more than its stickiness, so it would move there at once`,
-    remedy: `Raise its stickiness, or change what prefers ${elsewhere}. What counts: nyxctl why ${resource} --scores`,
+    message: `${resource} would not stay on ${listed(places)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
+    remedy: `Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
   };
 }
 
@@ -136,7 +136,12 @@ function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfigurat
   const known = { ...view, configuration };
   const model = clusterModel(known);
   const gap = takeoverGap(known, model, view.schedule(model), node);
-  return gap && { code: 'NYX_CLUSTER_REHEARSAL_REFUSED', message: `the services need ${node} now: ${gap.why}` };
+  return (
+    gap && {
+      code: 'NYX_CLUSTER_REHEARSAL_REFUSED',
+      message: `the services could not fail over from ${node}: ${gap.why}`,
+    }
+  );
 }
 
 /** Refuses to empty the nodes where services would then be without any, and names these; `how` says by what. */
@@ -172,8 +177,8 @@ function withoutStarts(plan: Schedule): Schedule {
 }
 
 const stopWords = ({ stopped, demoted }: EndedResources): readonly string[] => [
-  ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would run nowhere`]),
-  ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would be promoted nowhere`]),
+  ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} could not run on any node`]),
+  ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} could not be promoted on any node`]),
 ];
 
 const countedNodes = (state: ClusterState): ReadonlySet<string> =>
@@ -226,7 +231,7 @@ export class Submissions {
         return;
       case 'ticket-written': {
         const { writeId, commandId } = consequence;
-        const answerWithoutDisks = onNoDisk({ summary: 'the change of the ticket' });
+        const answerWithoutDisks = onNoDisk({ summary: 'the ticket change' });
         if (commandId === null) effects.attributesWritten.push({ writeId, refusal: KNOWN_HERE_ALONE });
         else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
         return;
@@ -306,7 +311,7 @@ export class Submissions {
   abandon(cause: string | null, effects: Effects): void {
     const refusal: Refusal = {
       code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
-      message: 'the members came apart while the command was under way',
+      message: 'the cluster membership changed while the command was in progress, so its outcome is unknown',
     };
     for (const commandId of [...this.#open]) {
       if (commandId === cause) continue;
@@ -346,15 +351,15 @@ function isOnEnoughDisks({ configuration, isRecovered }: SubmissionView, durable
 const KNOWN_HERE_ALONE: Refusal = {
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message:
-    'the ticket is changed here, but these members may not decide for the cluster: that is forgotten if others go on without them',
+    'the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition',
 };
 
 const onNoDisk = ({ summary }: Pick<Acceptance, 'summary'>): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
-  message: `it is carried out (${summary}), but too few disks could be written to: it is forgotten if the nodes lose their power now`,
+  message: `the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
 });
 
 const notGivenUp = ({ message }: Refusal): Refusal => ({
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
-  message: `${message}. It is given up, but too few disks could be told: it may come into force if the nodes lose their power now`,
+  message: `${message}. The change was canceled, but too few nodes could write the cancellation to disk; the change may still take effect if the nodes lose power now`,
 });

@@ -29,32 +29,34 @@ function journalOf(copies: readonly (ReplicatedCopy | typeof RESTART)[]): readon
   return state.journal.map(({ message }) => message);
 }
 
-test('a copy that falls behind and catches up is written down, and how far it is on the way is not', () => {
+test('logs that a replica is outdated, synchronizing and up to date, but not its progress', () => {
   const onTheWay = { ...copy('Inconsistent'), donePercent: 12 };
   const [outdated, behind] = [copy('Outdated', 'Connecting'), copy('Inconsistent')];
   expect(journalOf([copy('UpToDate'), outdated, behind, onTheWay, copy('UpToDate')])).toEqual([
-    'beta lacks the latest data of r0',
-    'beta catches up with the data of r0',
-    'beta has all data of r0 again',
+    'the replica of r0 on beta is outdated',
+    'the replica of r0 on beta is synchronizing',
+    'the replica of r0 on beta is up to date again',
   ]);
 });
 
-test('a disk that comes up is no news, and one that fails is', () => {
+test('logs a disk failure but not a disk that is coming up', () => {
   expect(journalOf([copy('Diskless', 'StandAlone'), copy('Negotiating', 'Connecting'), copy('Consistent')])).toEqual(
     [],
   );
-  expect(journalOf([copy('UpToDate'), copy('Diskless')])).toEqual(['beta has lost its disk below r0']);
+  expect(journalOf([copy('UpToDate'), copy('Diskless')])).toEqual([
+    'the replica of r0 on beta has lost its backing disk',
+  ]);
   expect(journalOf([copy('UpToDate', 'StandAlone'), copy('Diskless', 'StandAlone')])).toEqual([]);
 });
 
-test('a host that was reset brings its disk up, and its copy has not parted from the other one', () => {
+test('does not report a split brain while a rebooted host brings up its disk', () => {
   const [attached, whole] = [copy('UpToDate', 'StandAlone'), copy('UpToDate')];
   expect(journalOf([whole, RESTART, attached, copy('UpToDate', 'Connecting'), whole])).toEqual([]);
 });
 
-test('copies that have parted are written down once', () => {
+test('logs a disconnected replica only once', () => {
   const parted = copy('UpToDate', 'StandAlone');
   expect(journalOf([copy('UpToDate', 'Connecting'), parted, { ...parted, differingKib: 4 }])).toEqual([
-    'beta does not replicate r0 any more: its copy and the other one have parted',
+    'beta stopped replicating r0: DRBD is disconnected (StandAlone), possibly after a split brain',
   ]);
 });

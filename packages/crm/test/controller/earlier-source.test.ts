@@ -12,7 +12,7 @@ import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
 const environment = rememberingEnvironment();
 const reading = environment.readDocument(document(), 'nyx.yaml');
-assert(reading.ok, 'the document is without a mistake');
+assert(reading.ok, 'the configuration is valid');
 
 function foundedState(): ClusterState {
   const state = settledState();
@@ -36,17 +36,17 @@ const replicaOf = (index: 0 | 1, state: ClusterState | null): Replica => {
   return replica;
 };
 
-it('what the source of a state did not know yet is as in a new cluster', () => {
+it('fields that are missing from a snapshot get the defaults of a new cluster', () => {
   const replicas = [replicaOf(0, foundedState()), replicaOf(1, null)] as const;
   const deliver = (sender: GroupMember | undefined, body: MessageBody): void => {
-    assert(sender, 'it is a member');
+    assert(sender, 'the sender is a member');
     for (const replica of replicas) replica.takeMessage({ sender, epochMs: 0, body });
   };
   const summaries = replicas.map(({ consequences }) => consequences.find((each) => each.type === 'send'));
   for (const [index, summary] of summaries.entries()) if (summary) deliver(members[index], summary.body);
   const [source, newcomer] = replicas;
   const snapshot = source.consequences.find((each) => each.type === 'snapshot');
-  assert(snapshot, 'the newcomer is given the state');
+  assert(snapshot, 'the joining node is sent a snapshot');
   const { users: _, ...known } = JSON.parse(snapshot.parts.map(({ text }) => text).join('')) as ClusterState;
   for (const part of splitSnapshot(snapshot.epoch, JSON.stringify(known))) deliver(members[0], part);
   expect(newcomer.inStep).toBe(true);

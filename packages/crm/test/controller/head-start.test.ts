@@ -68,8 +68,8 @@ function startingGroup() {
   return { deliver, planOn, end, fireTimers, inFlight };
 }
 
-describe('the starts of a group', () => {
-  it('follow each other without a plan between, and the monitors begin after the last', () => {
+describe('the start operations of a group', () => {
+  it('run in sequence without replanning, and the monitors begin after the last start', () => {
     const { end, inFlight } = startingGroup();
     for (const resource of ['disk', 'address', 'web']) {
       expect(inFlight()).toEqual([`start ${resource}`]);
@@ -78,14 +78,14 @@ describe('the starts of a group', () => {
     expect(inFlight()).toEqual(['monitor address', 'monitor disk', 'monitor web']);
   });
 
-  it('hold no monitor back once their head start is over', () => {
+  it('no longer delay the monitors once the replanning delay has expired', () => {
     const { end, fireTimers, inFlight } = startingGroup();
     end('start', 0);
     fireTimers();
     expect(inFlight()).toEqual(['monitor disk', 'start address']);
   });
 
-  it('hold no plan back after a turn', () => {
+  it('do not delay replanning after the transition is aborted', () => {
     const { deliver, planOn, end, inFlight } = startingGroup();
     end('start', 0);
     deliver({ type: 'observed', quorum: null, links: [], absent: [], silentMs: {}, disk: 'it is full' });

@@ -34,7 +34,7 @@ const operationOn = (incarnation: number): FencingOperation => ({
 function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Replica } {
   const environment = rememberingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');
-  assert(reading.ok, 'the document is without a mistake');
+  assert(reading.ok, 'the configuration is valid');
   const file = { path: 'nyx.yaml', digest: null, document: null };
   const roster = TWO_NODES.map((node) => ({ ...node, votes: 1 }));
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
@@ -53,7 +53,7 @@ function begin({ duties, replica }: ReturnType<typeof dutiesOfAlpha>, incarnatio
   return work.run;
 }
 
-it('is told of the start of the target that the agent was run for', () => {
+it('reports a fencing result for the incarnation that the agent was run against', () => {
   const { duties, replica } = dutiesOfAlpha();
   const runs = [FIRST_START, SECOND_START].map((incarnation) => begin({ duties, replica }, incarnation, 'reboot'));
   const told = runs.map((run) => {
@@ -66,16 +66,16 @@ it('is told of the start of the target that the agent was run for', () => {
 });
 
 it.each([
-  ['is ended once the target counts as isolated otherwise', 'off', FIRST_START, [], ['cancel-fence']],
-  ['goes on where it is to switch the target on again', 'reboot', FIRST_START, [], []],
-  ['goes on where another start of the target was isolated', 'off', SECOND_START, [], []],
-  ['goes on while the isolation is still wanted', 'off', FIRST_START, [operationOn(FIRST_START)], []],
-] as const)('an agent %s', (_, action, isolated, fencing, ended) => {
+  ['is canceled once the target has been fenced by other means', 'off', FIRST_START, [], ['cancel-fence']],
+  ['keeps running if it must power the target on again', 'reboot', FIRST_START, [], []],
+  ['keeps running if a different incarnation of the target was fenced', 'off', SECOND_START, [], []],
+  ['keeps running while fencing is still required', 'off', FIRST_START, [operationOn(FIRST_START)], []],
+] as const)('a fence agent %s', (_, action, isolated, fencing, ended) => {
   const { duties, replica } = dutiesOfAlpha();
   Object.defineProperty(replica, 'inStep', { value: true });
   begin({ duties, replica }, FIRST_START, action);
   const beta = findNode(replica.state, 'beta');
-  assert(beta, 'it is known');
+  assert(beta, 'beta has a node record');
   Object.assign(beta, { condition: 'fenced', incarnation: isolated });
   replica.state.fencing = [...fencing];
   const effects = noEffects();
@@ -84,9 +84,9 @@ it.each([
 });
 
 it.each([
-  ['says nothing about its device once the target is isolated otherwise', FIRST_START, undefined],
-  ['tells of a device that does not work, while the target is not isolated', SECOND_START, 'failing'],
-])('an agent that ends without success %s', (_, isolated, state) => {
+  ['does not mark its device as failing if the target was fenced by other means', FIRST_START, undefined],
+  ['marks its device as failing if the target is not fenced', SECOND_START, 'failing'],
+])('a fence agent that fails %s', (_, isolated, state) => {
   const { duties, replica } = dutiesOfAlpha();
   const run = begin({ duties, replica }, FIRST_START, 'off');
   const effects = noEffects();
@@ -100,7 +100,7 @@ it.each([
   } as const;
   duties.report(answer, replica, new Controller(), 0, effects);
   const [told] = effects.send;
-  assert(told?.type === 'fencing', 'the others are told');
+  assert(told?.type === 'fencing', 'the result is sent to the other nodes');
   replica.state.fencing = [];
   Object.assign(findNode(replica.state, 'beta') ?? {}, { fencedIncarnation: isolated });
   applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), told);

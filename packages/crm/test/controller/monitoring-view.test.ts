@@ -17,7 +17,7 @@ defaults: { migration-threshold: 3 }
 
 function inputWith(change: Partial<StatusInput> = {}): StatusInput {
   const reading = rememberingEnvironment().readDocument(document(CONSTRAINTS), 'test');
-  assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+  assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   const members = [{ name: 'alpha', id: 1 }];
   const membership = { configuration: { ring: { seq: 64, representative: 1 }, members }, quorum: { quorate: true } };
   return {
@@ -30,7 +30,7 @@ function inputWith(change: Partial<StatusInput> = {}): StatusInput {
   } as unknown as StatusInput;
 }
 
-test('scores and thresholds are those of the document, without what a condition decides', () => {
+test('reports the configured scores and thresholds, except scores that depend on a condition', () => {
   const { locations, thresholds, ring } = monitoringView(inputWith());
   expect(locations.map(({ node, score }) => [node, score])).toEqual([
     ['alpha', 50],
@@ -40,7 +40,7 @@ test('scores and thresholds are those of the document, without what a condition 
   expect(ring).toBe('1/64');
 });
 
-test('of the attributes that agents write, private ones and those of others than nodes are not told', () => {
+test('omits private attributes and attributes that do not belong to a node', () => {
   const state = settledState();
   for (const [scope, owner] of [
     ['permanent', 'alpha'],
@@ -58,7 +58,7 @@ test('of the attributes that agents write, private ones and those of others than
   ]);
 });
 
-test('a service that runs nowhere is away, unless this node does not know or a person has stopped it', () => {
+test('reports a stopped service as down, unless this node is out of date or an operator stopped the service', () => {
   const state = settledState();
   for (const resource of GROUP) {
     for (const node of ['alpha', 'beta']) {

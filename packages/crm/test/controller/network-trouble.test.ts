@@ -11,14 +11,14 @@ import { document, settledState, TWO_NODES } from './two-nodes.ts';
 const BROKEN_MS = 1_700_000_000_000;
 
 it.each([
-  ['is forgotten where it was then', 'alpha', BROKEN_MS + 100, []],
-  ['is forgotten where the kernel told of it first', 'alpha', BROKEN_MS - 100, []],
-  ['stays where it was long before', 'alpha', BROKEN_MS - 60_000, ['web']],
-  ['stays where it was on another node', 'beta', BROKEN_MS + 100, ['web']],
-])('a failure %s', (_, node, failedMs, left) => {
+  ['is cleared if it happened during the network failure', 'alpha', BROKEN_MS + 100, []],
+  ['is cleared if it happened just before the network failure was detected', 'alpha', BROKEN_MS - 100, []],
+  ['is kept if it happened long before the network failure', 'alpha', BROKEN_MS - 60_000, ['web']],
+  ['is kept if it happened on another node', 'beta', BROKEN_MS + 100, ['web']],
+])('a resource failure %s', (_, node, failedMs, left) => {
   const environment = rememberingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');
-  assert(reading.ok, 'the document is without a mistake');
+  assert(reading.ok, 'the configuration is valid');
   const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
   const file = { path: 'nyx.yaml', digest: null, document: null };
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };

@@ -27,14 +27,14 @@ constraints:
 /** Returns the cluster after the commands. No resource is running yet. */
 function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 'state' | 'configuration'> {
   const reading = rememberingEnvironment().readDocument(document(CONSTRAINTS.slice(1)), 'test');
-  assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+  assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   const { configuration } = reading;
   const state = settledState();
   for (const command of commands) {
-    assert(isHoldingCommand(command), 'the command holds something');
+    assert(isHoldingCommand(command), 'the command sets an override');
     const asked = { by: 'ada', reason: 'new disk', at: '2026-12-21T12:00:00.000Z' };
     const held = heldAfter(configuration, state.holds, command, asked);
-    assert('holds' in held, `the command is carried out: ${JSON.stringify(held)}`);
+    assert('holds' in held, `the command is accepted: ${JSON.stringify(held)}`);
     state.holds = held.holds;
   }
   return { state, configuration };
@@ -46,7 +46,7 @@ const modelAfter = (...commands: readonly ClusterCommand[]): ClusterModel =>
 
 const ASKED = 'by ada at 2026-12-21 12:00 UTC ("new disk")';
 
-describe('a command that holds something', () => {
+describe('a command that sets an override', () => {
   const alone = (nodes: readonly string[], resources: readonly string[]): ClusterCommand => ({
     type: 'maintenance',
     begins: true,
@@ -64,7 +64,7 @@ describe('a command that holds something', () => {
     ],
     ['maintenance', alone([], []), `the whole cluster was put in maintenance ${ASKED}`, 'maintenance off'],
   ] as const)(
-    'is the reason, with its end, for what it names and for what needs that: %s',
+    'is given as the reason, with the command that undoes it, for the resource and its dependents: %s',
     (_, command, reason, end) => {
       const model = modelAfter(command);
       for (const resource of ['service', 'web', 'site']) {
@@ -76,7 +76,7 @@ describe('a command that holds something', () => {
   );
 });
 
-it('the status of what is left alone says where it ran and was promoted when that began', () => {
+it('the status of a resource in maintenance mode says where it was running and promoted when maintenance began', () => {
   const { state, configuration } = clusterAfter({ type: 'maintenance', begins: true, nodes: [], resources: ['data'] });
   const done = (operation: string, callId: number, expected = 0) =>
     ({
@@ -95,11 +95,13 @@ it('the status of what is left alone says where it ran and was promoted when tha
   ];
   const input = { isCurrent: true, state, configuration, epochMs: NOW.epochMs, plan: null, membership: null };
   const statuses = resourceStatuses(input as unknown as Parameters<typeof resourceStatuses>[0]);
-  expect(statuses.find(({ id }) => id === 'data')?.why).toContain('it ran on alpha and beta, promoted on alpha');
+  expect(statuses.find(({ id }) => id === 'data')?.why).toContain(
+    'it was running on alpha and beta, promoted on alpha',
+  );
 });
 
 describe('a constraint', () => {
-  it('is called by its number in the document, whatever it names', () => {
+  it('is identified by its number in the configuration, however many resources it names', () => {
     const { locations, colocations, orders } = modelAfter().constraints;
     const numbers = (all: readonly { readonly id: string }[]): readonly string[] => all.map(({ id }) => id);
     expect([numbers(locations), numbers(colocations), numbers(orders)]).toEqual([
@@ -109,7 +111,7 @@ describe('a constraint', () => {
     ]);
   });
 
-  it('is taken away as a whole by that number', () => {
+  it('is removed as a whole by that number', () => {
     const model = modelAfter({ type: 'stop', resource: 'service' });
     expect(whyNot(model, 'cache', 'alpha').reasons[0]?.sentence).toContain('(constraint 2)');
     const { differences } = whatIf(model, ['remove constraint 2', 'remove constraint 3']);
@@ -117,11 +119,11 @@ describe('a constraint', () => {
   });
 });
 
-describe('what runs and is not as it should be', () => {
+describe('a resource that is not in its desired state', () => {
   /** `running` maps resources to their nodes. Everywhere else, a probe has found the resource stopped. */
   function modelOf(more: string, running: Readonly<Record<string, readonly string[]>>): ClusterModel {
     const reading = rememberingEnvironment().readDocument(document(more), 'test');
-    assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+    assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
     const { configuration } = reading;
     const state = settledState();
     state.history = placedPrimitives(configuration).flatMap(({ primitive: { id } }) =>
@@ -140,7 +142,7 @@ describe('what runs and is not as it should be', () => {
       .reasons.map(({ sentence }) => sentence)
       .join('; ');
 
-  it('is promoted nowhere for the want of its ticket, not of a score', () => {
+  it('is unpromoted because of its missing ticket, not because of a missing score', () => {
     const model = modelOf(
       `  data: { promotable: {}, primitive: { ${AGENT} } }
 constraints:
@@ -152,7 +154,7 @@ constraints:
     expect(placementWords(model, schedule(model), 'data')).toMatch(/^it is promoted nowhere: .*ticket berlin/);
   });
 
-  it('is on two nodes until a person chooses, and stopped on none', () => {
+  it('stays active on two nodes until an operator intervenes if multiple-active is block', () => {
     const { sentence, reasons, suggestion } = why(
       modelOf(`  one: { ${AGENT}, multiple-active: block }\n`, { one: BOTH }),
       'one',
@@ -166,11 +168,15 @@ constraints:
   const STOPPED = `  base: { clone: {}, primitive: { ${AGENT} }, target-role: Stopped }\n`;
 
   it.each([
-    ['a primitive after it', `{ ${AGENT} }`, 'order: [base, top]'],
-    ['a clone after it', CLONE, 'order: [base, top]'],
-    ['a clone with it', CLONE, 'colocate: top, with: base'],
-    ['a promotion after it', `{ promotable: {}, primitive: { ${AGENT} } }`, 'order: [base, promote top]'],
-  ])('is kept down by a clone that is stopped, in the status as in why: %s', (_, top, constraint) => {
+    ['a primitive ordered after the clone', `{ ${AGENT} }`, 'order: [base, top]'],
+    ['a clone ordered after the clone', CLONE, 'order: [base, top]'],
+    ['a clone colocated with the clone', CLONE, 'colocate: top, with: base'],
+    [
+      'a promotion ordered after the clone',
+      `{ promotable: {}, primitive: { ${AGENT} } }`,
+      'order: [base, promote top]',
+    ],
+  ])('is blocked by a stopped clone, according to both status and why: %s', (_, top, constraint) => {
     const model = modelOf(`${STOPPED}  top: ${top}\nconstraints:\n  - { ${constraint} }\n`, {});
     const chain = /constraint 1.*; target-role of base is Stopped$/;
     expect(placementWords(model, schedule(model), 'top')).toMatch(chain);
@@ -191,7 +197,7 @@ constraints:
       BOTH,
       /cannot run on beta: .* not installed there .*exit code 5/,
     ],
-  ])('runs nowhere after a failure, in the status as in why: %s', (_, how, nodes, words) => {
+  ])('is stopped after a failure, according to both status and why: %s', (_, how, nodes, words) => {
     const well = modelOf(`  one: { ${AGENT}, operations: { monitor: { interval: 10s, on-fail: stop } } }\n`, {});
     const failure = { id: 'failure', callId: 2, status: 'done', expectedExitCode: 0, ...how } as const;
     const history = well.history.map((entry) =>
@@ -202,7 +208,7 @@ constraints:
     expect(sentencesOf(model, 'one')).toMatch(words);
   });
 
-  it('lacks a member of its cloned group for a reason', () => {
+  it('has a reason for a stopped member of its cloned group', () => {
     const group = `{ first: { ${AGENT} }, second: { ${AGENT}, target-role: Stopped } }`;
     const { reasons } = why(modelOf(`  pair: { clone: {}, group: ${group} }\n`, { first: BOTH }), 'pair');
     expect(reasons[0]?.sentence).toContain('target-role');

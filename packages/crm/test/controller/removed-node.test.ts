@@ -11,12 +11,12 @@ import { document, settledState, TWO_NODES } from './two-nodes.ts';
 const BEFORE = document('  data: { promotable: {}, primitive: { agent: ocf:pacemaker:Stateful } }\n');
 
 it.each([
-  ['is refused where beta has the latest data', 'beta', ['NYX_CLUSTER_PROMOTION_CLAIMED']],
-  ['is taken where alpha has them', 'alpha', []],
-])('the removal of beta %s', (_, node, refusals) => {
+  ['is rejected if only beta has the up-to-date data', 'beta', ['NYX_CLUSTER_PROMOTION_CLAIMED']],
+  ['is accepted if alpha has the up-to-date data', 'alpha', []],
+])('removing beta %s', (_, node, refusals) => {
   const environment = rememberingEnvironment();
   const reading = environment.readDocument(BEFORE, 'nyx.yaml');
-  assert(reading.ok, 'the document is without a mistake');
+  assert(reading.ok, 'the configuration is valid');
   const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
   const file = { path: 'nyx.yaml', digest: null, document: null };
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
@@ -37,9 +37,11 @@ it.each([
   );
 });
 
-it('a resource does not shed the claim to its latest data with its name', () => {
+it('rejects renaming a resource while only one node has its up-to-date data', () => {
   const reading = rememberingEnvironment().readDocument(BEFORE.replace('  data:', '  mirror:'), 'nyx.yaml');
-  assert(reading.ok, 'the document is without a mistake');
+  assert(reading.ok, 'the configuration is valid');
   const claim = { kind: 'promotion', node: 'beta', resource: 'data', by: 'beta', reason: '', at: '' } as const;
-  expect(lostClaimRefusal(reading.configuration, [claim])?.message).toContain('data cannot be taken out');
+  expect(lostClaimRefusal(reading.configuration, [claim])?.message).toContain(
+    'cannot remove data from the configuration',
+  );
 });

@@ -7,13 +7,13 @@ import { rememberingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
 test.each([
-  ['another level', '', undefined],
-  ['needed with the first', ', with: [outlet]', 'outlet cannot switch alpha off at present'],
-])('a broken device that is %s', (_, setting, why) => {
+  ['in another fencing level', '', undefined],
+  ['in the same level as the first device', ', with: [outlet]', 'outlet currently cannot fence alpha'],
+])('a failing device %s', (_, setting, why) => {
   const { readDocument, schedule } = rememberingEnvironment();
   const devices = `[alpha]${setting} }\n  outlet: { agent: fence_lab, targets: [alpha] }`;
   const reading = readDocument(document().replace('[alpha] }', devices), 'test');
-  assert(reading.ok, 'the document is one');
+  assert(reading.ok, 'the configuration is valid');
   const state = settledState();
   state.devices.outlet = {
     state: 'failing',

@@ -16,7 +16,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     document(DISK).replaceAll('links:', 'attributes: { master-data: "10" }, links:'),
     'test',
   );
-  assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+  assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   const state = settledState();
   for (const [node, disk] of Object.entries(disks)) {
     const operation = node === 'alpha' ? 'promote' : 'start';
@@ -38,22 +38,22 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
 }
 
 test.each([
-  ['Inconsistent', 'is not complete yet'],
-  ['Outdated', 'lacks the latest data'],
-  ['Diskless', 'has no disk'],
-])('a copy that is %s could not take over', (beta, flaw) => {
+  ['Inconsistent', 'is not fully synchronized'],
+  ['Outdated', 'is outdated'],
+  ['Diskless', 'has no backing disk'],
+])('a replica that is %s cannot take over', (beta, flaw) => {
   expect(clusterWith({ alpha: 'UpToDate', beta })).toEqual({
     promoted: 'alpha',
-    gap: `the copy of data on beta ${flaw}`,
+    gap: `the replica of data on beta ${flaw}`,
     standby: 'NYX_CLUSTER_SERVICE_STOPS',
     leave: 'NYX_CLUSTER_SERVICE_STOPS',
   });
 });
 
-test.each(['UpToDate', 'Consistent'])('a copy that is %s could take over', (beta) => {
+test.each(['UpToDate', 'Consistent'])('a replica that is %s can take over', (beta) => {
   expect(clusterWith({ alpha: 'UpToDate', beta })).toEqual({ promoted: 'alpha' });
 });
 
-test('a promoted copy that loses its disk is left to the score of its agent', () => {
+test('a promoted replica that loses its disk is placed by the promotion score from its agent', () => {
   expect(clusterWith({ alpha: 'Diskless', beta: 'UpToDate' })).toEqual({ promoted: 'alpha' });
 });

@@ -14,11 +14,11 @@ function awaitedWhile(change: Partial<FencingOperation>): string | null {
   return awaitedOf({ state, self: { name: 'alpha', id: 1 } } as unknown as StatusInput, 'beta', undefined);
 }
 
-it('is how far it has come, and not why it is delayed', () => {
-  expect(awaitedWhile({})).toBe('the cluster isolates it after a delay of 9s at most');
-  expect(awaitedWhile({ phase: 'running', device: 'power-beta' })).toBe('it is being isolated through power-beta');
+it('shows the progress of fencing, not the reason for its delay', () => {
+  expect(awaitedWhile({})).toBe('beta will be fenced after a delay of at most 9s');
+  expect(awaitedWhile({ phase: 'running', device: 'power-beta' })).toBe('beta is being fenced using power-beta');
 });
 
-it('is what has gone wrong, once something has', () => {
-  expect(awaitedWhile({ phase: 'retrying', lastError: 'no answer' })).toContain('that fails: no answer');
+it('shows the error after fencing has failed', () => {
+  expect(awaitedWhile({ phase: 'retrying', lastError: 'no answer' })).toContain('beta could not be fenced (no answer)');
 });

@@ -5,7 +5,7 @@ import { planForNothing } from '../../src/controller/planning/warm-up.ts';
 import { readDocument } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
-test('a member that is not in charge plans for the time when all others are gone, and nothing comes of it', () => {
+test('a member that is not the DC warms up by planning for the loss of all other nodes, without side effects', () => {
   const reading = readDocument(document(), 'nyx.yaml');
   if (!reading.ok) throw new Error(reading.refusal.message);
   const state = settledState();

@@ -59,11 +59,11 @@ function configurationWith(settings: string) {
     `resources:\n  web: { agent: "ocf:heartbeat:nginx", ${settings} }\n`,
   );
   const reading = environment.readDocument(text, 'test');
-  assert(reading.ok, `the document is one: ${JSON.stringify(reading)}`);
+  assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   return reading.configuration;
 }
 
-describe('one reader of what has happened', () => {
+describe('the operation history', () => {
   const monitored = (onFail: string): string => `operations: { monitor: { interval: 10s, on-fail: ${onFail} } }`;
 
   it.each([
@@ -73,7 +73,7 @@ describe('one reader of what has happened', () => {
     ['failures that expire', 'failure-timeout: 1s', true],
     ['unmanaged', 'is-managed: false', false],
   ])(
-    'tells status, simulation and plan the same, and safety believes no more than that: %s',
+    'gives status, simulation and scheduler the same result, and the safety check never contradicts it: %s',
     (_, settings, managed) => {
       const configuration = configurationWith(settings);
       const histories = shortHistories(2);
@@ -92,7 +92,7 @@ describe('one reader of what has happened', () => {
           membership: null,
         } as unknown as Parameters<typeof resourceStatuses>[0]);
         const [simulated] = describeStatus(model).resources;
-        assert(status !== undefined && simulated?.kind === 'primitive', 'web is there');
+        assert(status !== undefined && simulated?.kind === 'primitive', 'web is in the status and the simulation');
         const planned = plan.assignment.resources[0];
         expect(status.activeOn, told).toEqual(planned?.currentNodes);
         expect(status.activeOn, told).toEqual(simulated.nodes);

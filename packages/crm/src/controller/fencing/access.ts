@@ -85,12 +85,12 @@ export function accessAwaited(state: ClusterState, configuration: ClusterConfigu
   if (record?.phase !== 'cut-off') {
     if (definitionOf(configuration, node) === '' || record?.phase === 'done') return null;
     return record?.trouble
-      ? `it could not be unfenced, which is tried again: ${record.trouble}`
-      : 'it is being unfenced';
+      ? `unfencing of ${node} failed and will be retried (${record.trouble})`
+      : `${node} is being unfenced`;
   }
   const stuck = stuckOn(state, node);
-  if (stuck === null) return 'it was cut off while it ran, and stops everything before it is unfenced';
-  return `it was cut off while it ran, and is unfenced once ${stuck} has ended there: reboot ${node}`;
+  if (stuck === null) return `${node} was fabric-fenced and must stop all its resources before it is unfenced`;
+  return `${node} was fabric-fenced and cannot be unfenced until it has stopped ${stuck}. Reboot ${node}`;
 }
 
 /** What a node that was cut off while it ran could not stop, with the agents' own words; `null` where it did, or has yet to. */

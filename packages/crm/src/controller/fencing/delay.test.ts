@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fencingDelay } from './delay.ts';
 
-describe('the tie-break of two nodes', () => {
+describe('the fencing tie-break between two nodes', () => {
   const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, selfImpaired: null };
 
   const time = (ms: number) => ({ ms, origin: 'measured' });
   const isolationTimes = { min: 1, max: 60_000 };
 
-  it('whoever has the later turn begins only when the other would have isolated it', () => {
+  it('delays the second node until the first node would have fenced it', () => {
     const side = {
       held: fc.nat({ max: 2 }),
       impaired: fc.constantFrom(null, 'no carrier'),
@@ -35,21 +35,21 @@ describe('the tie-break of two nodes', () => {
     );
   });
 
-  it('says who waits for whom, and what for', () => {
+  it('explains which node waits and why', () => {
     expect(fencingDelay({ ...tie, peerHeld: 3 }, { ofSelf: time(2250), ofPeer: time(400) }).origin).toBe(
-      'the other node runs the service, so it gets 2.25 s to fence this one first (measured)',
+      'the peer runs more resources, so it gets 2.25 s to fence this node first (measured)',
     );
   });
 
   it.each([
-    ['the holder', { selfHeld: 3 }, 0],
-    ['the other side', { peerHeld: 3 }, 900],
-    ['the lowest id where nobody holds anything', {}, 0],
-    ['the higher id then', { selfId: 3 }, 900],
-    ['one of more than two', { twoNode: false, peerHeld: 3, selfImpaired: 'no carrier' }, 0],
-    ['a holder with broken networks', { selfHeld: 3, selfImpaired: 'no carrier' }, 1300],
-    ['another side with broken networks', { peerHeld: 3, selfImpaired: 'no carrier' }, 2200],
-  ])('%s waits as it must', (_, changes, expected) => {
+    ['the node that runs the resources', { selfHeld: 3 }, 0],
+    ['the idle node', { peerHeld: 3 }, 900],
+    ['the lower node ID when both are idle', {}, 0],
+    ['the higher node ID when both are idle', { selfId: 3 }, 900],
+    ['a node of a larger cluster', { twoNode: false, peerHeld: 3, selfImpaired: 'no carrier' }, 0],
+    ['the active node with a network failure', { selfHeld: 3, selfImpaired: 'no carrier' }, 1300],
+    ['the idle node with a network failure', { peerHeld: 3, selfImpaired: 'no carrier' }, 2200],
+  ])('computes the delay for %s', (_, changes, expected) => {
     const times = { ofSelf: time(900), ofPeer: time(400) };
     expect(fencingDelay({ ...tie, ...changes }, times).ms).toBe(expected);
   });

@@ -17,7 +17,7 @@
  * Safety rests on none of this. Nothing is taken over before an isolation was verified, whoever went first and however long anything took: a
  * delay that is too short costs the wrong node its power, or both.
  */
-import { type ClusterConfiguration, devicesFor, ISOLATION_PATIENCE_MS } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor, FENCING_GRACE_PERIOD_MS } from '../../configuration/index.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** What the tie-break looks at. */
@@ -87,7 +87,7 @@ function isolationTime(
 ): FencingDelay {
   const devices = devicesFor(configuration, target);
   let slowest = 0;
-  let origin = `no device can isolate ${target}`;
+  let origin = `no device can fence ${target}`;
   for (const device of devices) {
     const { offDurationsMs = [], checkDurationsMs = [] } = state.devices[device.id] ?? {};
     const checkMs = Math.min(CHECK_MAX_MS, medianOf(checkDurationsMs) ?? UNMEASURED_CHECK_MS);
@@ -115,13 +115,13 @@ export function withDelayOfDevice(
   if (!device || device.delayMs === 0) return { ms, origin };
   return {
     ms: ms + device.delayMs,
-    origin: `${origin}; ${device.id} is configured to wait ${seconds(device.delayMs)}`,
+    origin: `${origin}; ${device.id} has a configured delay of ${seconds(device.delayMs)}`,
   };
 }
 
 /** For how long a node must have been silent before it is isolated, unless its device says that it has no power. */
 export const isolationPatienceMs = ({ defaults, timing }: ClusterConfiguration): number =>
-  defaults.isolationPatienceMs ?? ISOLATION_PATIENCE_MS[timing.profile];
+  defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile];
 
 /** The delay of a turn with what is missing of the patience. `silentMs`: for how long the node has been silent. */
 export function afterPatience(
@@ -134,28 +134,28 @@ export function afterPatience(
   if (leftMs === 0) return { ms, origin };
   return {
     ms: ms + leftMs,
-    origin: `${origin}; a hiccup of the network gets ${seconds(patienceMs)} to pass`,
+    origin: `${origin}; the fencing grace period is ${seconds(patienceMs)}`,
   };
 }
 
 /** The delay before this node isolates its peer, in the words that `status` and journal show. */
 export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes): FencingDelay {
-  if (!tie.twoNode) return { ms: 0, origin: 'the majority decides' };
-  const impaired = `${tie.selfImpaired}, so the other node`;
+  if (!tie.twoNode) return { ms: 0, origin: 'only the partition with quorum may fence' };
+  const impaired = `this node has a network failure (${tie.selfImpaired}), so the peer`;
   const yielding = (who: string, ms: number): FencingDelay => ({
     ms,
-    origin: `${who} gets ${seconds(ms)} to fence this one first (${ofSelf.origin})`,
+    origin: `${who} gets ${seconds(ms)} to fence this node first (${ofSelf.origin})`,
   });
   switch (turnOf(tie)) {
     case 0: {
       const why =
         tie.selfHeld > tie.peerHeld
-          ? 'this node runs the service'
-          : 'neither node runs more and this one has the lower id';
-      return { ms: 0, origin: `${why}, so it goes first` };
+          ? 'this node runs more resources'
+          : 'both nodes run equally many resources and this node has the lower ID';
+      return { ms: 0, origin: `${why}, so it fences first` };
     }
     case 1: {
-      const why = tie.peerHeld > tie.selfHeld ? 'the other node runs the service' : 'the other node has the lower id';
+      const why = tie.peerHeld > tie.selfHeld ? 'the peer runs more resources' : 'the peer has the lower node ID';
       return yielding(`${why}, so it`, ofSelf.ms);
     }
     case 2:

@@ -17,7 +17,7 @@ function goOn({ epoch, round }: Replica, effects: Effects): void {
 
 export class Life {
   /** Why it is in its state, in words. */
-  reason = 'it has not met the other members yet';
+  reason = 'this node has not contacted the other nodes yet';
   #snapshot: SnapshotFrom<typeof lifeMachine> = begin(lifeMachine, undefined).snapshot;
   /** The node that must be without power before this one goes on alone. */
   #rival: string | null = null;
@@ -47,12 +47,12 @@ export class Life {
       return this.take({ type }, agreement.reason, effects);
     }
     if (agreement.behind.includes(name)) {
-      this.take({ type: 'BEHIND' }, `it takes the state of the cluster over from ${agreement.source}`, effects);
+      this.take({ type: 'BEHIND' }, `this node is copying the cluster state from ${agreement.source}`, effects);
     } else if (!agreement.inStep.includes(name)) {
-      const reason = 'it knows more than the members that are here, and waits for a majority';
+      const reason = 'this node has a newer cluster state than the other members and needs a majority to continue';
       this.take({ type: 'WAITING' }, reason, effects);
     } else if (findNode(state, name)?.caughtUp !== true) {
-      this.take({ type: 'BEHIND' }, 'it begins with the state of its disk', effects);
+      this.take({ type: 'BEHIND' }, 'this node is starting from the cluster state on its disk', effects);
     }
   }
 
@@ -61,16 +61,17 @@ export class Life {
     const self = findNode(state, name);
     if (!self) return;
     if (self.condition !== 'member') {
-      effects.restart = 'the others took this node for gone, and yet it runs';
+      effects.restart = 'the other nodes consider this node offline although it is running';
       return;
     }
     if (!self.caughtUp) return;
-    if (this.state === 'catchingUp') this.take({ type: 'CAUGHT_UP' }, 'it has the state of the cluster', effects);
+    if (this.state === 'catchingUp')
+      this.take({ type: 'CAUGHT_UP' }, 'this node has the current cluster state', effects);
     const isDc = state.dc === name;
     if (isDc && this.state === 'member') {
-      this.take({ type: 'CHARGED' }, 'it is the DC: of the caught-up members it has been there longest', effects);
+      this.take({ type: 'CHARGED' }, 'this node is the DC, because it has been online longest', effects);
     } else if (!isDc && this.state === 'inCharge') {
-      this.take({ type: 'RELIEVED' }, `${state.dc ?? 'nobody'} is in charge`, effects);
+      this.take({ type: 'RELIEVED' }, `${state.dc ?? 'no node'} is the DC`, effects);
     }
   }
 

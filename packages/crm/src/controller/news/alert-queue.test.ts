@@ -24,7 +24,7 @@ const alert = (seq: number, id = 'chat', atMs = 0): AlertEffect => ({
 
 const seqs = (alerts: readonly AlertEffect[]): readonly number[] => alerts.map(({ news }) => news.seq);
 
-test('one message at a time goes to each receiver, in order', () => {
+test('sends one alert at a time to each recipient, in order', () => {
   const queue = new AlertQueue();
   queue.owe([alert(1), alert(2), alert(3, 'mail')]);
   expect(seqs(queue.due(0))).toEqual([1, 3]);
@@ -33,7 +33,7 @@ test('one message at a time goes to each receiver, in order', () => {
   expect(seqs(queue.due(0))).toEqual([2]);
 });
 
-test('a receiver that cannot be told is left alone for longer and longer, and told of everything afterwards', () => {
+test('backs off from an unreachable recipient and delivers every alert once it recovers', () => {
   const queue = new AlertQueue();
   queue.owe([alert(1), alert(2), alert(3)]);
   const pauses: number[] = [];
@@ -41,7 +41,7 @@ test('a receiver that cannot be told is left alone for longer and longer, and to
   for (let attempt = 0; attempt < 12; attempt++) {
     const [tried] = queue.due(nowMs);
     expect(tried).toBeDefined();
-    if (tried) queue.failed(tried, 'nobody answers', nowMs);
+    if (tried) queue.failed(tried, 'no response', nowMs);
     const nextMs = queue.nextAtMs() ?? 0;
     expect(queue.due(nextMs - 1)).toEqual([]);
     pauses.push(nextMs - nowMs);
@@ -49,7 +49,7 @@ test('a receiver that cannot be told is left alone for longer and longer, and to
   }
   expect(pauses.slice(0, 4)).toEqual([1000, 2000, 4000, 8000]);
   expect(pauses.at(-1)).toBe(300_000);
-  expect(queue.trouble()).toBe('3 alerts to chat: nobody answers');
+  expect(queue.trouble()).toBe('3 alerts to chat: no response');
   const told: number[] = [];
   for (let [next] = queue.due(nowMs); next; [next] = queue.due(nowMs)) {
     told.push(next.news.seq);
@@ -59,20 +59,20 @@ test('a receiver that cannot be told is left alone for longer and longer, and to
   expect([queue.trouble(), queue.nextAtMs()]).toEqual([null, null]);
 });
 
-test('a message that is refused holds up no other', () => {
+test('a rejected alert does not block later alerts', () => {
   const queue = new AlertQueue();
   queue.owe([alert(1), alert(2)]);
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
   expect(seqs(queue.due(1000))).toEqual([2]);
 });
 
-test('what is older than a day is no news', () => {
+test('drops alerts that are older than a day', () => {
   const queue = new AlertQueue();
   queue.owe([alert(1), alert(2, 'chat', DAY_MS)]);
   expect(seqs(queue.due(DAY_MS + 1))).toEqual([2]);
 });
 
-test('what is not owed any more is forgotten, and what still is keeps its turn', () => {
+test('drops alerts that are no longer pending and keeps the order of the rest', () => {
   const queue = new AlertQueue();
   queue.owe([alert(1), alert(2), alert(3, 'mail')]);
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
@@ -84,7 +84,7 @@ test('what is not owed any more is forgotten, and what still is keeps its turn',
   expect([queue.trouble(), queue.nextAtMs(), queue.due(2000)]).toEqual([null, null, []]);
 });
 
-test('whatever happens, nothing is told twice that was delivered, and what waits comes due', () => {
+test('never repeats a delivered alert, and every pending alert eventually becomes due', () => {
   const step = fc.oneof(fc.constant('add'), fc.constant('delivered'), fc.constant('failed'));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
@@ -113,11 +113,11 @@ test('whatever happens, nothing is told twice that was delivered, and what waits
 });
 
 test.each(['service', 'redundancy'] as const)(
-  'the end of a trouble with %s is never told before its beginning',
+  'never sends a %s recovery alert before the alert that opened the incident',
   (kind) => {
     const queue = new AlertQueue();
     queue.owe([alert(1), alert(2)].map((each) => ({ ...each, news: { ...each.news, kind } })));
-    for (const tried of queue.due(0)) queue.failed(tried, 'nobody answers', 0);
+    for (const tried of queue.due(0)) queue.failed(tried, 'no response', 0);
     expect(seqs(queue.due(1000))).toEqual([1]);
   },
 );

@@ -11,20 +11,20 @@ const there = new Map([
   ['mail', { is: 'there', node: 'beta' } as const],
 ]);
 
-test('how long clients were without a service is measured where they are asked for, and else an estimate that says so', () => {
+test('reports measured downtime if available, and otherwise labels it as an estimate', () => {
   const measured = ({ subject }: Trouble): number | null => (subject === 'web' ? 4000 : null);
   expect(backEntry([trouble('web')], there, measured)).toMatchObject({
-    message: 'web is back on beta. Clients got no answer for 4 seconds.',
+    message: 'web is running again on beta. Clients got no response for 4 seconds.',
     data: { awayMs: 4000, estimated: false },
   });
   expect(backEntry([trouble('web'), trouble('mail')], there, measured)).toMatchObject({
-    message: 'web and mail are back on beta. Away for about 7 seconds (estimated).',
+    message: 'web and mail are running again on beta. Estimated downtime: about 7 seconds.',
     data: { awayMs: 7000, estimated: true },
   });
 });
 
-test('a part of a second is not told as a whole one', () => {
+test('does not round a fraction of a second up to a whole second', () => {
   const short = [{ ...trouble('web'), overMs: 1340 }];
-  expect(backEntry(short, there, () => null).message).toContain('Away for less than a second (estimated).');
-  expect(backEntry(short, there, () => 340).message).toContain('no answer for less than a second.');
+  expect(backEntry(short, there, () => null).message).toContain('Estimated downtime: less than a second.');
+  expect(backEntry(short, there, () => 340).message).toContain('no response for less than a second.');
 });

@@ -68,8 +68,8 @@ export function backEntry(
     kind: 'service-back',
     message:
       awayMs === 0
-        ? `${listed(names)} ${names.length === 1 ? 'runs' : 'run'}${where}, and did all the time.`
-        : `${listed(names)} ${is(names)} back${where}. ${awayWords(awayMs, isEstimated)}`,
+        ? `${listed(names)} ${is(names)} running${where}. There was no outage.`
+        : `${listed(names)} ${is(names)} running again${where}. ${awayWords(awayMs, isEstimated)}`,
     node: to,
     resource: names[0] ?? null,
     cause: troubles[0]?.causeSeq ?? null,
@@ -78,15 +78,15 @@ export function backEntry(
 }
 
 function awayWords(ms: number | null, isEstimated: boolean): string {
-  if (ms === null) return 'For how long it was away is not known.';
+  if (ms === null) return 'The downtime is unknown.';
   const time = ms < 1000 ? 'less than a second' : `${isEstimated ? 'about ' : ''}${timeWords(ms)}`;
-  return isEstimated ? `Away for ${time} (estimated).` : `Clients got no answer for ${time}.`;
+  return isEstimated ? `Estimated downtime: ${time}.` : `Clients got no response for ${time}.`;
 }
 
 export function redundancyLostEntry(gaps: readonly TakeoverGap[]): Entry {
   const [first] = gaps;
   const sentences = gaps.map(
-    ({ node, resources, why }) => `No other node could take ${listed(resources)} over from ${node} now: ${why}.`,
+    ({ node, resources, why }) => `No failover is possible for ${listed(resources)} on ${node}: ${why}.`,
   );
   return {
     kind: 'redundancy-lost',
@@ -100,7 +100,7 @@ export function redundancyLostEntry(gaps: readonly TakeoverGap[]): Entry {
 
 export const redundancyBackEntry = (): Entry => ({
   kind: 'redundancy-back',
-  message: 'Another node could take over again.',
+  message: 'Failover is possible again.',
   node: null,
   resource: null,
   cause: null,

@@ -6,8 +6,8 @@ import { type ClusterState, counts, type NodeRecord } from '../state/cluster-sta
 export function nodeWords(state: ClusterState, node: NodeRecord): string | null {
   const { name, condition, leaving } = node;
   if (counts(node)) {
-    if (isCutOff(state, name)) return `${name} is cut off`;
-    if (leaving) return `${name} is leaving`;
+    if (isCutOff(state, name)) return `${name} is fabric-fenced`;
+    if (leaving) return `${name} is leaving the cluster`;
     return state.attributes[name]?.standby === true ? `${name} is in standby` : null;
   }
   switch (condition) {
@@ -15,13 +15,13 @@ export function nodeWords(state: ClusterState, node: NodeRecord): string | null 
     case 'manager-gone':
       return `${name} is starting`;
     case 'lost':
-      return `${name} does not answer`;
+      return `${name} is not responding`;
     case 'fenced':
-      return `${name} is ${isCutOff(state, name) ? 'cut off' : 'switched off'}`;
+      return `${name} is ${isCutOff(state, name) ? 'fabric-fenced' : 'fenced'}`;
     case 'left':
-      return `${name} has left`;
+      return `${name} has left the cluster`;
     case 'awaited':
     case 'never-seen':
-      return `${name} is not there yet`;
+      return `${name} has not joined yet`;
   }
 }

@@ -40,7 +40,7 @@ const told = (...journal: readonly JournalEntry[]): readonly string[] =>
       .map(({ alert, seq }) => `${alert} ${seq}`),
   );
 
-test('people are told what it means for them, and whoever asks for it what Nyx does', () => {
+test('sends each recipient only the kinds of events that it subscribes to', () => {
   expect(told(entry(1, 'service-down'), entry(2, 'redundancy-lost'), entry(3, 'fencing-delayed'))).toEqual([
     'people 1',
     'people 2',
@@ -49,7 +49,7 @@ test('people are told what it means for them, and whoever asks for it what Nyx d
   expect(told(entry(1, 'service-back'), entry(2, 'redundancy-back'))).toEqual(['people 1', 'people 2']);
 });
 
-test('alert agents are told how operations and isolations ended, and nobody of the same twice', () => {
+test('sends alert agents the results of operations and fencing, and sends no recipient a duplicate', () => {
   expect(told(entry(1, 'operation-finished'))).toEqual(['agent 1']);
   expect(told(entry(1, 'operation-finished', { data: { operation: 'monitor' } }))).toEqual([]);
   expect(told(entry(1, 'operation-failed'), entry(2, 'failure'))).toEqual(['agent 1', 'curious 2']);
@@ -62,7 +62,7 @@ test('alert agents are told how operations and isolations ended, and nobody of t
   ]);
 });
 
-test('a failover is told once all is settled, in one message', () => {
+test('reports a failover in one alert after the cluster has settled', () => {
   const moved = (seq: number, resource: string): JournalEntry =>
     entry(seq, 'failover', { resource, node: 'beta', data: { from: 'alpha', to: 'beta' } });
   const journal = [moved(1, 'old'), entry(2, 'settled'), moved(3, 'disk'), moved(4, 'web'), entry(5, 'settled')];

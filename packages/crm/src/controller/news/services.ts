@@ -116,7 +116,7 @@ function seeHidden(
   if (impairedSinceMs === null || !isHidden(state.agentAttributes, node)) return null;
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
   const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
-  const why = `Clients do not reach ${node}: ${impairment}.`;
+  const why = `Clients cannot reach ${node}: ${impairment}.`;
   return { is: 'away', node, causeSeq, isSudden: true, isUncertain: false, wellAgoMs: epochMs - impairedSinceMs, why };
 }
 
@@ -184,25 +184,25 @@ const FRESH_MS = 3_600_000;
 function whyAway({ state, configuration, epochMs }: ServiceView, { placed, names, lost, record }: Absence): string {
   if (lost) {
     const isOpen = configuration.fencing.enabled
-      ? ` and could not be switched off yet. If ${lost.name} is off: nyxctl recover`
+      ? ` and has not been fenced yet. If ${lost.name} is powered off, run: nyxctl recover`
       : '';
-    return `It ran on ${lost.name}, which does not answer${isOpen}.`;
+    return `It was running on ${lost.name}, which is not responding${isOpen}.`;
   }
   const failure = state.failures.findLast(
     ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),
   );
   if (failure) {
-    const what = failure.operation === 'monitor' ? 'failed' : `could not ${failure.operation}`;
+    const what = failure.operation === 'monitor' ? 'failed' : `failed to ${failure.operation}`;
     return `${placed.primitive.id} ${what} on ${failure.node}: ${failure.reason}.`;
   }
   const others = state.nodes.flatMap((node) => nodeWords(state, node) ?? []);
   if (others.length === state.nodes.length) return `No node can run it: ${others.join(', ')}.`;
   const absence = record && nodeWords(state, record);
   const last = record
-    ? `It ran on ${absence ? absence.replace(' ', ', which ') : record.name}.`
-    : 'It has not run yet.';
+    ? `It was running on ${record.name}${absence ? `, but ${absence}` : ''}.`
+    : 'It has never been started.';
   const start = state.operations.find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
-  if (start) return `${last} It is being started on ${start.node}.`;
+  if (start) return `${last} It is starting on ${start.node}.`;
   const blocked = state.blocked.find(({ resource }) => resource === placed.primitive.id);
   return blocked ? `${last} ${capital(blocked.why)}.` : last;
 }

@@ -55,7 +55,7 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   if (first === undefined) {
     const hidden = hiddenAddresses(view, heldBy(configuration, plan, node), then);
     const [ids, heirs] = [hidden.map(({ id }) => id), new Set(hidden.map(({ heir }) => heir))];
-    return ids.length === 0 ? null : gap(ids, `clients do not reach ${listed([...heirs])}`);
+    return ids.length === 0 ? null : gap(ids, `clients cannot reach ${listed([...heirs])}`);
   }
   const unfit = unfitCopies(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   return gap(ended, unfit?.why ?? placementWords(without, then, first));
@@ -90,15 +90,15 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): strin
   if (words.length === others.length) return words.length === 0 ? 'there is no other node' : words.join(', ');
   const present = others.filter(counts).map(({ name }) => name);
   if (!configuration.quorum.twoNode && !isMajority(votersOf(configuration), present))
-    return `only ${present.join(' and ')} would be left, too few to go on`;
+    return `${present.join(' and ')} alone would not have quorum`;
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
-  if (devices.length === 0) return `nothing can switch ${node} off`;
+  if (devices.length === 0) return `no usable fence device is configured for ${node}`;
   const isBroken = (id: string): boolean =>
     state.devices[id]?.state === 'failing' || state.devices[id]?.disproof != null;
   // Of two power supplies both have to be cut.
   const broken = devices.map((device) => withCompanions(configuration, device).find(({ id }) => isBroken(id))?.id);
   return broken.every((id) => id !== undefined)
-    ? `${[...new Set(broken)].join(' and ')} cannot switch ${node} off at present`
+    ? `${[...new Set(broken)].join(' and ')} currently cannot fence ${node}`
     : null;
 }

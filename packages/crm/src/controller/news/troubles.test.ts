@@ -12,7 +12,7 @@ const away = (change: Partial<Extract<Sight, { is: 'away' }>> = {}): Sight => ({
   isSudden: true,
   isUncertain: false,
   wellAgoMs: 0,
-  why: 'It ran on alpha.',
+  why: 'It was running on alpha.',
   ...change,
 });
 
@@ -53,7 +53,7 @@ const HOUR_MS = 3_600_000;
 
 test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
   [
-    'an outage of a moment is told once it is over',
+    'reports a brief outage only after it has ended',
     (watch) => {
       watch.see({ web: away() }, 2 * SECOND_MS);
       watch.see({ web: there }, HOUR_MS);
@@ -61,7 +61,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+12 web back'],
   ],
   [
-    'a long one is told before that too',
+    'reports both the start and the end of a long outage',
     (watch) => {
       watch.see({ web: away() }, HOUR_MS);
       watch.see({ web: there }, HOUR_MS);
@@ -69,7 +69,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+10 web down', '+3610 web back'],
   ],
   [
-    'what somebody asked for is told only where it takes long',
+    'reports a planned outage only if it lasts long',
     (watch) => {
       watch.see({ web: away({ isSudden: false }) }, 50 * SECOND_MS);
       watch.see({ web: there }, HOUR_MS);
@@ -78,7 +78,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+3710 web down'],
   ],
   [
-    'a service that comes and goes is one outage',
+    'treats a flapping service as one outage',
     (watch) => {
       for (let turn = 0; turn < 20; turn++) {
         watch.see({ web: away() }, 3 * SECOND_MS);
@@ -89,7 +89,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+12 web down', '+127 web back'],
   ],
   [
-    'services that go and come back together are told of together',
+    'reports services that fail and recover together in one alert',
     (watch) => {
       watch.see({ disk: away(), web: there }, SECOND_MS);
       watch.see({ disk: away(), web: away() }, 30 * SECOND_MS);
@@ -99,7 +99,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+10 disk web down', '+46 disk web back'],
   ],
   [
-    'a node that is silent for a moment and runs on is no outage, and one that was isolated meanwhile is',
+    'reports an outage for a briefly unreachable node only if the node was fenced',
     (watch) => {
       watch.see({ web: away({ isUncertain: true }) }, 20 * SECOND_MS);
       watch.see({ web: there }, HOUR_MS);
@@ -110,7 +110,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     ['+3633 web back'],
   ],
   [
-    'one that somebody has stopped meanwhile is told to be back once it runs again',
+    'reports the recovery of a service that an operator stopped during the outage once it runs again',
     (watch) => {
       watch.see({ web: away() }, HOUR_MS);
       watch.see({ web: { is: 'resting' } }, HOUR_MS);
@@ -124,7 +124,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
   expect(watch.told).toEqual(told);
 });
 
-test('whatever happens, nothing is told twice in a row, and once all is quiet what was told last is so', () => {
+test('never reports an outage twice in a row, and the last alert matches the final state', () => {
   const sight = fc.constantFrom<Sight>(
     there,
     away(),
@@ -150,7 +150,7 @@ test('whatever happens, nothing is told twice in a row, and once all is quiet wh
   );
 });
 
-test('an outage has the cause that is written down after it was seen', () => {
+test('adopts a cause that is logged after the outage was detected', () => {
   const look = (troubles: readonly Trouble[], causeSeq: number | null): readonly Trouble[] =>
     reviewTroubles(troubles, new Map([['web', away({ causeSeq })]]), 0, () => 0).troubles;
   const [seen] = look([], null);
@@ -159,7 +159,7 @@ test('an outage has the cause that is written down after it was seen', () => {
   expect(look(known ? [known] : [], 9)).toEqual([]);
 });
 
-test('an outage soon after a planned move has its own beginning', () => {
+test('gives an outage shortly after a planned move its own start time', () => {
   const look = (troubles: readonly Trouble[], sight: Sight, epochMs: number): readonly Trouble[] => {
     const { troubles: changed } = reviewTroubles(
       troubles,

@@ -43,8 +43,8 @@ export class WaitingNews {
       const rest = { wellMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, overMs: null };
       return { subject, ...rest, isUncertain: false, isTold: true, isToldApart: true };
     });
-    const [is, waits] = [absent.length === 1 ? 'is' : 'are', present.length === 1 ? 'waits' : 'wait'];
-    const text = `${listed(services)} may be down. ${listed(present)} ${waits} for ${listed(absent)}. If ${listed(absent)} ${is} off: nyxctl recover.`;
+    const [is, are] = [absent.length === 1 ? 'is' : 'are', present.length === 1 ? 'is' : 'are'];
+    const text = `${listed(services)} may be down. ${listed(present)} ${are} waiting for ${listed(absent)}. If ${listed(absent)} ${is} powered off, run: nyxctl recover.`;
     effects.alerts = configuration.alerts
       .filter(({ events }) => events.includes('service'))
       .map(

@@ -52,25 +52,30 @@ const write = (
 const before = write(write(write([], 'master-db', '5'), 'pingd', '100'), 'load', '0.1');
 
 it.each<[string, (table: AttributeTable) => AttributeTable, string | null]>([
-  ['a promotion score', (table) => write(table, 'master-db', '10'), 'the promotion score of db on alpha is 10 now'],
+  ['a promotion score', (table) => write(table, 'master-db', '10'), 'the promotion score of db on alpha is now 10'],
   [
-    'one that was deleted',
+    'a deleted promotion score',
     (table) => write(table, 'master-db', null),
-    'the promotion score of db on alpha is not set now',
+    'the promotion score of db on alpha is now unset',
   ],
-  ['what a rule asks for', (table) => write(table, 'pingd', '0'), 'pingd of alpha is 0 now'],
-  ['what parameters depend on', (table) => write(table, 'model', 'old'), 'model of alpha is old now'],
-  ['what nothing is placed by', (table) => write(table, 'load', '9.5'), null],
-  ['what no plan knows', (table) => write(table, 'master-db', '10', 'private'), null],
-  ['what was there before', (table) => write(write(table, 'pingd', '0'), 'pingd', '100'), null],
-])('tells of changes that can move something: %s', (_, change, words) => {
+  ['an attribute that a rule uses', (table) => write(table, 'pingd', '0'), 'attribute pingd of alpha is now 0'],
+  [
+    'an attribute that parameters depend on',
+    (table) => write(table, 'model', 'old'),
+    'attribute model of alpha is now old',
+  ],
+  ['an attribute that does not affect placement', (table) => write(table, 'load', '9.5'), null],
+  ['a private attribute', (table) => write(table, 'master-db', '10', 'private'), null],
+  ['a value that was changed back', (table) => write(write(table, 'pingd', '0'), 'pingd', '100'), null],
+])('reports only changes that can affect placement: %s', (_, change, words) => {
   expect(attributeNews(before, change(before), model)).toBe(words);
 });
 
-it('tells the latest few of many', () => {
+it('lists only the last few of many changes', () => {
   const many = Array.from({ length: 9 }, (_, index) => `#health-${index}`);
   const now = many.reduce((table, name) => write(table, name, 'red'), before);
   expect(attributeNews(before, now, model)).toBe(
-    '#health-6 of alpha is red now, #health-7 of alpha is red now, #health-8 of alpha is red now, and 6 more attributes have changed',
+    'attribute #health-6 of alpha is now red, attribute #health-7 of alpha is now red, ' +
+      'attribute #health-8 of alpha is now red, and 6 more attributes have changed',
   );
 });

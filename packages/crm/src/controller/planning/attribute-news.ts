@@ -19,9 +19,10 @@ export function attributeNews(before: AttributeTable | null, now: AttributeTable
   if (news.length === 0) return null;
   const words = news.slice(-NEWS_MAX).map(({ scope, name, owner, planned }) => {
     const resource = PROMOTION_SCORE.exec(name)?.[1];
-    const owned = scope === 'ticket' ? `the ticket ${owner}` : owner;
-    const subject = resource === undefined ? `${name} of ${owned}` : `the promotion score of ${resource} on ${owner}`;
-    return `${subject} is ${planned === null ? 'not set' : clip(planned)} now`;
+    const owned = scope === 'ticket' ? `ticket ${owner}` : owner;
+    const subject =
+      resource === undefined ? `attribute ${name} of ${owned}` : `the promotion score of ${resource} on ${owner}`;
+    return `${subject} is now ${planned === null ? 'unset' : clip(planned)}`;
   });
   const rest = news.length - words.length;
   return `${words.join(', ')}${rest > 0 ? `, and ${rest} more attributes have changed` : ''}`;

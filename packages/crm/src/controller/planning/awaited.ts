@@ -22,7 +22,7 @@ import { isCatchingUpUncertain, mayBeGivenMore } from './safety.ts';
 /** What one must wait for before anything of a resource may be done, or `null`. */
 export function awaited(state: ClusterState, configuration: ClusterConfiguration, resource: string): string | null {
   const back = state.nodes.find(isCatchingUpUncertain);
-  if (back) return `it may run on ${back.name}, which was out of reach and is catching up`;
+  if (back) return `it may be running on ${back.name}, which was unreachable and is still synchronizing`;
   const placed = primitiveOf(configuration, resource);
   const names = placed ? namesOnRecord(configuration, placed) : [resource];
   for (const node of state.nodes) {
@@ -30,18 +30,20 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
     const claim = claimOn(state, configuration, names, node.name);
     if (claim === null) continue;
     const fencing = state.fencing.find((operation) => operation.target === node.name);
-    const step = fencing ? FENCING_WORDS[fencing.phase] : 'is to be fenced';
-    const trouble = fencing?.lastError ? ` (${fencing.lastError}). If that node is off: nyxctl recover` : '';
-    return `it may still ${claim} on ${node.name}, which is lost and ${step}${trouble}`;
+    const step = fencing ? FENCING_WORDS[fencing.phase] : 'must be fenced';
+    const trouble = fencing?.lastError
+      ? ` (${fencing.lastError}). If ${node.name} is powered off, run: nyxctl recover`
+      : '';
+    return `it may still be ${claim} on ${node.name}, which is lost and ${step}${trouble}`;
   }
   for (const { name, condition } of state.nodes) {
     const words = ABSENCE_WORDS[condition];
     const isOnRecord = names.some((each) => recordsOf(state, each, name).length > 0);
     const claim = words === undefined || !isOnRecord ? null : claimOn(state, configuration, names, name);
-    if (claim !== null) return `it may ${claim} on ${name}, ${words}`;
+    if (claim !== null) return `it may be ${claim} on ${name}, ${words}`;
   }
   if (!state.nodes.some((node) => counts(node) && mayBeGivenMore(state, configuration, node.name)))
-    return 'too few nodes can write to their disks who takes part';
+    return 'too few nodes can write the cluster membership to disk';
   const unprobed = state.nodes.filter(
     (node) => counts(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
@@ -50,7 +52,7 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   const isProbed = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'probe' && names.includes(name);
   const isSent = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'migrateTo' && names.includes(name);
   return state.operations.some(isSent) && !state.operations.some(isProbed)
-    ? `it is looked for on ${where} once its migration has ended`
+    ? `it will be probed on ${where} after its live migration ends`
     : `it is being probed on ${where}`;
 }
 
@@ -60,29 +62,29 @@ function claimOn(
   configuration: ClusterConfiguration,
   names: readonly string[],
   node: string,
-): 'run' | 'be promoted' | null {
+): 'running' | 'promoted' | null {
   const isFew = (places: number): boolean => places === 1 || places < configuration.nodes.length;
   for (const name of names) {
     if (isUnsought(state, configuration, name, node)) continue;
     const { running, promoted } = placesOf(configuration, name);
     const records = recordsOf(state, name, node);
-    if (isFew(running) && !hasSurelyStopped(records)) return 'run';
-    if (promoted > 0 && isFew(promoted) && !isSurelyUnpromoted(records)) return 'be promoted';
+    if (isFew(running) && !hasSurelyStopped(records)) return 'running';
+    if (promoted > 0 && isFew(promoted) && !isSurelyUnpromoted(records)) return 'promoted';
   }
   return null;
 }
 
 const ABSENCE_WORDS: Partial<Record<NodeCondition, string>> = {
-  left: 'which was not allowed to stop it when it took leave. It is started once that node is back. If that node is off: nyxctl recover',
-  awaited: 'which is given time to come back',
-  'manager-gone': 'where nobody can be asked at present',
+  left: 'which left the cluster and was not allowed to stop it. It starts when that node rejoins. If that node is powered off, run: nyxctl recover',
+  awaited: 'which still has time to rejoin',
+  'manager-gone': 'where the cluster manager is not running',
 };
 
 const FENCING_WORDS = {
-  delayed: 'is to be fenced after a delay',
+  delayed: 'will be fenced after a delay',
   running: 'is being fenced',
-  retrying: 'could not be fenced yet; it is tried again',
-  'no-device': 'cannot be fenced: nothing is there that can isolate it',
+  retrying: 'could not be fenced; Nyx keeps retrying',
+  'no-device': 'has no usable fence device',
 } as const;
 
 /** The resources that should run and do not, with why. */

@@ -266,7 +266,7 @@ function primitiveModel(
   primitive: PrimitiveConfiguration,
 ): PrimitiveModel {
   const placed = placedPrimitive(configuration, primitive.id);
-  assert(placed, 'a primitive of the configuration has its place there');
+  assert(placed, 'every configured primitive can be looked up by its ID');
   return {
     kind: 'primitive',
     id: primitive.id,
@@ -285,7 +285,7 @@ function primitiveModel(
 /** What is written in place of a node: its name, or a condition, which was checked. */
 function conditionFor(written: string): Condition {
   const nodes = nodesNamed(written);
-  assert(nodes !== null, 'parameters that passed the checks are for nodes or times');
+  assert(nodes !== null, 'validated conditional parameters name a node or a condition');
   return 'node' in nodes ? isNode(nodes.node) : nodes.condition;
 }
 

@@ -11,12 +11,12 @@ const lists = (changes: Partial<InstanceLists>): InstanceLists => ({
   ...changes,
 });
 
-it('a promotion that was announced and given up for another is no longer told', () => {
+it('drops an announced promotion from the notification lists when another promotion replaces it', () => {
   const before = lists({ promote: places('a') });
   expect(continued(before, lists({ promote: places('b') })).promote).toEqual(places('b'));
 });
 
-it('what was done stays told until the work is over, also where it was undone since', () => {
+it('keeps completed actions in the notification lists until the transition ends, even if they were undone', () => {
   const before = lists({
     demote: places('a'),
     promote: places('b'),
@@ -29,7 +29,7 @@ it('what was done stays told until the work is over, also where it was undone si
   expect(continued(before, lists({ promoted: places('b') }))).toEqual(before);
 });
 
-it('an instance keeps its number in all lists, although a later plan gives it another', () => {
+it('keeps the number of an instance in all lists even if a later plan renumbers it', () => {
   const numbered = (...nodes: readonly string[]) => nodes.map((node, index) => ({ resource: `data:${index}`, node }));
   const before = lists({ active: numbered('a', 'b'), promote: numbered('a') });
   const now = lists({ active: numbered('b', 'a'), promote: numbered('b') });

@@ -19,7 +19,7 @@ const graphs = fc
     return { parts, forward, plan };
   });
 
-test('the next steps of a plan are those that no work precedes, as a plain walk over all paths finds', () => {
+test('an action is ready exactly if no real action precedes it on any path', () => {
   fc.assert(
     fc.property(graphs, ({ parts, forward, plan }) => {
       const isPreceded = (id: number): boolean =>
@@ -30,7 +30,7 @@ test('the next steps of a plan are those that no work precedes, as a plain walk 
   );
 });
 
-test('all other work waits for the last work before it, and comes after that', () => {
+test('every other action waits for its nearest real predecessors and is listed after them', () => {
   fc.assert(
     fc.property(graphs, ({ parts, forward, plan }) => {
       const workBefore = (id: number): number[] =>

@@ -115,6 +115,6 @@ export function planInWords(plan: Schedule, configuration: ClusterConfiguration)
           return `${entry.verb.toLowerCase()} ${what} on ${entry.toNode ?? entry.fromNode}`;
       }
     });
-  const looks = unknown.length === 0 ? [] : [`look at ${[...new Set(unknown)].join(' and ')}`];
+  const looks = unknown.length === 0 ? [] : [`probe ${[...new Set(unknown)].join(' and ')}`];
   return words.length + looks.length === 0 ? null : [...words, ...looks].join(', ');
 }

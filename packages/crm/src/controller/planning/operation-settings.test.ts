@@ -31,7 +31,7 @@ resources:
   )?.timeoutMs;
 };
 
-test('a probe has as long as the configuration gives the monitor, else as long as the agent advises', () => {
+test('a probe uses the configured monitor timeout, or else the timeout from the agent metadata', () => {
   expect(timeoutOf('monitor', ', operations: { monitor: [{ interval: 10s, timeout: 5min }] }')).toBe(300_000);
   expect(timeoutOf('monitor', ', operations: { monitor: [{ interval: 10s }] }')).toBe(30_000);
   expect(timeoutOf('monitor', '')).toBe(30_000);
@@ -40,7 +40,7 @@ test('a probe has as long as the configuration gives the monitor, else as long a
 test.each([
   ['migrate_to', 'migrate-to', 120_000],
   ['migrate_from', 'migrate-from', 60_000],
-])('%s has as long as the configuration says, else as long as the agent advises', (operation, key, advisedMs) => {
+])('%s uses the configured timeout, or else the timeout from the agent metadata', (operation, key, advisedMs) => {
   expect(timeoutOf(operation, `, live-migration: true, operations: { ${key}: { timeout: 10min } }`)).toBe(600_000);
   expect(timeoutOf(operation, ', live-migration: true')).toBe(advisedMs);
 });

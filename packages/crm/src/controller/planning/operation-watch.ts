@@ -40,7 +40,7 @@ export class OperationWatch {
       operationId,
       status: 'timed-out',
       exitCode: 1,
-      exitReason: 'the node did not say how it ended',
+      exitReason: 'the node did not report a result',
       durationMs: timeoutMs,
       detection: null,
     });

@@ -10,10 +10,10 @@ import { type ClusterState, counts } from '../state/cluster-state.ts';
 
 /** By DRBD's states of a disk. */
 const FLAWS: ReadonlyMap<string, string> = new Map([
-  ['Inconsistent', 'is not complete yet'],
-  ['Outdated', 'lacks the latest data'],
-  ['Failed', 'has no disk'],
-  ['Diskless', 'has no disk'],
+  ['Inconsistent', 'is not fully synchronized'],
+  ['Outdated', 'is outdated'],
+  ['Failed', 'has no backing disk'],
+  ['Diskless', 'has no backing disk'],
 ]);
 
 export interface UnfitCopy {
@@ -34,7 +34,7 @@ export const unfitCopies = (state: ClusterState, configuration: ClusterConfigura
           resource,
           primitive,
           node,
-          why: `the copy of ${resource} on ${node} ${flaw}`,
+          why: `the replica of ${resource} on ${node} ${flaw}`,
         }));
     }),
   );
@@ -52,13 +52,13 @@ export function frozenCopy(
     );
     if (!copy) continue;
     const lost = state.nodes.find(({ condition }) => condition === 'lost')?.name;
-    const awaited = lost ? `${lost} is isolated` : 'the cluster has recorded that the latest data are there';
+    const awaited = lost ? `${lost} is fenced` : `the cluster has recorded that ${node} has the up-to-date data`;
     return {
       node,
-      why: `${resource} is frozen on ${node} until ${awaited}`,
+      why: `I/O on ${resource} is suspended on ${node} until ${awaited}`,
       remedy: lost
-        ? `If ${lost} is off: nyxctl recover`
-        : `See why that fails, such as for a full disk, on ${node}: journalctl -u nyxd -n 20`,
+        ? `If ${lost} is powered off, run: nyxctl recover`
+        : `Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
     };
   }
   return null;

@@ -36,8 +36,8 @@ function noteTrouble(device: DeviceRecord, trouble: string | null): void {
 
 function noteCallsOff(device: DeviceRecord, id: string, targets: readonly string[]): void {
   device.callsOff = targets;
-  const said = targets.map((target) => `${target} is off, and ${target} runs`);
-  device.disproof = said.length === 0 ? null : `${id} says that ${said.join('; that ')}`;
+  const said = targets.map((target) => `${target} as off while ${target} is running`);
+  device.disproof = said.length === 0 ? null : `${id} reports ${said.join(', and ')}`;
 }
 
 /** Notes how a check of a fence device went. One that it passes does not undo a failed test, which has asked for more. */

@@ -104,7 +104,7 @@ function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries,
     booted.length > 0
       ? `a reboot of ${listed(booted)}`
       : `a restart of Nyx on ${listed(members.map(({ name }) => name))}`;
-  const message = `the cluster begins again after ${after}${areOthersOff ? '; every other node is off' : ''}`;
+  const message = `the cluster is starting again after ${after}${areOthersOff ? '; all other nodes are powered off' : ''}`;
   const seq = writeEntry(state, writer, { kind: 'quorum', message, data: { fromDisk: true } });
   for (const member of members) member.conditionSeq = seq;
 }
@@ -176,7 +176,7 @@ export function promote(context: ApplyContext, members: readonly string[], recov
   if (recoveries > 0) {
     // Those who are off now may have cut these members off before, and have written since.
     for (const name of members) if (canBeCutOff(configuration, name)) noteCutOff(state, name);
-    const message = `${members.join(' and ')} may decide alone from now on, by the word of a person`;
+    const message = `an operator allowed ${members.join(' and ')} to run the cluster without the other nodes`;
     trigger(state, writeEntry(state, context.writer, { kind: 'quorum', message, data: { recovered: true } }));
   }
   decideProposals(context);

@@ -15,27 +15,27 @@ export function decideFence(
   if (confirm !== name) {
     return {
       code: 'NYX_CLUSTER_CONFIRMATION',
-      message: `fencing cuts the power of a node; the confirmation names ${confirm || 'nothing'} and not ${name}`,
+      message: `fencing powers off ${name} and must be confirmed with that name${confirm ? `, not with ${confirm}` : ''}`,
       remedy: `Confirm it with: nyxctl fence ${name} --confirm=${name}`,
     };
   }
   if (!configuration.fencing.devices.some((device) => (device.targets as readonly string[]).includes(name))) {
-    return { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: `no fence device of the configuration can isolate ${name}` };
+    return { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: `no fence device is configured for ${name}` };
   }
   const others = state.nodes.filter((node) => counts(node) && node.name !== name);
   if (others.length === 0) {
     return {
       code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
-      message: `no other node is there that could isolate ${name}`,
+      message: `no other node is online to fence ${name}`,
       remedy: 'A node cannot fence itself.',
     };
   }
   return {
-    summary: `an operator asked to fence ${name}`,
+    summary: `fencing of ${name} was requested`,
     node: name,
     durable: true,
     then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'an operator asked for it', isRehearsal: false });
+      state.fenceRequests.push({ target: name, seq, reason: 'requested by an operator', isRehearsal: false });
     },
   };
 }

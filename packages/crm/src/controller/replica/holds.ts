@@ -30,7 +30,7 @@ export function heldAfter(
   const { resource } = command;
   if (command.type === 'release-promotion') {
     const others = holds.filter((hold) => hold.kind !== 'promotion' || hold.resource !== resource);
-    return { holds: others, summary: `${resource} may be promoted on every node again` };
+    return { holds: others, summary: `${resource} can be promoted on any node again` };
   }
   const placed = primitivesNamed(configuration, resource);
   if (placed.length === 0) return unknownResource(configuration, resource);
@@ -40,7 +40,7 @@ export function heldAfter(
   const others = holds.filter((hold) => hold.kind !== 'stop' || hold.resource !== resource);
   return {
     holds: [...others, { kind: 'stop', node: null, resource, ...asked }],
-    summary: `${resource} is stopped until somebody starts it`,
+    summary: `${resource} is set to stop, and stays stopped until you start it`,
   };
 }
 
@@ -54,13 +54,13 @@ function claimPromotion(
   if (!isPromotable(configuration, resource)) return unknownResource(configuration, resource);
   const known = configuration.nodes.map(({ name }) => name as string);
   if (!known.includes(node)) return unknownNode(node, known);
-  const summary = `${resource} is promoted on ${node} alone: the data of the others may be older`;
+  const summary = `${resource} can be promoted only on ${node}: the data on the other nodes may be outdated`;
   const claim = holds.find((hold) => hold.kind === 'promotion' && hold.resource === resource);
   if (claim === undefined) return { holds: [...holds, { kind: 'promotion', node, resource, ...asked }], summary };
   if (claim.node === node) return { holds, summary };
   return {
     code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
-    message: `${resource} may be promoted on ${claim.node} alone, which has the latest data`,
+    message: `${resource} can be promoted only on ${claim.node}, which has the up-to-date data`,
   };
 }
 
@@ -72,11 +72,11 @@ export function unmanagedRefusal(holds: Holds, name: string, placed: readonly Pl
     const hold = maintenanceOf(holds, each, null);
     if (hold) {
       const what = isOfCluster(hold) ? 'the cluster' : hold.resource;
-      const remedy = `End the maintenance first: nyxctl maintenance off${isOfCluster(hold) ? '' : ` ${hold.resource}`}`;
-      return { code, message: `${name} is left alone, because ${what} is in maintenance`, remedy };
+      const remedy = `End maintenance mode first: nyxctl maintenance off${isOfCluster(hold) ? '' : ` ${hold.resource}`}`;
+      return { code, message: `cannot start or stop ${name} while ${what} is in maintenance mode`, remedy };
     }
     if (!each.meta.isManaged) {
-      return { code, message: `${id} is neither started nor stopped: the configuration says is-managed: false` };
+      return { code, message: `cannot start or stop ${id}: the configuration sets is-managed: false` };
     }
   }
   return null;
@@ -92,17 +92,17 @@ function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[
   for (const each of placed) {
     const outer = stopOf(left, each);
     if (outer) {
-      const message = `${resource} belongs to ${outer.resource}, which ${outer.by} has stopped`;
-      return { code, message, remedy: `Start that: nyxctl start ${outer.resource}` };
+      const message = `${resource} is part of ${outer.resource}, which was stopped by ${outer.by}`;
+      return { code, message, remedy: `Start ${outer.resource} instead: nyxctl start ${outer.resource}` };
     }
     if (each.meta.targetRole !== 'Stopped') continue;
     return {
       code,
-      message: `the configuration says that ${each.primitive.id} is to be stopped (target-role: Stopped)`,
+      message: `cannot start ${each.primitive.id}: the configuration sets target-role: Stopped`,
     };
   }
   const isLeftAlone = unmanagedRefusal(holds, resource, placed) !== null;
-  return { holds: left, summary: `${resource} is to run${isLeftAlone ? ', once it is not left alone any more' : ''}` };
+  return { holds: left, summary: `${resource} is set to start${isLeftAlone ? ' once it is managed again' : ''}` };
 }
 
 function maintenance(
@@ -133,13 +133,13 @@ function maintenance(
     const what = isWhole ? 'the cluster is' : `${named} ${scopes.length === 1 ? 'is' : 'are'}`;
     return {
       holds: [...others, ...begun],
-      summary: `${what} in maintenance: nothing is started, stopped or watched`,
+      summary: `${what} now in maintenance mode: Nyx does not start, stop or monitor the affected resources`,
     };
   }
   const left = holds.filter((hold) => hold.kind !== 'maintenance' || !(isWhole || isNamed(hold)));
   const still = left.filter(({ kind }) => kind === 'maintenance').map(nameOf);
-  const others = still.length === 0 ? '' : `; still in maintenance: ${still.join(', ')}`;
-  return { holds: left, summary: `the maintenance of ${isWhole ? 'everything' : named} is over${others}` };
+  const others = still.length === 0 ? '' : `; still in maintenance mode: ${still.join(', ')}`;
+  return { holds: left, summary: `maintenance mode has ended for ${isWhole ? 'the whole cluster' : named}${others}` };
 }
 
 const nameOf = ({ node, resource }: Override): string => node ?? resource ?? 'the cluster';
@@ -160,8 +160,8 @@ export function lostClaimRefusal(after: ClusterConfiguration, holds: Holds): Ref
     if (isKept && after.nodes.some(({ name }) => name === node)) continue;
     return {
       code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
-      message: `${isKept ? node : resource} cannot be taken out of the configuration: ${node} alone has the latest data of ${resource}`,
-      remedy: `Let the others catch up with ${node} first. To give those data up: /run/nyx/programs/drbd-unfence-peer ${resource}`,
+      message: `cannot remove ${isKept ? node : resource} from the configuration: only ${node} has the up-to-date data of ${resource}`,
+      remedy: `Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
     };
   }
   return null;

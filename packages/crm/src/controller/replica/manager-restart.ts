@@ -68,7 +68,12 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   recallLeftRunning(state, name);
   state.fencing = state.fencing.filter((operation) => operation.target !== name || operation.phase === 'running');
   const cause = node.conditionSeq || null;
-  node.conditionSeq = writeEntry(state, writer, { kind: 'node-joined', message: `${name} joined`, node: name, cause });
+  node.conditionSeq = writeEntry(state, writer, {
+    kind: 'node-joined',
+    message: `${name} joined the cluster`,
+    node: name,
+    cause,
+  });
   trigger(state, node.conditionSeq);
   determineDc(state, writer);
 }

@@ -163,7 +163,7 @@ function noteBrokenOff(
     status: 'error',
     exitCode: OCF.error,
     expectedExitCode: OCF.ok,
-    exitReason: `its source ${source} was isolated`,
+    exitReason: `the migration source ${source} was fenced`,
     migrateSource: source,
     migrateTarget: target,
   };

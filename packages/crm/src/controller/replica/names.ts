@@ -11,7 +11,7 @@ export const primitivesNamed = (configuration: ClusterConfiguration, name: strin
 
 export const unknownNode = (name: string, known: readonly string[]): Refusal => ({
   code: 'NYX_CLUSTER_UNKNOWN_NODE',
-  message: `there is no node ${name}; the nodes are ${known.join(', ')}`,
+  message: `unknown node "${name}"; the nodes are ${known.join(', ')}`,
 });
 
 export function unknownResource(configuration: ClusterConfiguration, name: string): Refusal {
@@ -22,7 +22,7 @@ export function unknownResource(configuration: ClusterConfiguration, name: strin
   const near = nearestWord(name, known);
   return {
     code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
-    message: `there is no resource ${name}${near ? `; did you mean ${near}?` : ''}`,
+    message: `unknown resource "${name}"${near ? `; did you mean ${near}?` : ''}`,
   };
 }
 
@@ -31,7 +31,7 @@ export function unknownTicket({ constraints }: ClusterConfiguration, name: strin
   const near = nearestWord(name, known);
   return {
     code: 'NYX_CLUSTER_UNKNOWN_TICKET',
-    message: `no constraint is about a ticket ${name}${near ? `; did you mean ${near}?` : ''}`,
+    message: `no constraint uses the ticket "${name}"${near ? `; did you mean ${near}?` : ''}`,
   };
 }
 

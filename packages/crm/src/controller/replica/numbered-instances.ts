@@ -23,8 +23,8 @@ export function numberRefusal(state: ClusterState, after: ClusterConfiguration):
   const id = withoutNumber(running.resource);
   return {
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
-    message: `${id} cannot stop being a unique clone while ${running.resource} may run on ${running.node}: nobody could stop that instance afterwards`,
-    remedy: `First: nyxctl stop ${id}. After the change: nyxctl start ${id}`,
+    message: `${id} must remain a unique clone while ${running.resource} may be running on ${running.node}: Nyx could not stop that instance after the change`,
+    remedy: `First run: nyxctl stop ${id}. After the change, run: nyxctl start ${id}`,
   };
 }
 

@@ -14,7 +14,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   for (const link of observed.links) {
     writeEntry(state, writer, {
       kind: link.up ? 'link-up' : 'link-down',
-      message: `link ${link.link} between ${sender} (${link.localAddress}) and ${link.peer} (${link.peerAddress}) ${link.up ? 'answers again' : 'stopped answering'}`,
+      message: `link ${link.link} between ${sender} (${link.localAddress}) and ${link.peer} (${link.peerAddress}) ${link.up ? 'is up again' : 'is down'}`,
       node: link.peer,
       data: { link: link.link, from: sender },
     });
@@ -51,13 +51,13 @@ function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impai
   if (wasBroken === (impairment !== null)) return;
   const tell = (message: string): void =>
     trigger(state, writeEntry(state, writer, { kind: 'network', message, node: node.name }));
-  if (impairment !== null) return tell(`the networks of ${node.name} are broken: ${impairment}`);
+  if (impairment !== null) return tell(`${node.name} has a network failure: ${impairment}`);
   const since = isoTime((sinceMs ?? 0) - FAILED_BEFORE_MS);
   const failed = state.failures.filter((failure) => failure.node === node.name && failure.at >= since);
   const resources = [...new Set(failed.map(({ resource }) => resource))];
   for (const resource of resources) forgetFailuresOf(state, { resource, node: node.name });
-  const free = resources.length === 0 ? '' : `, so ${resources.join(', ')} may run there again`;
-  tell(`the networks of ${node.name} are in order again${free}`);
+  const free = resources.length === 0 ? '' : `, so ${resources.join(', ')} can run there again`;
+  tell(`the network of ${node.name} has recovered${free}`);
 }
 
 /** How far copies have come is shown; what a person would ask about later is written down. */
@@ -79,18 +79,20 @@ export const hasLostDisk = ({ disk, connection }: Pick<ReplicatedCopy, 'disk' | 
 function copyNews(node: string, before: ReplicatedCopy, copy: ReplicatedCopy): string | null {
   const { name, disk, connection } = copy;
   if (connection === 'StandAlone' && before.connection !== connection)
-    return `${node} does not replicate ${name} any more: its copy and the other one have parted`;
+    return `${node} stopped replicating ${name}: DRBD is disconnected (StandAlone), possibly after a split brain`;
   if (disk === before.disk) return null;
   switch (disk) {
     case 'UpToDate':
-      return `${node} has all data of ${name} again`;
+      return `the replica of ${name} on ${node} is up to date again`;
     case 'Inconsistent':
-      return `${node} catches up with the data of ${name}`;
+      return `the replica of ${name} on ${node} is synchronizing`;
     case 'Outdated':
-      return `${node} lacks the latest data of ${name}`;
+      return `the replica of ${name} on ${node} is outdated`;
     case 'Diskless':
     case 'Failed':
-      return before.disk === 'UpToDate' && hasLostDisk(copy) ? `${node} has lost its disk below ${name}` : null;
+      return before.disk === 'UpToDate' && hasLostDisk(copy)
+        ? `the replica of ${name} on ${node} has lost its backing disk`
+        : null;
     default:
       return null;
   }
@@ -108,7 +110,7 @@ export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverg
   const { state, sender } = context;
   const seq = writeEntry(state, context.writer, {
     kind: 'divergence',
-    message: `${sender} had changed the configuration apart from the others (${diverged.versions}); its history is kept in ${diverged.file}`,
+    message: `${sender} changed the configuration while separated from the other nodes (${diverged.versions}); its configuration is saved in ${diverged.file}`,
     node: sender,
     data: { file: diverged.file, versions: diverged.versions },
   });

@@ -56,7 +56,7 @@ export function abandonFencingBy(state: ClusterState, node: string): void {
     if (operation.by !== node) continue;
     operation.phase = 'retrying';
     operation.by = null;
-    operation.lastError = `${node}, which ran the agent, left before it answered`;
+    operation.lastError = `${node} left the cluster while it was running the fence agent`;
     doubtAccess(state, operation.target);
   }
 }
@@ -207,12 +207,12 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   const node = findNode(state, overdue.node);
   if (!node || counts(node) || node.incarnation !== overdue.incarnation) return;
   if (!['awaited', 'manager-gone', 'member'].includes(node.condition)) return;
-  const what = node.condition === 'awaited' ? node.name : `the manager of ${node.name}`;
+  const what = node.condition === 'awaited' ? node.name : `the cluster manager on ${node.name}`;
   node.isGivenUp = true;
   setAbsent(state, node, 'lost');
   node.conditionSeq = writeEntry(state, writer, {
     kind: 'node-lost',
-    message: `${what} did not come back within ${Math.round(overdue.waitedMs / 1000)} s, and something may run there`,
+    message: `${what} did not come back within ${Math.round(overdue.waitedMs / 1000)} s; resources may still be running there`,
     node: node.name,
     data: { waitedMs: overdue.waitedMs },
   });
@@ -240,34 +240,34 @@ function conditionEntry(
       return {
         kind: 'node-lost',
         message: node.isGivenUp
-          ? `${node.name} takes no part, and was waited for long enough`
-          : `${node.name} stopped answering; it may be dead, cut off or frozen`,
+          ? `${node.name} did not rejoin in time and is considered lost`
+          : `${node.name} stopped responding; it may be down, unreachable or hung`,
         node: node.name,
         data: silentMs === undefined ? {} : { silentMs },
       };
     case 'fenced':
       return {
         kind: 'node-lost',
-        message: `${node.name} is gone; it was isolated`,
+        message: `${node.name} is offline because it was fenced`,
         node: node.name,
         data: { fenced: true },
       };
     case 'left': {
       const running = mayRunOn(state, node.name);
-      const rest = running.length === 0 ? '' : `, and ${running.join(', ')} may run on there`;
-      return { kind: 'node-left', message: `${node.name} took leave in order${rest}`, node: node.name };
+      const rest = running.length === 0 ? '' : `; ${running.join(', ')} may still be running there`;
+      return { kind: 'node-left', message: `${node.name} left the cluster gracefully${rest}`, node: node.name };
     }
     case 'awaited':
       return {
         kind: 'node-lost',
-        message: `${node.name} may run something, for all that the disks here know; it is given time to come`,
+        message: `waiting for ${node.name} to join; according to the saved cluster state, it may be running resources`,
         node: node.name,
         data: { awaited: true },
       };
     case 'manager-gone':
       return {
         kind: 'node-lost',
-        message: `the manager of ${node.name} ended; the node itself answers and what runs there stays`,
+        message: `the cluster manager on ${node.name} exited; the node still responds and its resources keep running`,
         node: node.name,
         data: { managerOnly: true },
       };
@@ -287,7 +287,7 @@ export function determineDc(state: ClusterState, writer: Writer): void {
   const previous = state.dc;
   state.dc = dc;
   if (dc === null) return;
-  const message = previous ? `${dc} is in charge now, as the DC, after ${previous}` : `${dc} is in charge, as the DC`;
+  const message = previous ? `${dc} took over from ${previous} as the DC` : `${dc} is now the DC`;
   const cause = previous ? (findNode(state, previous)?.conditionSeq ?? null) : null;
   const seq = writeEntry(state, writer, { kind: 'dc', message, node: dc, cause });
   state.settled = false;

@@ -28,33 +28,34 @@ export function decideRehearsal(
   if (sender === name) {
     const other = state.nodes.find((node) => node.name !== name && node.condition === 'member');
     return refused(
-      `${name} is the node that would be switched off, and this command with it`,
-      `On ${other?.name ?? 'another node'}: nyxctl rehearse ${name}`,
+      `cannot run this test from ${name}: it would power off the node that runs the command`,
+      `On ${other?.name ?? 'another node'}, run: nyxctl failover test ${name}`,
     );
   }
-  if (!state.settled) return refused('something is still being done', 'Wait until all is quiet: nyxctl status --watch');
+  if (!state.settled)
+    return refused(
+      'the cluster still has actions in progress',
+      'Wait until the cluster has settled: nyxctl status --watch',
+    );
   const gap = state.takeoverGaps?.find(({ node }) => node === name);
-  if (gap) return refused(`no other node could take ${gap.resources.join(' and ')} over: ${gap.why}`);
-  if (state.takeoverGaps === null) return refused('it is not known yet whether another node could take over');
+  if (gap) return refused(`no other node could take over ${gap.resources.join(' and ')}: ${gap.why}`);
+  if (state.takeoverGaps === null) return refused('Nyx has not determined yet whether another node could take over');
   return {
     ...fencing,
-    summary: `a rehearsal: ${name} is switched off and on again`,
+    summary: `failover test started: ${name} will be power-cycled`,
     then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'a rehearsal', isRehearsal: true });
+      state.fenceRequests.push({ target: name, seq, reason: 'failover test', isRehearsal: true });
     },
   };
 }
 
 export function noteRehearsal({ state, writer }: ApplyContext, report: Report): RequestOutcome {
   const { node, awayMs, slowest, isBack, failure } = report;
-  const away =
-    awayMs === null
-      ? 'how long clients were without the services is not known'
-      : `clients were without for ${formatDuration(awayMs)}`;
+  const away = awayMs === null ? 'the downtime is unknown' : `the downtime was ${formatDuration(awayMs)}`;
   return {
     summary: failure
-      ? `the rehearsal with ${node} has failed: ${failure}`
-      : `the rehearsal with ${node}: ${away}${slowest === '' ? '' : `; slowest was ${slowest}`}${isBack ? '' : `; ${node} is not back yet`}`,
+      ? `the failover test of ${node} failed: ${failure}`
+      : `the failover test of ${node} finished: ${away}${slowest === '' ? '' : `; the slowest step was ${slowest}`}${isBack ? '' : `; ${node} has not rejoined yet`}`,
     node,
     durable: true,
     then() {

@@ -63,8 +63,8 @@ interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
 
 const WORD_OVERTAKEN: Refusal = {
   code: 'NYX_CLUSTER_NOT_READY',
-  message: 'the members have changed, or have gone on already, since that was said',
-  remedy: 'See what is awaited now: nyxctl recover',
+  message: 'the confirmation is out of date: the membership has changed, or the cluster has already resumed',
+  remedy: 'To see which nodes the cluster is waiting for now, run: nyxctl recover',
 };
 
 const isWordTaken = (context: ApplyContext, body: Envelope['body']): boolean =>
@@ -418,7 +418,7 @@ export class Replica {
     if (recovery === null) return;
     this.isRecovered = true;
     const { state } = this;
-    const summary = 'the cluster goes on without the nodes that are absent: a person has seen that they are off';
+    const summary = 'the cluster continues without the missing nodes: an operator confirmed that they are powered off';
     const seq = writeEntry(state, writer, { kind: 'command', message: summary, data: { command: 'recover' } });
     const acceptance = { seq, version: state.version?.sequence ?? 0, summary };
     const { commandId } = recovery;

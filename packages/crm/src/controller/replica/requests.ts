@@ -114,23 +114,23 @@ export function decideMove(
   const isPromotable = placed.clone?.promotion != null;
   const places = (isPromotable ? activity?.promotedOn : activity?.activeOn) ?? [];
   const [from] = places;
-  const is = isPromotable ? 'is promoted' : 'runs';
+  const role = isPromotable ? 'promoted' : 'running';
   if (from === undefined) {
     return {
       code: 'NYX_CLUSTER_MOVE_REFUSED',
-      message: `${resource} ${is} nowhere, so there is nothing to move`,
-      remedy: `See why with: nyxctl status`,
+      message: `cannot move ${resource}: it is not ${role} on any node`,
+      remedy: 'To see why, run: nyxctl status',
     };
   }
   if (activity?.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(from))) {
     return {
       code: 'NYX_CLUSTER_MOVE_REFUSED',
-      message: `${resource} cannot move: it is not managed`,
-      remedy: `See who manages it, and why the cluster does not, with: nyxctl why ${resource}`,
+      message: `cannot move ${resource}: it is unmanaged`,
+      remedy: `To see why it is unmanaged, run: nyxctl why ${resource}`,
     };
   }
   if (to !== null && places.includes(to)) {
-    return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: `${resource} ${is} on ${to} already` };
+    return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: `${resource} is already ${role} on ${to}` };
   }
   const isFree = ({ name }: NodeRecord): boolean => !places.includes(name);
   const usable = state.nodes.filter(
@@ -142,7 +142,7 @@ export function decideMove(
   // A move of one member of a group is a move of the group: they stay together.
   const moved = placed.group ?? first;
   return {
-    summary: to === null ? `${moved} is to move away from ${from}` : `${moved} is to move from ${from} to ${to}`,
+    summary: to === null ? `${moved} will move away from ${from}` : `${moved} will move from ${from} to ${to}`,
     resource: moved,
     durable: true,
     then(seq) {
@@ -161,12 +161,12 @@ function moveRefusal(state: ClusterState, resource: string, places: readonly str
   );
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
   if (resting) {
-    const message = `${resource} cannot move: ${resting.name} is in standby`;
-    return { code, message, remedy: `Allow resources there again with: nyxctl unstandby ${resting.name}` };
+    const message = `cannot move ${resource}: ${resting.name} is in standby`;
+    return { code, message, remedy: `To take it out of standby, run: nyxctl unstandby ${resting.name}` };
   }
-  const others = places.length > 1 ? 'it is on every node that is online' : 'no other node is online';
+  const others = places.length > 1 ? 'it is already on every online node' : 'no other node is online';
   const where = to === null ? others : `${to} is not online`;
-  return { code, message: `${resource} cannot move: ${where}` };
+  return { code, message: `cannot move ${resource}: ${where}` };
 }
 
 const TICKET_WORDS: Readonly<Record<TicketState, string>> = {
@@ -185,7 +185,7 @@ function decideTicket(
   if (!configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === ticket))
     return unknownTicket(configuration, ticket);
   return {
-    summary: `the ticket ${ticket} ${TICKET_WORDS[wanted]}`,
+    summary: `ticket ${ticket} ${TICKET_WORDS[wanted]}`,
     durable: true,
     then() {
       for (const change of ticketChanges(ticket, wanted, writer.epochMs))
@@ -206,7 +206,7 @@ function decideCleanup(
   if (node !== null && !known.includes(node)) return unknownNode(node, known);
   const where = node === null ? '' : ` on ${node}`;
   return {
-    summary: `failures of ${resource ?? 'every resource'}${where} are forgotten and its state is probed again`,
+    summary: `cleared the failures of ${resource ?? 'all resources'}${where}; Nyx probes ${resource === null ? 'them' : 'it'} again`,
     ...(resource === null ? {} : { resource }),
     ...(node === null ? {} : { node }),
     durable: true,
@@ -233,21 +233,24 @@ export function recoveryRefusal(context: ApplyContext, confirm: readonly string[
   if (unknown !== undefined) return unknownNode(unknown, known);
   const present = confirm.find((name) => members.includes(name));
   if (present !== undefined) {
-    return { code: 'NYX_CLUSTER_PEER_ANSWERS', message: `${present} is not off: its manager is a member` };
+    return {
+      code: 'NYX_CLUSTER_PEER_ANSWERS',
+      message: `${present} is not powered off: it is a current member of the cluster`,
+    };
   }
   const awaited = awaitedNodes(context).map((node) => node.name);
   if (awaited.length === 0) {
     return {
       code: 'NYX_CLUSTER_NOTHING_TO_RECOVER',
-      message: 'no absent node is awaited: every one of them has left or was isolated',
+      message: 'the cluster is not waiting for any node: every offline node has left gracefully or was fenced',
     };
   }
   const unconfirmed = awaited.filter((name) => !confirm.includes(name));
   if (unconfirmed.length === 0 || (standing === 'primary' && unconfirmed.length < awaited.length)) return null;
   return {
     code: 'NYX_CLUSTER_CONFIRMATION',
-    message: `${unconfirmed.join(' and ')} must be off too, and the confirmation does not say so`,
-    remedy: `If you have seen that each of them is off: nyxctl recover --confirm=${awaited.join(',')}`,
+    message: `${unconfirmed.join(' and ')} must also be confirmed as powered off`,
+    remedy: `After you have verified that each node is powered off, run: nyxctl recover --confirm=${awaited.join(',')}`,
   };
 }
 
@@ -259,7 +262,7 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
     .map((node) => node.name)
     .filter((name) => confirm.includes(name));
   return {
-    summary: `a person has seen that ${off.join(' and ')} ${off.length === 1 ? 'is' : 'are'} off, which counts as isolated`,
+    summary: `an operator confirmed that ${off.join(' and ')} ${off.length === 1 ? 'is' : 'are'} powered off, which counts as fencing`,
     ...(off.length === 1 && off[0] ? { node: off[0] } : {}),
     durable: true,
     then() {
@@ -278,7 +281,7 @@ function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutc
   const node = findNode(state, sender);
   if (!node || !counts(node)) return NOT_FOUNDED;
   return {
-    summary: `${sender} asked for leave: everything moves away from it first`,
+    summary: `${sender} is leaving the cluster; its resources move away first`,
     node: sender,
     durable: false,
     then() {
@@ -297,7 +300,7 @@ export function othersRestart({ nodes }: ClusterState, self: string, epochMs: nu
   if (!other) return null;
   return {
     code: 'NYX_CLUSTER_OTHER_RESTARTS',
-    message: `${other.name} is being restarted and is not back yet`,
+    message: `${other.name} is restarting and has not rejoined yet`,
     remedy: `Wait until ${other.name} is online again: nyxctl status --watch`,
   };
 }
@@ -315,7 +318,7 @@ function missingVoteWords({ state, sender, writer }: ApplyContext, configuration
     .map(({ id }) => id);
   return affected.length === 0
     ? ''
-    : `; without its vote there is no quorum, which interrupts ${affected.join(', ')} until it is back`;
+    : `; without its vote the cluster loses quorum, which interrupts ${affected.join(', ')} until ${sender} rejoins`;
 }
 
 /** One node at a time: while one is away nobody else could take over. A promise to be back is worth something only where peers isolate before they take over: else they would not wait. */
@@ -333,20 +336,20 @@ function decideAnnouncement(
   if (leaving) {
     return {
       code: 'NYX_CLUSTER_OTHER_RESTARTS',
-      message: `${leaving.name} is leaving and has not handed everything over yet`,
+      message: `${leaving.name} is leaving the cluster and is still handing over its resources`,
       remedy: `Wait until ${leaving.name} has left: nyxctl status --watch`,
     };
   }
   if (!configuration.fencing.enabled) {
     return {
       code: 'NYX_CLUSTER_RESTART_REFUSED',
-      message: `without fencing the peers of ${sender} take its resources over as soon as it is silent`,
+      message: `fencing is disabled, so the other nodes would take over the resources of ${sender} as soon as it stops responding`,
       remedy: 'Move the resources away instead: nyxctl leave',
     };
   }
   const interruption = missingVoteWords(context, configuration);
   return {
-    summary: `${sender} is being restarted and promises to be back within ${formatDuration(withinMs)}${interruption}`,
+    summary: `${sender} is restarting and expects to rejoin within ${formatDuration(withinMs)}${missingVoteWords(context, configuration)}`,
     node: sender,
     durable: false,
     details: { interruptsServices: interruption !== '' },

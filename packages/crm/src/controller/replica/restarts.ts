@@ -26,15 +26,15 @@ export function decideRestart(
   if (running.length === 0) {
     return {
       code: 'NYX_CLUSTER_START_REFUSED',
-      message: `${resource} runs nowhere, so there is nothing to restart`,
-      remedy: `See why with: nyxctl why ${resource}`,
+      message: `cannot restart ${resource}: it is not running on any node`,
+      remedy: `To see why, run: nyxctl why ${resource}`,
     };
   }
   // What runs on several nodes is wherever it can be; of what can be promoted the promotion comes back.
   const top = first.group ?? first.clone?.id ?? first.primitive.id;
   const places = isPromotable(configuration, top) ? running[0]?.promotedOn : first.clone ? [] : running[0]?.activeOn;
   return {
-    summary: `${resource} is to stop and to be started again`,
+    summary: `${resource} will be restarted`,
     resource,
     durable: true,
     then(seq) {
@@ -66,7 +66,7 @@ export function startAgain({ state, writer }: ApplyContext, restarts: readonly R
     if (from !== null) {
       state.moves = [...state.moves.filter((move) => move.resource !== top), { resource: top, to: from, from, seq }];
     }
-    const message = `${resource} is started again`;
+    const message = `starting ${resource} again to complete its restart`;
     trigger(state, writeEntry(state, writer, { kind: 'command', message, resource, cause: seq }));
   }
 }

@@ -58,7 +58,7 @@ function applyEnd(
   });
   const seq = writeEntry(state, writer, {
     kind: succeeded ? 'unfencing-succeeded' : 'unfencing-failed',
-    message: succeeded ? `${node} was unfenced` : `unfencing ${node} failed: ${reason}`,
+    message: succeeded ? `${node} was unfenced` : `unfencing of ${node} failed: ${reason}`,
     node,
     data: { attempt, durationMs },
   });

@@ -7,7 +7,7 @@ const user = (name: string) =>
   ({ name, scope: 'read', passwordDigest: '', sessionSecret: name.padEnd(43, '-') }) as const;
 const put = (name: string) => ({ type: 'put-user', user: user(name), replaces: null }) as const;
 
-it('a change builds on those that were proposed before it, whatever else was proposed since', () => {
+it('a user change builds on earlier pending user changes, even with other proposals in between', () => {
   const state = emptyState();
   state.users = [user('alice')];
   const others = { users: [user('alice'), user('bob')] } as unknown as Proposal;
@@ -16,14 +16,14 @@ it('a change builds on those that were proposed before it, whatever else was pro
   expect(usersAfter(state, { type: 'remove-user', name: 'alice' })).toMatchObject({ users: [user('bob')] });
 });
 
-it('a member of an earlier version keeps users from being changed, and nothing else', () => {
+it('a member with an older version blocks user changes but no other commands', () => {
   const summaries = [{ name: 'alpha', knowsUsers: true }, { name: 'beta' }] as Summary[];
   expect(olderMemberRefusal(summaries, put('alice'))).toMatchObject({ code: 'NYX_CLUSTER_OLDER_MEMBER' });
   expect(olderMemberRefusal(summaries, { type: 'start', resource: 'web' })).toBeNull();
   expect(olderMemberRefusal(summaries.slice(0, 1), put('alice'))).toBeNull();
 });
 
-it('the cluster keeps a limited number of users, whose passwords can be changed all the same', () => {
+it('rejects a new user at the user limit but still allows password changes', () => {
   const state = emptyState();
   state.users = Array.from({ length: 256 }, (_, index) => user(`user${index}`));
   expect(usersAfter(state, put('alice'))).toMatchObject({ code: 'NYX_CLUSTER_TOO_MANY_USERS' });

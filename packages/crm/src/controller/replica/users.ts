@@ -24,12 +24,12 @@ export function usersAfter({ users: inForce, proposals }: ClusterState, command:
   const user = users.find((each) => each.name === name);
   if (!user) return unknownUser(name, users);
   if (command.type === 'remove-user') {
-    return { users: users.filter((each) => each !== user), summary: `${name} may not sign in any more` };
+    return { users: users.filter((each) => each !== user), summary: `user ${name} was deleted` };
   }
   const { sessionSecret } = command;
   return {
     users: users.map((each) => (each === user ? { ...user, sessionSecret } : each)),
-    summary: `${name} was signed out everywhere`,
+    summary: `user ${name} was signed out of all sessions`,
   };
 }
 
@@ -40,24 +40,27 @@ function put(
   const { name, scope } = user;
   const known = users.find((each) => each.name === name);
   if (replaces !== null && known?.sessionSecret !== replaces) {
-    return { code: 'NYX_CLUSTER_USER_CHANGED', message: `somebody has changed the user ${name} at the same time` };
+    return {
+      code: 'NYX_CLUSTER_USER_CHANGED',
+      message: `user ${name} was changed by another request at the same time`,
+    };
   }
   if (!known && users.length >= USERS_MAX) {
     return {
       code: 'NYX_CLUSTER_TOO_MANY_USERS',
-      message: `the cluster has ${USERS_MAX} users, which is the most it keeps`,
+      message: `the cluster already has the maximum of ${USERS_MAX} users`,
     };
   }
-  const may = scope === 'admin' ? 'and change things' : 'and look at everything';
+  const may = scope === 'admin' ? 'admin access' : 'read-only access';
   return {
     users: known ? users.map((each) => (each === known ? user : each)) : [...users, user],
-    summary: known ? `${name} has a new password, and may sign in ${may}` : `${name} may sign in ${may}`,
+    summary: known ? `user ${name} has a new password and ${may}` : `user ${name} was created with ${may}`,
   };
 }
 
 const unknownUser = (name: string, users: readonly UserCredentials[]): Refusal => ({
   code: 'NYX_CLUSTER_UNKNOWN_USER',
-  message: `the cluster has no user ${name}; it has ${users.map((user) => user.name).join(', ') || 'none'}`,
+  message: `unknown user "${name}"; existing users: ${users.map((user) => user.name).join(', ') || 'none'}`,
 });
 
 /** Why a command cannot be given yet, or `null`: a member of a version that knows no users would miss it, and all would wait for that member. */
@@ -67,6 +70,6 @@ export function olderMemberRefusal(summaries: Iterable<Summary>, command: Cluste
   if (!older) return null;
   return {
     code: 'NYX_CLUSTER_OLDER_MEMBER',
-    message: `${older.name} runs an earlier version of Nyx, which knows no users`,
+    message: `${older.name} runs an older version of Nyx that does not support users`,
   };
 }

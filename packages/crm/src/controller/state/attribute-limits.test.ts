@@ -24,24 +24,24 @@ function written(changes: readonly AttributeChange[]): { readonly table: Attribu
 const many = (count: number, length: number): readonly AttributeChange[] =>
   Array.from({ length: count }, (_, index) => change(`attribute-${index}`, 'x'.repeat(length)));
 
-describe('the limits of attributes', () => {
-  it('leave room for what agents of databases write: dozens of some hundred characters, several times', () => {
+describe('attribute limits', () => {
+  it('allow the hundreds of long attributes that database agents write', () => {
     expect(written(many(300, 600)).taken).toBe(300);
   });
 
   it.each([
     ['a long name', change('n'.repeat(257), '1')],
-    ['a long name of a set', change('n', '1', 's'.repeat(257))],
+    ['a long owner name', change('n', '1', 's'.repeat(257))],
     ['no name', change('', '1')],
     ['a long value', change('n', 'x'.repeat(100_000))],
-  ])('refuse by itself: %s', (_, each) => {
+  ])('reject a single invalid attribute: %s', (_, each) => {
     expect(refusalByLimits([], [each])?.code).toBe('NYX_CLUSTER_ATTRIBUTE_UNFIT');
   });
 
   it.each([
     ['many', many(2000, 1)],
     ['long ones', many(200, 16_000)],
-  ])('hold for a node as a whole, which can still delete and shorten: %s', (_, changes) => {
+  ])('apply per node, and still allow deleting and shortening attributes: %s', (_, changes) => {
     const { table, taken } = written(changes);
     expect(taken).toBeLessThan(changes.length);
     expect(refusalByLimits(table, [change('one-more', 'x'.repeat(16_000))])?.code).toBe(

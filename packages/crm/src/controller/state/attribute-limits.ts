@@ -23,23 +23,23 @@ export function refusalByLimits(table: AttributeTable, changes: readonly Attribu
     const isMore = then.count > before.count && then.count > COUNT_MAX;
     const isLonger = then.characters > before.characters && then.characters > TOTAL_MAX;
     if (!isMore && !isLonger) continue;
-    const extent = isMore ? `${COUNT_MAX} attributes` : `${TOTAL_MAX} characters in attributes`;
+    const extent = isMore ? `${COUNT_MAX} attributes` : `${TOTAL_MAX} characters of attribute data`;
     return {
       code: 'NYX_CLUSTER_TOO_MANY_ATTRIBUTES',
-      message: `${holder ?? 'the cluster'} would have more than ${extent}, and no more are taken`,
+      message: `${holder ?? 'the cluster'} would exceed the limit of ${extent}`,
     };
   }
   return null;
 }
 
 function unfitness({ name, owner, value }: AttributeChange): string | null {
-  if (name === '' || owner === '') return 'an attribute needs a name, and so does what it belongs to';
+  if (name === '' || owner === '') return 'the name of an attribute and the name of its owner must not be empty';
   const told = name.length > 40 ? `${name.slice(0, 40)}...` : name;
   if (name.length > NAME_MAX || owner.length > NAME_MAX) {
-    return `a name has ${Math.max(name.length, owner.length)} characters, and at most ${NAME_MAX} are taken: ${told}`;
+    return `the name of attribute ${told} or of its owner has ${Math.max(name.length, owner.length)} characters; the limit is ${NAME_MAX}`;
   }
   if (value === null || value.length <= VALUE_MAX) return null;
-  return `the value of ${told} has ${value.length} characters, and at most ${VALUE_MAX} are taken`;
+  return `the value of attribute ${told} has ${value.length} characters; the limit is ${VALUE_MAX}`;
 }
 
 /** The node that the attribute belongs to, or null. */

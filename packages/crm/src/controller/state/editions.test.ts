@@ -17,8 +17,8 @@ function stateAfter(documents: readonly string[]) {
   return state;
 }
 
-describe('earlier documents', () => {
-  it('are what they were, the latest first, whatever was changed', () => {
+describe('earlier configurations', () => {
+  it('are restored exactly, newest first, after any sequence of changes', () => {
     const text = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: fc.constantFrom('a', 'b', '\n') }));
     fc.assert(
       fc.property(fc.array(text, { maxLength: 30 }), (documents) => {
@@ -30,7 +30,7 @@ describe('earlier documents', () => {
     );
   });
 
-  it('cost little where little was changed: a hundred small changes of a large document are kept', () => {
+  it('are stored compactly, so 100 small changes to a large configuration are kept', () => {
     const body = 'x'.repeat(50_000);
     const documents = Array.from({ length: 120 }, (_, index) => `${body}\nstickiness: ${index}\n${body}`);
     const state = stateAfter(documents);
@@ -38,7 +38,7 @@ describe('earlier documents', () => {
     expect(JSON.stringify(state.earlier).length).toBeLessThan(20_000);
   });
 
-  it('that have nothing in common are kept up to a limit, and the latest always', () => {
+  it('are kept up to a size limit if they share no text, and the most recent is always kept', () => {
     const documents = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter) => letter.repeat(50_000));
     expect([...editions(stateAfter(documents))].length).toBe(3);
     const large = ['a', 'b', 'c'].map((letter) => letter.repeat(1_000_000));

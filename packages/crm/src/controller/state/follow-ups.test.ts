@@ -9,8 +9,8 @@ const followUp = (operationId: string, ...after: string[]): FollowUp => ({ after
 const busyWith = (...ids: readonly string[]): ClusterState => ({ ...emptyState(), operations: ids.map(operation) });
 const idsOf = (operations: readonly { readonly operationId: string }[]) => operations.map((each) => each.operationId);
 
-describe('what follows operations in flight', () => {
-  it('begins once the last of those before it has succeeded, and once only', () => {
+describe('a follow-up operation', () => {
+  it('starts exactly once, after all its predecessors have succeeded', () => {
     const state = busyWith('disk', 'address');
     replaceFollowUps(state, [followUp('web', 'disk', 'address'), followUp('mail', 'web')]);
     expect(idsOf(takeFollowing(state, 'address'))).toEqual([]);
@@ -20,13 +20,13 @@ describe('what follows operations in flight', () => {
     expect(state.followUps).toEqual([]);
   });
 
-  it('is left to the next plan where what it comes after has ended, or it has begun, while that was on its way', () => {
+  it('is left to the next plan if it started, or its predecessor ended, before the dispatch was delivered', () => {
     const state = busyWith('address');
     replaceFollowUps(state, [followUp('address', 'disk'), followUp('web', 'address'), followUp('mail', 'disk')]);
     expect(state.followUps).toEqual([followUp('web', 'address')]);
   });
 
-  it('is void after a turn, also where it was decided before that and comes later', () => {
+  it('is dropped when the transition is aborted, even if its dispatch is delivered after the abort', () => {
     const state = { ...busyWith('disk'), revision: 7 };
     const decided = { revision: 7 } as Dispatch;
     replaceFollowUps(state, [followUp('web', 'disk')]);

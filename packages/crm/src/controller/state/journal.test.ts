@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isoTime } from './journal.ts';
 
-test('dates are those of the calendar, from 1970 to 2200', () => {
+test('isoTime matches Date.toISOString from 1970 to 2200', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 7_258_118_400_000 }), (epochMs) => {
       expect(isoTime(epochMs)).toBe(new Date(epochMs).toISOString());

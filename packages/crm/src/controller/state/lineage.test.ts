@@ -7,7 +7,7 @@ import { bringIntoForce, compareLineage, missingVersions } from './lineage.ts';
 const entries = (names: string): LineageEntry[] =>
   [...names].map((name, index) => ({ sequence: index + 1, digest: `${names.slice(0, index)}${name}` }));
 
-describe('lineages', () => {
+describe('configuration histories', () => {
   it.each([
     ['', '', 'equal'],
     ['ab', 'ab', 'equal'],
@@ -21,7 +21,7 @@ describe('lineages', () => {
     expect(compareLineage(entries(ours), entries(theirs))).toBe(relation);
   });
 
-  it('of any two, one continues the other exactly where nothing is missing from it', () => {
+  it('one history continues another exactly if it lacks none of its versions', () => {
     const lineage = fc.array(fc.constantFrom('a', 'b'), { maxLength: 6 }).map((parts) => entries(parts.join('')));
     fc.assert(
       fc.property(lineage, lineage, (ours, theirs) => {
@@ -32,7 +32,7 @@ describe('lineages', () => {
     );
   });
 
-  it('the same change on the same version gives the same digest at every member; another past gives another', () => {
+  it('the same change to the same version has the same digest on every member, and a different history changes it', () => {
     const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
     const proposal = (text: string): Proposal => ({
       commandId: 'c',

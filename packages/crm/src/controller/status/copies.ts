@@ -40,12 +40,12 @@ function frozenWarnings({ state, configuration }: StatusInput, { resource }: Rep
 /** The copies do not find together by themselves, because that would throw away what one of them has. */
 function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
   if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
-  const changes = copies.map(({ node, differingKib }) => `${node} has changed ${differingKib} KiB alone`);
+  const changes = copies.map(({ node, differingKib }) => `${node} has ${differingKib} KiB of unreplicated changes`);
   return [
     warning(
       'NYX_CLUSTER_DATA_PARTED',
-      `the copies of ${resource} have parted, and are not kept the same any more: ${changes.join(', ')}`,
-      `On the node whose changes are given up, which must not be promoted: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other one: drbdadm connect ${name}`,
+      `replication of ${resource} has stopped, possibly after a split brain: ${changes.join(', ')}`,
+      `On the node whose changes you want to discard (it must not be promoted), run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
     ),
   ];
 }
@@ -56,8 +56,8 @@ function lostDiskWarnings({ name }: ReplicatedDisk, copy: ReplicaStatus): Warnin
   return [
     warning(
       'NYX_CLUSTER_DATA_DISK_LOST',
-      `${node} has lost its disk below ${resource}, and has no copy of the data`,
-      `Replace the disk, then on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
+      `${node} has lost the backing disk of ${resource} and has no local copy of the data`,
+      `Replace the disk, then run on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
     ),
   ];
 }

@@ -45,12 +45,12 @@ export function fencingStatus(input: StatusInput): FencingStatus {
 /** What this node would do if its peer fell silent now. */
 function presentDelay(input: StatusInput): FencingStatus['delay'] {
   const { state, configuration, self } = input;
-  if (!configuration) return { ms: 0, origin: 'no configuration is in force yet' };
-  if (!configuration.fencing.enabled) return { ms: 0, origin: 'fencing is switched off by an explicit setting' };
+  if (!configuration) return { ms: 0, origin: 'the cluster has no configuration yet' };
+  if (!configuration.fencing.enabled) return { ms: 0, origin: 'fencing is disabled in the configuration' };
   const peer = configuration.nodes.find((node) => node.name !== self.name);
   if (!peer) return { ms: 0, origin: 'there is no peer' };
   // Who ran what by the disk is no more than what was so.
-  if (!input.isCurrent) return { ms: 0, origin: 'this node takes no part at present' };
+  if (!input.isCurrent) return { ms: 0, origin: 'this node is not an active cluster member' };
   const held = holdings(state);
   const delay = fencingDelay(
     {

@@ -23,15 +23,15 @@ const link = (number: number, localAddress: string, peerAddress: string): LinkVi
 });
 const [first, second] = [link(0, '10.0.0.1', '10.0.0.2'), link(1, 'fd00:0::1', 'fd00:0:0::2')];
 
-describe('the peers to whom this node has other links than those in force', () => {
+describe('finds the peers whose links differ from the current configuration', () => {
   test.each([
-    ['the ring has not told', [], []],
-    ['they are the same, in whatever order and spelling', [second, first], []],
+    ['the ring has not reported any links', [], []],
+    ['the links match, in any order and notation', [second, first], []],
     ['a link is missing', [first], ['two']],
-    ['the peer has another address', [first, link(1, 'fd00::1', 'fd00::3')], ['two']],
-    ['this node has another address', [link(0, '10.0.0.7', '10.0.0.2'), second], ['two']],
-    ['there is one more', [first, second, link(2, '10.2.0.1', '10.2.0.2')], ['two']],
-  ])('where %s', (_, links, peers) => {
+    ['the peer has a different address', [first, link(1, 'fd00::1', 'fd00::3')], ['two']],
+    ['this node has a different address', [link(0, '10.0.0.7', '10.0.0.2'), second], ['two']],
+    ['there is an extra link', [first, second, link(2, '10.2.0.1', '10.2.0.2')], ['two']],
+  ])('when %s', (_, links, peers) => {
     expect(peersOnOtherLinks({ self: { name: 'one', id: 1 }, configuration, links })).toEqual(peers);
   });
 });

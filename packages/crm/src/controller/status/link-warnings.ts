@@ -40,5 +40,5 @@ export function peersOnOtherLinks({
 export function linkWarnings(input: StatusInput, warning: (message: string) => Warning): readonly Warning[] {
   const peers = peersOnOtherLinks(input);
   if (peers.length === 0) return [];
-  return [warning(`${input.self.name} has other links to ${peers.join(', ')} than the configuration in force`)];
+  return [warning(`the links from ${input.self.name} to ${peers.join(', ')} differ from the current configuration`)];
 }

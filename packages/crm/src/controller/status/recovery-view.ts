@@ -53,18 +53,21 @@ function departureOf(
   { name, condition }: NodeRecord,
 ): Pick<UnconfirmedNode, 'how' | 'at'> {
   const last = state.journal.findLast((entry) => entry.node === name && DEPARTURES.includes(entry.kind));
-  if (condition === 'never-seen' || !last) return { how: `${self.name} has never met it`, at: null };
+  if (condition === 'never-seen' || !last) return { how: `${self.name} has never seen ${name}`, at: null };
   if (last.kind !== 'node-joined') return { how: last.message, at: last.at };
-  return { how: `it was there when ${self.name} last wrote to its disk`, at: state.journal.at(-1)?.at ?? null };
+  return {
+    how: `${name} was online when ${self.name} last saved the cluster state`,
+    at: state.journal.at(-1)?.at ?? null,
+  };
 }
 
 /** What the ring hears of a node that is not in the group. */
 function heardByRing({ membership, links, refusedPeers }: StatusInput, name: string): string | null {
   if (membership?.configuration.members.some((member) => member.name === name)) {
-    return 'its ring answers; only its manager is away';
+    return 'it responds on the cluster network; only its cluster manager is down';
   }
   const refused = refusedPeers.find(({ peer }) => peer === name);
-  if (refused) return `its ring was heard within the last minute, and is refused: ${refused.reason}`;
+  if (refused) return `it tried to join within the last minute and was rejected: ${refused.reason}`;
   const up = links.find((link) => link.peer === name && link.state === 'up');
   return up ? `link ${up.link} to it is up` : null;
 }

@@ -162,17 +162,17 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   const { id, activity, awaited: awaits } = subject;
   const unheard = unheardOf(input, subject);
   if (!isCurrent) {
-    const seen = unheard.length === 0 ? 'nowhere' : `on ${listed(unheard)}`;
-    return `this node does not know at present; when it last took part it ran ${seen}`;
+    const seen = unheard.length === 0 ? 'was stopped' : `was running on ${listed(unheard)}`;
+    return `its current state is unknown; when this node was last a cluster member, it ${seen}`;
   }
   if (unheard.length > 0 && awaits === null) {
-    return `it was last seen on ${listed(unheard)}, where nobody can be asked at present`;
+    return `it was last seen on ${listed(unheard)}, where its state cannot be checked now`;
   }
   if (subject.maintenance) return maintenanceWords(subject.maintenance, activity);
   if (subject.stop && awaits === null && activity?.activeOn.length === 0) {
-    return `stopped by ${askerWords(subject.stop)}. To have it run: nyxctl start ${subject.stop.resource}`;
+    return `stopped by ${askerWords(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
   }
-  const placement = awaits ?? (plan ? placementWords(model, plan, id) : 'no plan has been made for it yet');
+  const placement = awaits ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
   const failure = failureOf(activity);
   return failure ? `${failureWords(failure)}; ${placement}` : placement;
 }
@@ -180,8 +180,8 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
 function maintenanceWords(hold: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
   const { activeOn = [], promotedOn = [] } = activity ?? {};
   const promoted = promotedOn.length === 0 ? '' : `, promoted on ${listed(promotedOn)}`;
-  const seen = activeOn.length === 0 ? 'it did not run' : `it ran on ${listed(activeOn)}${promoted}`;
-  return `in maintenance by ${askerWords(hold)}. Nobody watches it; when that began ${seen}`;
+  const seen = activeOn.length === 0 ? 'it was stopped' : `it was running on ${listed(activeOn)}${promoted}`;
+  return `put in maintenance mode by ${askerWords(hold)}. It is not monitored; when maintenance began, ${seen}`;
 }
 
 function resourceState(input: StatusInput, configuration: ClusterConfiguration, subject: Subject): ResourceState {

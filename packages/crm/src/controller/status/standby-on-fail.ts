@@ -18,7 +18,7 @@ export const standbyWarnings = (input: StatusInput): Warning[] =>
   standingByOnFail(input).map((name) =>
     warning(
       'NYX_CLUSTER_STANDBY_ON_FAIL',
-      `${name} is in standby, because an operation with on-fail: standby has failed there`,
-      `Mend what has failed on ${name}, then: nyxctl cleanup --node ${name}`,
+      `${name} is in standby because an operation with on-fail: standby failed there`,
+      `Fix the failure on ${name}, then run: nyxctl cleanup --node ${name}`,
     ),
   );

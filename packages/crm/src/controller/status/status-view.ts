@@ -85,9 +85,9 @@ function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView,
 }
 
 function quorumReason({ membership, isRecovered }: StatusInput): string {
-  if (!membership) return 'the ring has not told yet';
+  if (!membership) return 'the membership layer has not reported yet';
   const { quorate, reason } = membership.quorum;
-  return isRecovered && !quorate ? 'a person has seen that the others are off' : reason;
+  return isRecovered && !quorate ? 'an operator confirmed that the other nodes are powered off' : reason;
 }
 
 function nodeStatuses(input: StatusInput): NodeStatus[] {

@@ -20,22 +20,23 @@ const listed = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
 /** How far an isolation has come that nothing has gone wrong with. Why it is delayed stands with the fencing: here it would hide what happens. */
-function isolationWords({ phase, delayMs, device }: FencingOperation): string {
+function isolationWords({ target, phase, delayMs, device }: FencingOperation): string {
   if (phase === 'delayed') {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
-    return `the cluster isolates it after a delay of ${formatDuration(wholeSecondsMs)} at most`;
+    return `${target} will be fenced after a delay of at most ${formatDuration(wholeSecondsMs)}`;
   }
-  return device === null ? 'the cluster isolates it in a moment' : `it is being isolated through ${device}`;
+  return device === null ? `${target} is about to be fenced` : `${target} is being fenced using ${device}`;
 }
 
 /** What is awaited from or for a node, or `null`. */
 export function awaitedOf(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
   const fencing = input.state.fencing.find((operation) => operation.target === name);
-  if (fencing?.phase === 'no-device') return `it must be isolated, and ${fencing.lastError ?? 'nothing can do that'}`;
+  if (fencing?.phase === 'no-device')
+    return `failover is blocked: ${name} must be fenced, but ${fencing.lastError ?? 'no device can fence it'}`;
   if (fencing) {
     return fencing.lastError === null
       ? isolationWords(fencing)
-      : `it must be isolated before anything of it goes on elsewhere, and that fails: ${fencing.lastError}`;
+      : `failover is blocked: ${name} could not be fenced (${fencing.lastError})`;
   }
   if (name === input.self.name && (input.life === 'joining' || input.life === 'soleLast' || input.life === 'refused'))
     return input.lifeReason;
@@ -44,18 +45,19 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
     const { configuration, state } = input;
     if (configuration?.fencing.enabled === false) return null;
     return configuration === null || mayTakeOver(state, configuration)
-      ? 'it must be isolated before anything of it is taken over'
-      : `nobody isolates it unasked while everything is left alone. To have it isolated: nyxctl fence ${name} --confirm=${name}`;
+      ? `failover is blocked until ${name} is fenced`
+      : `${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl fence ${name} --confirm=${name}`;
   }
-  const then = 'then it is isolated if something may run there';
+  const then = `after that, ${name} is fenced if it may be running resources`;
   if (record.condition === 'manager-gone') {
-    return `its manager is given ${formatDuration(PATIENCE_MS['manager-gone'])} to come back, ${then}`;
+    return `the cluster manager on ${name} has ${formatDuration(PATIENCE_MS['manager-gone'])} to come back; ${then}`;
   }
   const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
-  if (left.length > 0) return `it left ${listed(left)} running, and nothing else starts that`;
-  if (record.condition === 'awaited') return `it is given ${formatDuration(PATIENCE_MS.awaited)} to come, ${then}`;
-  if (record.condition === 'member' && !record.caughtUp) return 'it is catching up';
-  if (record.leaving) return 'everything moves away from it, then it leaves';
+  if (left.length > 0)
+    return `${name} left the cluster with ${listed(left)} still running, which blocks a start on any other node`;
+  if (record.condition === 'awaited') return `${name} has ${formatDuration(PATIENCE_MS.awaited)} to join; ${then}`;
+  if (record.condition === 'member' && !record.caughtUp) return `${name} is synchronizing the cluster state`;
+  if (record.leaving) return `${name} leaves the cluster once its resources have moved away`;
   if (record.condition !== 'member') return null;
   return input.configuration && accessAwaited(input.state, input.configuration, name);
 }
@@ -67,7 +69,9 @@ export function awaitedWithEnd(input: StatusInput, name: string, record: NodeRec
     record?.condition === 'left' ||
     input.state.fencing.some(({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError));
   const isAbsent = awaitedNodes(input).some((node) => node.name === name);
-  return awaited !== null && isStuck && isAbsent ? `${awaited}. If it is off: nyxctl recover` : awaited;
+  return awaited !== null && isStuck && isAbsent
+    ? `${awaited}. If ${name} is powered off, run: nyxctl recover`
+    : awaited;
 }
 
 /** The resources that an absent node may be running. Where the members may not decide, others may have started anything there. */
@@ -91,9 +95,9 @@ export function riskWithout(input: StatusInput, absent: readonly NodeRecord[]): 
   const names = namesOf(absent);
   const isSingle = absent.length === 1;
   const twice = servicesTwice(input, absent);
-  if (input.standing !== 'apart') return `If ${isSingle ? names : `one of ${names}`} is not off, ${twice}.`;
-  const changes = `${names} may have gone on without ${input.self.name}: what was changed there since is set aside`;
-  return `${changes}, and if ${isSingle ? 'it' : 'one of them'} is not off, ${twice}.`;
+  if (input.standing !== 'apart') return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
+  const changes = `${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden`;
+  return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.`;
 }
 
 /** That the services of these nodes run twice. A group is named in place of its members. */
@@ -107,28 +111,28 @@ function servicesTwice(input: StatusInput, absent: readonly NodeRecord[]): strin
         .map(({ group, primitive }) => group ?? primitive.id),
     ),
   ];
-  const [runs, its] = services.length === 1 ? ['runs', 'its'] : ['run', 'their'];
+  const its = services.length === 1 ? 'its' : 'their';
   return services.length === 0
-    ? 'two nodes may come to decide for the cluster'
-    : `${listed(services)} ${runs} twice, which can destroy ${its} data`;
+    ? 'two nodes may each run the cluster on their own (split brain)'
+    : `${listed(services)} will run on two nodes at once, which can destroy ${its} data`;
 }
 
 /** How a person ends the wait for absent nodes, and what that risks. */
 export const wayOutWithout = (input: StatusInput, absent: readonly NodeRecord[]): string =>
-  `If you have seen that ${namesOf(absent)} ${absent.length === 1 ? 'is' : 'are'} off: nyxctl recover. ${riskWithout(input, absent)}`;
+  `If you have verified that ${namesOf(absent)} ${absent.length === 1 ? 'is' : 'are'} powered off, run: nyxctl recover. ${riskWithout(input, absent)}`;
 
 /** What keeps the members from going on, in one sentence, or `null`. */
 export function awaitedWords(input: StatusInput): string | null {
   const { self, members, state, standing, configuration } = input;
-  if (!input.isCurrent) return `${self.name} waits: ${input.lifeReason}`;
+  if (!input.isCurrent) return `${self.name} is waiting: ${input.lifeReason}`;
   if (standing === 'apart') {
     const isAre = members.length === 1 ? 'is' : 'are';
     const all = configuration?.nodes.length ?? state.nodes.length;
-    return `only ${listed(members)} of ${all} nodes ${isAre} here, which is no majority, so nothing new is started`;
+    return `no quorum: of ${all} nodes, only ${listed(members)} ${isAre} online, so no resources are started`;
   }
   const words = awaitedNodes(input).flatMap((node) => {
     const awaited = awaitedOf(input, node.name, node);
-    return awaited === null ? [] : [`${self.name} waits for ${node.name}: ${awaited}`];
+    return awaited === null ? [] : [`${self.name} is waiting for ${node.name}; ${awaited}`];
   });
   return words.length === 0 ? null : words.join('; ');
 }
@@ -143,14 +147,15 @@ export function waitWarnings(input: StatusInput): Warning[] {
   if (input.life === 'soleLast' && !('rival' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_PEERS_AWAITED', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
-    const without = 'If one is never to come, take it out of the configuration file of the others and restart them';
+    const without =
+      'If a node will never join, remove it from the configuration file on the other nodes and restart them';
     return awaited(`Start the missing nodes: systemctl start nyxd. ${without}.`);
   }
   if (input.standing !== 'apart') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));
-    const anew = `If they are off: systemctl restart nyxd on ${others}, then here: nyxctl recover`;
+    const anew = `If they are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
     return awaited(`Start more nodes. ${anew}.`);
   }
   const absent = awaitedNodes(input);

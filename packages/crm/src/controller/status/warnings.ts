@@ -41,7 +41,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
 /** A peer that the ring does not let in, as a refusal: the manager never hears of such a one itself. */
 const refusalByRing = ({ peer, reason }: RingStatus['refusedPeers'][number]) => ({
   code: 'NYX_CLUSTER_SETTINGS_DIFFER' as const,
-  reason: `the ring refuses ${peer}: ${reason}`,
+  reason: `${peer} is not allowed to join: ${reason}`,
 });
 
 /** What only this node knows to be amiss: its disk, another quorum, and members that the others' histories or settings keep out. */
@@ -61,7 +61,7 @@ export function localWarnings(
 }
 
 const diskWarning = (node: string, trouble: string): Warning =>
-  warning('NYX_CLUSTER_STATE_UNWRITABLE', `${node} cannot write its state: ${trouble}`);
+  warning('NYX_CLUSTER_STATE_UNWRITABLE', `${node} cannot write the cluster state to disk: ${trouble}`);
 
 /** The disks of other members: what they cannot write keeps the whole cluster from being changed. */
 const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
@@ -73,7 +73,7 @@ const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
 const networkWarnings = ({ state, self, selfImpaired }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) => {
     const reason = node.name === self.name ? selfImpaired : counts(node) ? node.impairment : null;
-    return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', `${node.name} is cut off: ${reason}`)] : [];
+    return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', `${node.name} has a network failure: ${reason}`)] : [];
   });
 
 const alertWarnings = ({ state }: StatusInput): Warning[] =>
@@ -89,25 +89,25 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
     const stuck = stuckOn(state, name);
     const trouble = unfencingTrouble(state, configuration, name);
     if (stuck !== null) {
-      const message = `${name} was cut off while it ran, and could not stop ${stuck}`;
-      const remedy = `Reboot ${name}. Or end that by hand there, then: nyxctl cleanup`;
+      const message = `${name} was fabric-fenced and cannot be unfenced, because it failed to stop ${stuck}`;
+      const remedy = `Reboot ${name}. Or stop ${stuck} there manually, then run: nyxctl cleanup`;
       return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, remedy)];
     }
     if (trouble === null) return [];
     const devices = unfencingDevices(configuration, name).map(({ id }) => id);
-    const message = `${name} could not be unfenced through ${devices.join(' and ')}: ${trouble}`;
-    return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, `Mend that on ${name}; it is tried again by itself.`)];
+    const message = `unfencing of ${name} using ${devices.join(' and ')} failed: ${trouble}`;
+    return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, `Fix the cause on ${name}. Nyx retries automatically.`)];
   });
 }
 
 function deviceRemedy(id: string, { disproof, callsOff, failsDespiteChecks, failedTestFor }: DeviceRecord): string {
-  const mend = 'Find out which machine it really switches (address, plug or port), mend that';
-  if (callsOff?.length) return `${mend}; it is asked again every minute, or now with: nyxctl fence test ${id}`;
-  if (disproof) return `${mend}, then: nyxctl cleanup`;
+  const mend = 'Check which machine the device really controls (address, plug or port) and correct its settings';
+  if (callsOff?.length) return `${mend}. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
+  if (disproof) return `${mend}, then run: nyxctl cleanup`;
   if (failsDespiteChecks)
-    return 'Its checks do not show this. See whether its user may switch the power, mend it, then: nyxctl cleanup';
-  if (failedTestFor?.length) return `Repair the fence device, then: nyxctl fence test ${id}`;
-  return 'Repair the fence device; it is checked again every minute.';
+    return 'Status checks do not detect this failure. Make sure that the account on the device may control power, then run: nyxctl cleanup';
+  if (failedTestFor?.length) return `Repair the fence device, then run: nyxctl fence test ${id}`;
+  return 'Repair the fence device. Nyx checks it every minute.';
 }
 
 function fencingWarnings(input: StatusInput): Warning[] {
@@ -119,8 +119,8 @@ function fencingWarnings(input: StatusInput): Warning[] {
     warnings.push(
       warning(
         'NYX_CLUSTER_UNFENCED',
-        'this cluster has no fence device: a service may run on two nodes at once',
-        `Add one for each node, such as: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+        'fencing is disabled: a service may run on two nodes at once',
+        `Add a fence device for each node, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
       ),
     );
   }
@@ -128,14 +128,14 @@ function fencingWarnings(input: StatusInput): Warning[] {
   for (const device of devices) {
     const defect = deviceDefects(devices).get(device.id);
     if (defect) {
-      const remedy = `${defect.remedy} Until then Nyx does not use the device. Change it with: nyxctl edit`;
+      const remedy = `${defect.remedy} Until then, Nyx does not use the device. To change it, run: nyxctl edit`;
       warnings.push(warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy));
       continue;
     }
     const record = state.devices[device.id];
     const amiss = record?.disproof
-      ? `isolates nobody any more: ${record.disproof}`
-      : record?.trouble && isChecked(state, device) && `does not work at present: ${record.trouble}`;
+      ? `is no longer trusted: ${record.disproof}`
+      : record?.trouble && isChecked(state, device) && `is not working: ${record.trouble}`;
     if (!record || !amiss) continue;
     warnings.push(
       warning('NYX_CLUSTER_FENCING_FAILS', `fence device ${device.id} ${amiss}`, deviceRemedy(device.id, record)),
@@ -146,16 +146,16 @@ function fencingWarnings(input: StatusInput): Warning[] {
       warnings.push(
         warning(
           'NYX_CLUSTER_NO_FENCE_DEVICE',
-          `${operation.target} must be isolated, and ${operation.lastError ?? 'nothing can do that'}`,
-          withoutFencing(input, operation.target, 'Configure a fence device for it.'),
+          `${operation.target} must be fenced, but ${operation.lastError ?? 'no device can fence it'}`,
+          withoutFencing(input, operation.target, `Configure a fence device for ${operation.target}.`),
         ),
       );
     } else if (operation.lastError !== null) {
       warnings.push(
         warning(
           'NYX_CLUSTER_FENCING_FAILS',
-          `isolating ${operation.target} has failed ${operation.attempt} times, last: ${operation.lastError}`,
-          withoutFencing(input, operation.target, 'Repair the fence device; it is tried again by itself.'),
+          `fencing of ${operation.target} failed (attempt ${operation.attempt}): ${operation.lastError}`,
+          withoutFencing(input, operation.target, 'Repair the fence device. Nyx retries automatically.'),
         ),
       );
     }
@@ -173,8 +173,8 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
     .map(({ name }) =>
       warning(
         'NYX_CLUSTER_NO_FENCE_DEVICE',
-        `nothing can switch ${name} off: if it dies, the others wait for a person`,
-        `Add a device, such as: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+        `${name} has no fence device: if it fails, failover is blocked until an operator confirms that it is powered off`,
+        `Add a fence device, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
       ),
     );
 }
@@ -183,7 +183,7 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
 function withoutFencing(input: StatusInput, target: string, remedy: string): string {
   const absent = awaitedNodes(input).filter((node) => node.name === target);
   return absent.length === 0
-    ? `${remedy} Or switch ${target} off by hand, then say so: nyxctl recover`
+    ? `${remedy} Or power off ${target} manually, then confirm that with: nyxctl recover`
     : `${remedy} ${wayOutWithout(input, absent)}`;
 }
 
@@ -195,15 +195,15 @@ function configurationWarnings({ state, configuration }: StatusInput): Warning[]
   const differences = differing.map((entry) =>
     warning(
       'NYX_CLUSTER_FILE_DIFFERS',
-      `${entry.path} of ${entry.node} differs from the configuration in force`,
-      `To keep what is in force, on ${entry.node}: nyxctl config show > ${entry.path}. To see what the file would change: nyxctl config plan ${entry.path}`,
+      `${entry.path} on ${entry.node} differs from the current configuration`,
+      `To keep the current configuration, run on ${entry.node}: nyxctl config show > ${entry.path}. To see what the file would change, run: nyxctl config plan ${entry.path}`,
     ),
   );
   const divergences = state.divergences.map((entry) =>
     warning(
       'NYX_CLUSTER_DIVERGED',
-      `${entry.node} had changed the configuration apart from the others (${entry.versions}); that is kept on ${entry.node}`,
-      `Compare, then on ${entry.node}: nyxctl config apply ${entry.file}, or confirm what is in force: nyxctl config show > FILE; nyxctl config apply FILE`,
+      `${entry.node} changed the configuration while separated from the other nodes (${entry.versions}); its configuration is saved on ${entry.node}`,
+      `Compare the two. To use the saved configuration, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
     ),
   );
   return [...differences, ...divergences];
@@ -213,8 +213,8 @@ const banWarnings = ({ state }: StatusInput): Warning[] =>
   bansIn(state.agentAttributes).map(({ node, resource }) =>
     warning(
       'NYX_CLUSTER_RESOURCE_BANNED',
-      `${resource} was banned from ${node} with crm_resource --ban, by a person or by its agent`,
-      `If it was the agent, mend first what it complains of in the log of ${node}. Then: nyxctl cleanup ${resource}`,
+      `${resource} was banned from ${node} with crm_resource --ban, by an operator or by its resource agent`,
+      `If the agent set the ban, first fix the error that it logged on ${node}. Then run: nyxctl cleanup ${resource}`,
     ),
   );
 
@@ -222,7 +222,7 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
   return resources.flatMap(({ id, activeOn, instances }) =>
     activeOn.length < 2 || instances !== null
       ? []
-      : [warning('NYX_CLUSTER_MULTIPLY_ACTIVE', `${id} runs on ${listed(activeOn)} at once`)],
+      : [warning('NYX_CLUSTER_MULTIPLY_ACTIVE', `${id} is active on ${listed(activeOn)} at the same time`)],
   );
 }
 
@@ -233,6 +233,6 @@ const removalWarnings = ({ state, configuration }: StatusInput): Warning[] =>
     .map(({ resource, node }) =>
       warning(
         'NYX_CLUSTER_REMOVED_RUNS',
-        `${resource} is not in the configuration any more, and may still run on ${node}`,
+        `${resource} was removed from the configuration but may still be running on ${node}`,
       ),
     );

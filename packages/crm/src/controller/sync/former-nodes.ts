@@ -18,10 +18,10 @@ const LISTENING_LOOKS = 10;
 function wordsFor({ node, address, isListed }: EstrangedPeer, replica: Replica): string {
   if (isListed) {
     const self = replica.nameOf(replica.selfId);
-    return `${replica.nameOf(node)} has a quorum, and does not count ${self} among its nodes`;
+    return `${replica.nameOf(node)} has quorum, and its node list does not include ${self}`;
   }
   const name = replica.state.formerNodes.find(({ id }) => id === node)?.name ?? `node ${node}`;
-  return `${name} at ${address} is no node of the cluster, but has a quorum of its own and may run the services`;
+  return `${name} at ${address} is not a node of this cluster, but has its own quorum and may be running the services`;
 }
 
 export class FormerNodeWatch {

@@ -43,30 +43,30 @@ const absent = (name: string, state: Summary['absent'][number]['state']): Pick<S
 });
 const LIVE = { cameFrom: 'x', revision: 7 };
 
-describe('one of two nodes', () => {
+describe('a lone node of a two-node cluster', () => {
   test.each([
-    ['live, its peer has left', { ...LIVE, ...absent('beta', 'left') }, 'primary'],
-    ['live, its peer was isolated', { ...LIVE, ...absent('beta', 'fenced') }, 'primary'],
-    ['live, the manager of its peer has ended', { ...LIVE, ...absent('beta', 'without-manager') }, 'primary'],
-    ['live, its peer is lost', { ...LIVE, ...absent('beta', 'lost') }, 'contender'],
-    ['live, its peer is lost, and nobody isolates', { ...LIVE, fencing: false, ...absent('beta', 'lost') }, 'primary'],
-    ['begun anew, both were there last', absent('beta', 'never-seen'), 'waiting'],
-    ['begun anew, both were there last, its peer is lost', absent('beta', 'lost'), 'waiting'],
-    ['begun anew, it was the last one', { component: component(2, 'alpha'), ...absent('beta', 'left') }, 'primary'],
+    ['running, peer has left', { ...LIVE, ...absent('beta', 'left') }, 'primary'],
+    ['running, peer was fenced', { ...LIVE, ...absent('beta', 'fenced') }, 'primary'],
+    ['running, manager of the peer has exited', { ...LIVE, ...absent('beta', 'without-manager') }, 'primary'],
+    ['running, peer is lost', { ...LIVE, ...absent('beta', 'lost') }, 'contender'],
+    ['running, peer is lost, fencing is disabled', { ...LIVE, fencing: false, ...absent('beta', 'lost') }, 'primary'],
+    ['restarted, both nodes were last online', absent('beta', 'never-seen'), 'waiting'],
+    ['restarted, both nodes were last online, peer is lost', absent('beta', 'lost'), 'waiting'],
+    ['restarted, was the last active node', { component: component(2, 'alpha'), ...absent('beta', 'left') }, 'primary'],
     [
-      'begun anew with its host, it was the last one',
+      'rebooted, was the last active node',
       { component: component(2, 'alpha'), ...absent('beta', 'never-seen') },
-      'its peer may show itself',
+      'waiting briefly for its peer',
     ],
   ] as const)('%s: %s is %s', (_, changes, expected) => {
     const agreement = agree([summary('alpha', changes as Partial<Summary>)]);
     if (agreement.kind === 'agreed') expect(agreement.standing).toBe(expected);
-    else expect(agreement.soleLast === 'alpha' ? 'its peer may show itself' : 'waiting').toBe(expected);
+    else expect(agreement.soleLast === 'alpha' ? 'waiting briefly for its peer' : 'waiting').toBe(expected);
   });
 });
 
-describe('members that meet', () => {
-  it('go on with the copy that was part of the latest primary component, live or not', () => {
+describe('members that merge', () => {
+  it('continue with the state from the latest primary component, whether in memory or from disk', () => {
     const stale = summary('alpha', LIVE);
     expect(agree([stale, summary('beta', { component: component(2, 'beta') })])).toMatchObject({
       standing: 'primary',
@@ -77,14 +77,14 @@ describe('members that meet', () => {
     expect(agree([stale, summary('beta')])).toMatchObject({ source: 'alpha', live: true, behind: ['beta'] });
   });
 
-  it('are in step only where they come from the same past and heard as much', () => {
+  it('are in sync only if they come from the same epoch and have the same revision', () => {
     const alpha = summary('alpha', LIVE);
     expect(agree([alpha, summary('beta', LIVE)])).toMatchObject({ inStep: ['alpha', 'beta'], behind: [] });
     expect(agree([alpha, summary('beta', { ...LIVE, cameFrom: 'y' })])).toMatchObject({ behind: ['beta'] });
     expect(agree([alpha, summary('beta', { ...LIVE, revision: 6 })])).toMatchObject({ behind: ['beta'] });
   });
 
-  it('refuse one with other shared settings, name both values, and are not kept from deciding by it', () => {
+  it('reject a member with different shared settings, name both values, and stay primary', () => {
     const agreement = agree([summary('alpha', LIVE), summary('beta', { shared: { cluster: 'other' } })]);
     expect(agreement).toMatchObject({ standing: 'primary', behind: [] });
     expect(agreement.refused).toMatchObject([{ name: 'beta', code: 'NYX_CLUSTER_SETTINGS_DIFFER' }]);
@@ -95,19 +95,19 @@ describe('members that meet', () => {
 describe('more than two nodes', () => {
   const three = { nodes: NODES, twoNode: false, waitForAll: false };
 
-  it('without a majority stop what they run if they are live, and wait otherwise', () => {
+  it('without a majority are inquorate if they were running, and wait if they have restarted', () => {
     expect(agree([summary('alpha', { ...three, ...LIVE })])).toMatchObject({ standing: 'apart', inStep: ['alpha'] });
     expect(agree([summary('alpha', three)]).kind).toBe('waiting');
   });
 
-  it('without a majority overrule nobody who knows more', () => {
+  it('without a majority do not overwrite the state of a member with a newer state', () => {
     const booted = summary('beta', { ...three, component: component(2, 'beta', 'gamma') });
     const five = { nodes: [...NODES, { name: 'delta', id: 4, votes: 1 }, { name: 'epsilon', id: 5, votes: 1 }] };
     const agreement = agree([summary('alpha', { ...three, ...five, ...LIVE }), { ...booted, ...five }]);
     expect(agreement).toMatchObject({ standing: 'apart', source: 'alpha', behind: [] });
   });
 
-  it('go on by the word of a person, with the copy that knows most', () => {
+  it('continue with the newest state after an operator confirms the recovery', () => {
     expect(goOnRegardless([summary('alpha', three)])).toMatchObject({ standing: 'primary', source: 'alpha' });
   });
 });
@@ -117,8 +117,8 @@ describe('more than two nodes', () => {
  * managers. A primary component makes one change, which is acknowledged once a majority has it on disk. Some disks miss
  * a change, and a restarted manager has only the state on its disk.
  */
-describe('over any history of cuts, restarts and disks that hang', () => {
-  it('each primary component knows what all earlier ones acknowledged', () => {
+describe('over any history of partitions, restarts and hung disks', () => {
+  it('each primary component has every change that earlier ones acknowledged', () => {
     const all = [0, 1, 2, 3, 4];
     const change = fc.record({
       members: fc.subarray(all, { minLength: 1 }),

@@ -114,13 +114,13 @@ export function agree(summaries: readonly Summary[]): Agreement {
   if (estrangement) return { ...waiting(estrangement), refused, heldBy: 'estrangement' };
   // Whoever waits anyway listens meanwhile.
   if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
-  const reason = 'a node that was removed while it was off is given a moment to show itself';
+  const reason = 'a node was removed while it was offline; Nyx is briefly checking whether it is running';
   return { ...waiting(reason), refused, heldBy: 'listening' };
 }
 
 function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   const source = latestCopy(summaries);
-  if (!source) return { kind: 'waiting', reason: 'nobody is there', refused: [], soleLast: null };
+  if (!source) return { kind: 'waiting', reason: 'no node is online', refused: [], soleLast: null };
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
   const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
   const standing =
@@ -143,7 +143,8 @@ export function goOnRegardless(summaries: readonly Summary[]): Agreement {
 function goOnApart(accepted: readonly Summary[], refused: readonly RefusedMember[]): Agreement {
   const source = latestCopy(accepted.filter((summary) => summary.cameFrom !== null));
   if (!source) {
-    const reason = 'the managers here have begun anew, and only a majority of the nodes knows what was last agreed';
+    const reason =
+      'Nyx has restarted on every reachable node, and needs a majority of the nodes to determine the latest cluster state';
     return { ...waiting(reason), refused };
   }
   const followers = accepted.filter((summary) => compareComponents(summary.component, source.component) <= 0);
@@ -244,16 +245,19 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
   const isSoleLast = source.component.members.length === 1 && source.component.members[0] === source.name;
   if (!isSoleLast) {
     return waiting(
-      `${name} may have gone on alone after both last agreed, and only ${name} can tell; ${source.name} waits for it`,
+      `${name} may have run the cluster alone and may have a newer state, so ${source.name} cannot continue without it`,
     );
   }
   if (source.rivals?.includes(name)) {
-    const reason = `${name} may have been told to go on while ${source.name} was off. Its fence device is asked every ten seconds; ${source.name} goes on once ${name} is off, or here`;
+    const reason = `an operator may have let ${name} run the cluster alone while ${source.name} was down. ${source.name} queries the fence device every 10 seconds, and continues once ${name} is powered off or has joined`;
     return { ...waiting(reason, source.name), rival: name };
   }
   // The ring has known it since both were there, so it cannot be somewhere on its way.
   if (peer && ['left', 'fenced', 'lost'].includes(peer.state)) return 'primary';
-  return waiting(`${source.name} was the last one; ${name} is given a moment to show itself`, source.name);
+  return waiting(
+    `${source.name} was the last active node; it gives ${name} a moment to join before continuing alone`,
+    source.name,
+  );
 }
 
 /** Where no copy has a configuration the nodes must meet first, and their files must say the same. */
@@ -262,7 +266,9 @@ function foundingStanding(accepted: readonly Summary[], source: Summary): Standi
   const missing = source.nodes.map((node) => node.name).filter((name) => !present.includes(name));
   if (source.waitForAll ? missing.length > 0 : !isMajority(source.nodes, present)) {
     const which = source.waitForAll ? 'all nodes' : 'a majority of the nodes';
-    return waiting(`the cluster is not founded yet, and ${which} must meet for that; missing: ${missing.join(', ')}`);
+    return waiting(
+      `the cluster has not been created yet, which requires ${which} to be online; missing: ${missing.join(', ')}`,
+    );
   }
   return fileDisagreement(accepted) ?? 'primary';
 }
@@ -270,7 +276,7 @@ function foundingStanding(accepted: readonly Summary[], source: Summary): Standi
 function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
   if (summary.founding && source.founding && summary.founding.digest !== source.founding.digest) {
     const of = (one: Summary): string =>
-      `${one.name} belongs to the cluster founded by ${one.founding?.author} (${one.founding?.digest.slice(0, 12)})`;
+      `${one.name} belongs to the cluster created by ${one.founding?.author} (${one.founding?.digest.slice(0, 12)})`;
     return { name: summary.name, code: 'NYX_CLUSTER_FOUNDED_APART', reason: `${of(summary)}, ${of(source)}` };
   }
   const names = [...new Set([...Object.keys(source.shared), ...Object.keys(summary.shared)])];
@@ -280,7 +286,7 @@ function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
   return {
     name: summary.name,
     code: 'NYX_CLUSTER_SETTINGS_DIFFER',
-    reason: `${differing} differs: ${value(summary)}, ${value(source)}`,
+    reason: `the setting ${differing} differs: ${value(summary)}, ${value(source)}`,
   };
 }
 
@@ -289,8 +295,8 @@ function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
   const other = accepted.find((summary) => summary.file.digest !== first?.file.digest);
   if (!first || !other) return null;
   const of = (one: Summary): string =>
-    `${one.file.path} of ${one.name} (${one.file.digest?.slice(0, 12) ?? 'unreadable'})`;
-  const reason = `the cluster cannot be founded: ${of(first)} and ${of(other)} differ`;
+    `${one.file.path} on ${one.name} (${one.file.digest?.slice(0, 12) ?? 'unreadable'})`;
+  const reason = `cannot create the cluster: ${of(first)} and ${of(other)} differ`;
   const refused = accepted.map((summary) => ({
     name: summary.name,
     code: 'NYX_CLUSTER_FILES_DISAGREE' as const,

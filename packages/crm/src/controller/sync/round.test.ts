@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { splitSnapshot, startRound, takePart } from './round.ts';
 
-test('a snapshot arrives whole from its parts, and no part of another epoch gets in', () => {
+test('reassembles a snapshot from its parts and ignores parts from another epoch', () => {
   const text = 'ä😀'.repeat(90_000);
   const parts = splitSnapshot('e', text);
   expect(parts.length).toBeGreaterThan(1);
