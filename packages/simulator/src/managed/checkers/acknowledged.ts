@@ -1,16 +1,16 @@
 /**
- * What was acknowledged holds until somebody changes it again, and what was refused never holds. Compares contents: of each node whether it is on standby, and which
- * document is in force.
+ * Checks that an acknowledged change persists until a later request changes it, and that a rejected change never takes
+ * effect. Compares each node's standby state, maintenance modes and the current configuration.
  *
- * Requests overlap, and of some nobody knows what became of them. A value is wrong where a request for another value was acknowledged, and
- * every request for this one had ended before that was begun.
+ * Requests overlap, and the outcome of some is unknown. So a value is wrong only if a request for a different value was
+ * acknowledged, and every request for the current value had finished before that request was sent.
  */
 import { Violation } from '../../checkers/checker.ts';
 import { SERVICE, SINGLE_RESOURCES } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
 
-/** A request as a change of one thing to one value. */
+/** A request, expressed as setting one item to one value. */
 interface Change {
   readonly of: string;
   readonly to: string;
@@ -37,7 +37,7 @@ export class AcknowledgedChangesStay implements ManagedChecker {
     const state = host?.manager?.core.state;
     if (!state) return;
     for (const { name } of this.#cluster.hosts) {
-      // A node that is taken out of the configuration leaves nothing behind that was said of it.
+      // Removing a node from the configuration also discards its standby state.
       if (
         this.#cluster.requests.some(
           ({ command }) => command.type === 'configure' && !command.document.includes(`${name}:`),
@@ -55,7 +55,10 @@ export class AcknowledgedChangesStay implements ManagedChecker {
     }
   }
 
-  /** What can be held and was never taken out of the configuration, which ends that too. */
+  /**
+   * The names that can be put in maintenance mode, except those that were ever removed from the configuration. Removal
+   * also ends maintenance mode.
+   */
   get #holdable(): readonly string[] {
     const documents = this.#cluster.requests.flatMap(({ command }) =>
       command.type === 'configure' ? [command.document] : [],
@@ -98,7 +101,7 @@ export class AcknowledgedChangesStay implements ManagedChecker {
   }
 }
 
-/** An answer that nobody knows what became of a request refuses nothing: it may take effect at any time. */
+/** True if the request has no known outcome. Such a request is not rejected and may take effect at any time. */
 const isUnknown = (request: OperatorRequest): boolean =>
   request.answer === null || refusalOf(request) === 'NYX_CLUSTER_OUTCOME_UNKNOWN';
 

@@ -1,4 +1,4 @@
-/** All properties of managed clusters, each put together anew for one world. */
+/** Returns a new instance of every cluster checker, for one simulation run. */
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { AcknowledgedChangesStay } from './acknowledged.ts';
 import type { ManagedChecker } from './checker.ts';

@@ -1,6 +1,6 @@
 /**
- * What has failed in an operation with `on-fail: block` is left as it is, there and everywhere: until a person has seen to it, its monitor finds it
- * well again, or Nyx has been started anew on its node, or isolated.
+ * Checks that a resource that failed an operation with `on-fail: block` is not touched on any node. The block ends when
+ * an operator intervenes, the resource's monitor succeeds again, or its node restarts Nyx or is fenced.
  */
 import type { ClusterState, Effects, InputBody, JournalEntry, OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -18,10 +18,10 @@ interface Block {
   readonly atMs: number;
 }
 
-/** Commands after which everything is looked at anew. */
+/** Commands that cause resources to be probed again, which ends their blocks. */
 const ENDS_BLOCKS: readonly string[] = ['cleanup', 'configure', 'maintenance'];
 const TOUCHES: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migrate_to'];
-/** What was decided before the failure was known arrives within this. */
+/** An operation scheduled before the failure was known can still arrive within this time. */
 const ON_ITS_WAY_MS = 20;
 
 export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
@@ -31,14 +31,14 @@ export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
   readonly #blocks: (operation: string) => boolean;
   #standing: readonly Block[] = [];
 
-  /** `blocks`: whether the failure of an operation does. */
+  /** `blocks` returns true for operations that are configured with `on-fail: block`. */
   constructor(cluster: ManagedCluster, blocks: (operation: string) => boolean) {
     this.#cluster = cluster;
     this.#blocks = blocks;
   }
 
   onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
-    // A failure is not acknowledged to anybody: whoever goes on may not have heard of it.
+    // Failures are not replicated synchronously. After a membership change, the remaining managers may not know of one.
     if (input.type === 'group') this.#keep((block) => this.#isOnAllDisks(block));
     if (input.type === 'recurring-report' && input.status === 'done' && input.exitCode === input.expectedExitCode)
       this.#keep((block) => block.host !== host || block.resource !== input.resource || block.operation !== 'monitor');
@@ -54,7 +54,7 @@ export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
     const isProbe = operation === 'monitor' && data.intervalMs === 0;
     if (resource === null || isProbe || !this.#blocks(operation) || !manager?.core.mayStartAnew) return;
     if (!managedResources(manager.core, name).includes(resource)) return;
-    // A state that was taken over tells old failures again.
+    // Restoring a snapshot emits old failures again. Ignore those.
     if (manager.core.state.lastSeq !== seq) return;
     const atMs = this.#cluster.queue.nowMs;
     this.#standing = [...this.#standing, { host, incarnation: ring.incarnation, resource, operation, seq, atMs }];
@@ -70,7 +70,7 @@ export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
     return this.#cluster.hosts.every(({ disk }) => has(disk.read()));
   }
 
-  /** A request that was never answered is over once another manager has taken the place of the one that was asked. */
+  /** Returns when the request ended. An unanswered request ends when the manager that received it is replaced. */
   #endMs({ host, askedMs, answeredMs }: OperatorRequest): number {
     const startedMs = this.#cluster.host(host).manager?.startedMs ?? 0;
     return answeredMs ?? (startedMs > askedMs ? startedMs : Number.POSITIVE_INFINITY);

@@ -1,6 +1,6 @@
 /**
- * What a checker of managed clusters is told. A checker states one property and compares what managers do and say with the truth of
- * the world.
+ * The interface of cluster checkers. A checker states one property and compares what the managers do and report with
+ * the true state of the simulation.
  */
 import {
   type AlertEffect,
@@ -17,60 +17,69 @@ import {
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 
-/** Something that an operator has asked a host for. */
+/** A command that an operator has sent to a host. */
 export interface OperatorRequest {
   readonly id: string;
   readonly host: string;
   readonly command: ClusterCommand;
   readonly askedMs: number;
-  /** `null` while nobody has answered, and for ever where the manager ended first. */
+  /** `null` until the reply arrives. Stays `null` if the manager exits first. */
   answer: Reply | null;
   answeredMs: number | null;
 }
 
-/** The code of the refusal, or `null` where the request was not refused. */
+/** Returns the error code of a rejected request, or `null` if it was not rejected. */
 export const refusalOf = ({ answer }: OperatorRequest): string | null =>
   answer !== null && 'refusal' in answer ? answer.refusal.code : null;
 
-/** The resources that may be started and stopped on a node, by the configuration in force and by what people have said beside it. */
+/**
+ * Returns the resources that may be started and stopped on a node, given the current configuration and maintenance
+ * modes.
+ */
 export const managedResources = ({ configuration, state }: ManagerCore, node: string): readonly string[] =>
   (configuration ? placedPrimitives(configuration) : [])
     .filter((placed) => placed.meta.isManaged && !maintenanceOf(state.holds, placed, node))
     .map(({ primitive }): string => primitive.id);
 
 export interface ManagedChecker {
-  /** The property, as a sentence. */
+  /** The checked property, stated as a sentence. */
   readonly property: string;
-  /** Whoever has nodes go on without others that know more gives this up, and is told so. */
+  /**
+   * True if the property does not hold once an operator forces nodes to run without peers that have newer state
+   * (`nyxctl recover`).
+   */
   readonly needsOneHistory?: boolean;
-  /** Whoever has a node isolated for the failure of a resource gives this up. */
+  /** True if the property does not hold when the configuration fences nodes for resource failures. */
   readonly needsLenience?: boolean;
-  /** How often the property was put to the test with something to test. */
+  /** How many times the property was evaluated in a situation where it applied. */
   evaluations: number;
-  /** A resource has begun to run on a host, or ceased to. */
+  /** Called when a resource starts or stops running on a host. */
   onActive?(host: ManagedHost, resource: string, isActive: boolean): void;
-  /** An instance has been promoted on a host, or is not promoted any more. */
+  /** Called when an instance becomes promoted on a host, or stops being promoted. */
   onPromoted?(host: ManagedHost, resource: string, isPromoted: boolean): void;
-  /** A manager starts an agent on its own host. */
+  /** Called when a manager runs a resource agent on its own host. */
   onOperation?(host: ManagedHost, operation: OperationInFlight): void;
-  /** A fence agent is started on `host`. */
+  /** Called when a fence agent is started on `host`. */
   onIsolation?(host: ManagedHost, order: FenceOrder): void;
-  /** The host can write to the disk it shares again. */
+  /** Called when the host regains write access to the shared disk. */
   onRegistered?(host: ManagedHost): void;
   onBoot?(host: ManagedHost): void;
-  /** The host's ring has taken leave in order. */
+  /** Called when the host's ring daemon has shut down gracefully. */
   onLeave?(host: ManagedHost): void;
   onPowerLoss?(host: ManagedHost): void;
-  /** A manager has taken a step. */
+  /** Called after each step of a manager's state machine. */
   onStep?(host: ManagedHost, input: InputBody, effects: Effects): void;
-  /** A manager starts with what its disk had, of which so many bytes at the end were no whole record. */
+  /**
+   * Called when a manager starts from its disk. `tornBytes` is the length of an incomplete record at the end of the
+   * state log.
+   */
   onRecovered?(host: ManagedHost, tornBytes: number): void;
   onWritten?(host: ManagedHost, write: Write): void;
-  /** People read a message that the manager of the host has sent. */
+  /** Called when an alert from the host's manager reaches its recipient. */
   onAlert?(host: ManagedHost, alert: AlertEffect): void;
   onAnswer?(request: OperatorRequest): void;
-  /** From time to time, whatever happens. */
+  /** Called periodically, independent of events. */
   onLook?(): void;
-  /** All has been whole for the stated time, and the cluster has come to rest. */
+  /** Called after all faults have been repaired and the cluster has settled. */
   atRest?(): void;
 }

@@ -1,4 +1,4 @@
-/** Whoever isolates a node lives on and can tell how it went. */
+/** Checks that a node never runs the fence agent against itself, because it could not report the result. */
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';

@@ -1,4 +1,7 @@
-/** Whoever may still run something, or have it promoted, is isolated before that is so elsewhere. */
+/**
+ * Checks that a lost node is fenced before a resource that it may still run, or have promoted, is started or promoted
+ * elsewhere.
+ */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
@@ -10,7 +13,7 @@ export class LostNodesAreIsolatedFirst implements ManagedChecker {
   readonly property = 'nothing that a lost node may run is started or promoted before the node was isolated';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** Where each resource last ran, or was promoted. */
+  /** By resource: the host on which it last ran or was promoted. */
   readonly #lastHost = new Map<string, ManagedHost>();
 
   constructor(cluster: ManagedCluster) {
@@ -26,17 +29,18 @@ export class LostNodesAreIsolatedFirst implements ManagedChecker {
   }
 
   onOperation(host: ManagedHost, { operation, resource }: OperationInFlight): void {
-    // The other side of a cut isolates this host before it starts what last ran here.
+    // Restarting in place is safe: the other side of a partition fences this host before starting a resource that last
+    // ran here.
     if (operation !== (nodesAllowedFor(resource) > 1 ? 'promote' : 'start') || this.#lastHost.get(resource) === host)
       return;
     for (const other of this.#cluster.hosts) {
       if (other === host || host.manager?.sees(other.id)) continue;
       this.evaluations++;
-      // Only a manager that has been a member since it started can start something there.
+      // A manager can start resources only after it has joined the cluster.
       if (other.manager === null || !other.hasTakenPart || !this.#cluster.canWrite(other)) continue;
-      // Taken out of the configuration, it is given nothing, and knows that.
+      // A node that knows it was removed from the configuration starts no resources.
       if (!other.manager.core.configuration?.nodes.some(({ name }) => name === other.name)) continue;
-      // To the other side too it is at home here.
+      // The other side also records this host as the resource's last node, so it would fence this host first.
       if (other.manager.core.state.lastNode[resource] === host.name) continue;
       throw new Violation(
         this.property,

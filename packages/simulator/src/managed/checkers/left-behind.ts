@@ -1,4 +1,4 @@
-/** A node that takes leave in order has stopped whatever it may stop. */
+/** Checks that a node has stopped all of its managed resources before it shuts down gracefully. */
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, managedResources } from './checker.ts';

@@ -1,4 +1,4 @@
-/** The members of a group follow each other: each is started once the one before it runs on that node. */
+/** Checks that each member of a resource group starts only after the preceding member is running on the same node. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { SERVICE_MEMBERS } from '../world/documents.ts';
@@ -10,7 +10,7 @@ export class MembersStartInOrder implements ManagedChecker {
   readonly property = 'a member of a group is started after the one before it';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** What was done last, by host and resource, since the host was switched on. */
+  /** By host and resource: the last operation since the host booted. */
   readonly #latest = new Map<string, string>();
 
   constructor(cluster: ManagedCluster) {
@@ -26,10 +26,10 @@ export class MembersStartInOrder implements ManagedChecker {
     this.#latest.set(`${host.name} ${resource}`, operation);
     const before = SERVICE_MEMBERS[SERVICE_MEMBERS.indexOf(resource) - 1];
     if (operation !== 'start' || before === undefined || this.#cluster.hurried === 'start') return;
-    // Nobody starts what is not managed; the others go on as if it ran.
+    // An unmanaged member is never started. The following members proceed as if it were running.
     if (!host.manager || !managedResources(host.manager.core, host.name).includes(before)) return;
     this.evaluations++;
-    // One that has died by itself a moment ago is found dead by its monitor.
+    // The preceding member may have just crashed after its start. Its monitor will detect that.
     if (host.agents?.active.has(before) || this.#latest.get(`${host.name} ${before}`) === 'start') return;
     throw new Violation(this.property, `${host.name} starts ${resource}, and ${before} does not run there`);
   }

@@ -1,4 +1,4 @@
-/** A node that can be asked is asked, and not switched off. */
+/** Checks that a reachable node is asked to stop its resources instead of being fenced. */
 import type { ClusterCommand, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
@@ -6,17 +6,19 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
 
-/** A manager that has ended is back within this, or somebody has to act. */
+/** A node may be fenced if its manager does not return within this time. */
 const MANAGER_RETURNS_MS = 45_000;
-/** A host that was switched on has so long to be heard of. */
+/** How long a booting host has to join before it may be fenced. */
 const BOOT_MS = 60_000;
-/** Who was lost a moment ago may be isolated though it is back: the order was given before. */
+/**
+ * A node that rejoined less than this long ago may still be fenced, because the fencing was decided before it returned.
+ */
 const SETTLED_MS = 2000;
 
-/** Refusals of requests that may be carried out all the same. */
+/** Error codes after which the request may still take effect. */
 const CARRIED_OUT = ['NYX_CLUSTER_OUTCOME_UNKNOWN', 'NYX_CLUSTER_NOT_DURABLE'];
 
-/** Somebody asks for an isolation. */
+/** True if the operator's command explicitly fences a node. */
 const asksForIsolation = (
   command: ClusterCommand,
 ): command is Extract<ClusterCommand, { type: 'fence' | 'rehearse' }> =>
@@ -28,11 +30,11 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #wanted = new Set<string>();
-  /** When each host last lost its power. */
+  /** When each host last lost power. */
   readonly #powerLossMs = new Map<ManagedHost, number>();
-  /** When last nobody's ring ran: what was known before may be known to nobody now. */
+  /** The last time that no ring daemon was running. Knowledge from before that time may have been lost. */
   #nobodyMs = 0;
-  /** By host: since when it has been in one ring with each other, without a break. */
+  /** By pair of hosts: since when they have been in the same ring without interruption. */
   readonly #togetherSinceMs = new Map<string, number>();
 
   constructor(cluster: ManagedCluster) {
@@ -55,7 +57,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     for (const host of this.#cluster.hosts) this.#noteCompany(host);
   }
 
-  /** A short break of a ring is over before the next look. */
+  /** Also checks on each membership change, because a short ring break can fall between two periodic checks. */
   onStep(host: ManagedHost, { type }: InputBody): void {
     if (type === 'membership') this.#noteCompany(host);
   }
@@ -84,7 +86,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   #needless(host: ManagedHost, target: ManagedHost): string | null {
     const { nowMs } = this.#cluster.queue;
     if (this.#wasAskedFor(target) || !target.isPowered) return null;
-    // What could not be stopped runs on, and nothing else ends it.
+    // If a stop failed, the resource is still running and only fencing can stop it.
     if (target.hasLeft && target.agents?.stopFailed.size === 0) {
       const absent = host.ring.body?.membership.view().absent;
       const isKnown = absent?.some(({ node, state }) => node === target.id && state === 'left');
@@ -92,7 +94,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     }
     if (!target.ring.isUp) {
       const isBooting = !target.hasStartedRing && nowMs - target.poweredSinceMs < BOOT_MS;
-      // Who has heard of its death cannot tell that it is on its way back.
+      // A node that saw the target fail cannot know that the target is already booting.
       const isMissed = (this.#powerLossMs.get(target) ?? 0) > this.#nobodyMs;
       return isBooting && !isMissed ? 'which was switched on a moment ago' : null;
     }

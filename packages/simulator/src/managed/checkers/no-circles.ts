@@ -1,11 +1,14 @@
-/** A plan that asks for what its own result undoes goes round for ever, as fast as the agents can. */
+/**
+ * Detects scheduling loops: a plan whose result triggers the opposite plan repeats forever, as fast as the agents can
+ * run.
+ */
 import type { InputBody, OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** Far more than faults and operators ever ask for within the time. */
+/** Far more repetitions than faults and operators can cause within `WITHIN_MS`. */
 const TIMES_MAX = 100;
 const WITHIN_MS = 10_000;
 
@@ -13,7 +16,7 @@ export class NothingGoesInCircles implements ManagedChecker {
   readonly property = 'no operation is begun over and over';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By what was done where: the ids of the operations since a moment. */
+  /** By operation, resource and host: the operation IDs seen in the current time window. */
   readonly #begun = new Map<string, { readonly sinceMs: number; readonly ids: Set<string> }>();
 
   constructor(cluster: ManagedCluster) {

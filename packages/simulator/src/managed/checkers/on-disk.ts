@@ -1,10 +1,13 @@
-/** Whoever is told that a change was accepted can rely on disks: those of all present members, or as many as the command's promise names. */
+/**
+ * Checks that an acknowledged change is durable: on the disks of all current members or on a majority, depending on the
+ * command.
+ */
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker, OperatorRequest } from './checker.ts';
 
-/** Commands that are answered once every present member has them on disk. */
+/** Commands that are acknowledged once every current member has written them to disk. */
 const IN_FORCE_ONCE_WRITTEN: readonly string[] = [
   'configure',
   'standby',
@@ -18,7 +21,7 @@ const IN_FORCE_ONCE_WRITTEN: readonly string[] = [
   'remove-user',
   'end-sessions',
 ];
-/** Commands that are answered once enough disks have them. */
+/** Commands that are acknowledged once a majority has written them to disk (one node in a two-node cluster). */
 const ANSWERED_ONCE_WRITTEN: readonly string[] = ['move', 'cleanup', 'restart'];
 
 type Acceptance = { readonly seq: number; readonly version: number; readonly summary: string };
@@ -56,7 +59,7 @@ export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
     }
   }
 
-  /** A change that is written and not in force yet is among the proposals. */
+  /** True if the host's disk has the change, either committed or as a pending proposal. */
   #hasChange(host: ManagedHost, id: string, { version }: Acceptance): boolean {
     const written = host.disk.read();
     if (written === null) return false;

@@ -1,4 +1,7 @@
-/** The journal is one sequence: what a majority of the nodes has on disk stays in its place. */
+/**
+ * Checks that the event log is append-only: an entry that a majority of nodes has on disk keeps its position and
+ * content.
+ */
 import type { JournalEntry, Write } from '@nyx/crm/core';
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -10,9 +13,9 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By host: the text of each entry on its disk, by number. */
+  /** By host: the text of each entry on its disk, by sequence number. */
   readonly #disks = new Map<ManagedHost, Map<number, string>>();
-  /** By host: entries that were written since its latest state was. */
+  /** By host: the entries written since its last state record. */
   readonly #written = new Map<ManagedHost, readonly JournalEntry[]>();
   readonly #agreed = new Map<number, string>();
 
@@ -23,7 +26,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   onWritten(host: ManagedHost, write: Write): void {
     if (write.type === 'journal') this.#written.set(host, [...(this.#written.get(host) ?? []), ...write.entries]);
     if (write.type !== 'state') return;
-    // An entry is read again only with the state that it belongs to.
+    // An entry survives a restart only if the state record that follows it was also written.
     const entries = this.#written.get(host) ?? [];
     this.#written.delete(host);
     const disk = entryOf(this.#disks, host, () => new Map<number, string>());
@@ -36,7 +39,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
     }
   }
 
-  /** A manager begins anew with what the disk has: entries without their state are none. */
+  /** A restarted manager discards entries that are not followed by a state record on disk. */
   onRecovered(host: ManagedHost): void {
     this.#written.delete(host);
   }
@@ -49,7 +52,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
       const orphan = entries.find(({ cause }) => cause !== null && cause >= oldest && !journal.has(cause));
       if (orphan) throw new Violation(this.property, `${host.name} has no cause of ${textOf(orphan)}`);
       for (const [seq, agreed] of this.#agreed) {
-        // The oldest entries are dropped from a journal that is as long as it may be.
+        // A full event log drops its oldest entries.
         if (seq < oldest) continue;
         this.evaluations++;
         const found = journal.get(seq);

@@ -1,4 +1,4 @@
-/** What must run once in the cluster runs on one host at most, a clone on no more than it has instances, and what is promoted on one is so on no other. */
+/** Checks that an exclusive resource runs on at most one host, and a clone on no more hosts than it has instances. */
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';

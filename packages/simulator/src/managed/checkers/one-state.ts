@@ -1,4 +1,4 @@
-/** The managers of one ring have one DC and one state, once they have had time to agree. */
+/** Checks that the managers of one ring converge on one DC and one state. */
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterState } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -6,17 +6,17 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** Managers that have been together for so long have agreed. */
+/** Managers that have been in the same ring for this long must agree. */
 const AGREEMENT_MS = 15_000;
 
 export class ARingHasOneState implements ManagedChecker {
   readonly property = 'one DC acts in a ring, and its managers have one state';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** Who is in a ring with whom, and since when that is so. */
+  /** By ring and set of managers: since when they have been together. */
   readonly #since = new Map<string, number>();
   #before: ReadonlyMap<string, string> = new Map();
-  /** The latest state that was compared as a whole: whose, and of which revision. */
+  /** The manager and revision of the last state that was compared in full. */
   #compared = '';
 
   constructor(cluster: ManagedCluster) {
@@ -41,7 +41,7 @@ export class ARingHasOneState implements ManagedChecker {
     for (const hosts of this.#groups().values()) this.#compare(hosts);
   }
 
-  /** Managers that run, by the ring they are in and who they are. */
+  /** Groups the running managers by ring. The key identifies the ring and the manager processes. */
   #groups(): ReadonlyMap<string, readonly ManagedHost[]> {
     const byRing = new Map<string, ManagedHost[]>();
     for (const host of this.#cluster.hosts) {
@@ -55,10 +55,14 @@ export class ARingHasOneState implements ManagedChecker {
     );
   }
 
-  /** Messages on their way make a difference for a moment: it counts where nobody has moved since the last look. */
+  /**
+   * Compares the managers only if none has changed since the last check, because messages in flight cause brief
+   * differences.
+   */
   #judge(all: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
     if (all.some(({ name }) => this.#before.get(name) !== marks.get(name))) return;
-    // Without a majority, managers that have begun anew wait, each with what its disk has: beside live ones too, if that is later.
+    // Without quorum, a restarted manager waits with the state from its own disk. It does so even next to active
+    // managers if its state is newer.
     const live = all.filter(takesPart);
     if (live.length === 0) return;
     const hosts = live.some(({ manager }) => manager?.core.status().quorum.quorate) ? all : live;
@@ -68,14 +72,14 @@ export class ARingHasOneState implements ManagedChecker {
     throw new Violation(this.property, words.join('; '));
   }
 
-  /** Two histories can be as long as each other, so what they have led to is compared too: once for each revision that a ring rests at. */
+  /** Compares the full states, once per revision, because two diverged histories can have the same length. */
   #compare([first, ...others]: readonly ManagedHost[]): void {
     const state = first?.manager?.core.state;
     if (!state || this.#compared === `${first.manager?.client} ${state.revision}`) return;
     this.#compared = `${first.manager?.client} ${state.revision}`;
     for (const { name, manager } of others) {
       const other = manager?.core.state;
-      // Where one has heard more, a message is on its way.
+      // Different revisions mean that a message is still in flight.
       const part = other?.revision === state.revision ? differingPart(state, other) : null;
       if (part === null) continue;
       throw new Violation(this.property, `${first.name} and ${name} have heard as much, and differ in "${part}"`);
@@ -91,7 +95,7 @@ function differingPart(one: Readonly<ClusterState>, other: Readonly<ClusterState
   return parts.find((part) => !isDeepStrictEqual(one[part], other[part])) ?? null;
 }
 
-/** What two equal states have in common, short enough to be compared often. */
+/** Returns a summary of the host's state that is cheap to compare. Equal states have equal summaries. */
 function markOf({ manager }: ManagedHost): string {
   const state = manager?.core.state;
   if (!state) return 'nothing';

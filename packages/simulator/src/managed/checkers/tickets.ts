@@ -1,9 +1,10 @@
 /**
- * Once it is acknowledged that a ticket is revoked or in standby, it stays so until somebody says otherwise, and what needs it ends, and is not
- * started or promoted. It is all one whether a person has said so, or booth.
+ * Checks that a ticket stays revoked or in standby once that is acknowledged, until a later request changes it.
+ * Resources that depend on the ticket must stop and must not be started or promoted. Requests from operators and from
+ * booth count equally.
  *
- * Words overlap, and of some nobody knows what became of them. A ticket is surely withheld where that was acknowledged, and every word to the
- * contrary had ended before that was asked.
+ * Requests overlap, and the outcome of some is unknown. So a ticket counts as withheld only if a request to withhold it
+ * was acknowledged, and every opposite request had finished before that one was sent.
  */
 import { type Effects, findAttribute, type InputBody, type OperationInFlight, ticketChanges } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -13,7 +14,7 @@ import type { ManagerProcess } from '../world/manager-process.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** The attributes of a ticket, and whether their being true withholds it. */
+/** For each ticket attribute, the value that withholds the ticket. */
 const WITHHOLDS_IF = { granted: false, standby: true } as const;
 type Aspect = keyof typeof WITHHOLDS_IF;
 const ASPECTS: readonly Aspect[] = ['granted', 'standby'];
@@ -24,10 +25,10 @@ interface Word {
   readonly withholds: boolean;
   readonly manager: ManagerProcess;
   readonly askedMs: number;
-  /** When it was answered, or its manager was found to have ended. */
+  /** When the request was answered, or its manager was found to have exited. */
   endedMs: number | null;
   isAcknowledged: boolean;
-  /** Managers that were out of reach when it was acknowledged, and have not heard of it since. */
+  /** Managers that were unreachable when the request was acknowledged and have not learned of it since. */
   unaware: readonly ManagerProcess[];
 }
 
@@ -35,7 +36,7 @@ const isWithheldFor = ({ core }: ManagerProcess, owner: string, name: Aspect): b
   (findAttribute(core.state.agentAttributes, { scope: 'ticket', owner, name })?.value === 'true') ===
   WITHHOLDS_IF[name];
 
-/** The DC has planned by then. */
+/** The number of periodic checks after which the DC must have made a new plan. */
 const LOOKS_TO_PLAN = 2;
 const STARTS: readonly string[] = ['start', 'migrate_to'];
 
@@ -45,7 +46,7 @@ export class TicketsAreHeeded implements ManagedChecker {
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #needs: readonly TicketTerms[];
-  /** By the id of the command or the write. */
+  /** Ticket requests by command ID or write ID. */
   readonly #words = new Map<string, Word>();
   #looksRunningOn = 0;
 
@@ -91,7 +92,10 @@ export class TicketsAreHeeded implements ManagedChecker {
     );
   }
 
-  /** Whether the manager has to know that the ticket is withheld in this way. So it is before anybody has granted it. */
+  /**
+   * True if the manager must know that this attribute withholds the ticket. A ticket that was never granted counts as
+   * revoked.
+   */
   #isSurelyWithheld(ticket: string, aspect: Aspect, manager: ManagerProcess): boolean {
     const words = [...this.#words.values()].filter((word) => word.ticket === ticket && word.aspect === aspect);
     const ends = words.filter(({ withholds }) => !withholds).map(({ endedMs }) => endedMs ?? Number.POSITIVE_INFINITY);
@@ -120,13 +124,16 @@ export class TicketsAreHeeded implements ManagedChecker {
     if (words !== null && this.#looksRunningOn > LOOKS_TO_PLAN) throw new Violation(this.property, words);
   }
 
-  /** What goes on without its ticket although nothing is in the way of its end, and the cluster says that nothing is left to do. */
+  /**
+   * Describes a resource that still runs without its ticket although the cluster has settled and nothing blocks its
+   * stop. Returns `null` if there is none.
+   */
   #runsOn(): string | null {
     const { hosts } = this.#cluster;
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
       if (manager === null || !answers || !manager.core.mayStartAnew) return false;
       const { settled, holds, failures, fencing } = manager.core.state;
-      // An isolation that nobody could carry out is tried again after a pause, in which nothing is left to do.
+      // Failed fencing is retried after a delay, and the cluster appears settled in the meantime.
       return settled && holds.length + failures.length + fencing.length === 0;
     };
     if (!hosts.every(isFree)) return null;

@@ -1,6 +1,6 @@
 /**
- * People are told what is so, and once: no message comes twice, what is down is told to be back before it is down again, and once all is well
- * nothing that people were told last says otherwise.
+ * Checks that alerts are true and not duplicated, and that every alert about an outage is followed by a recovery alert
+ * once the cluster is healthy.
  */
 import type { AlertEffect, Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -21,11 +21,14 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #read = new Map<string, Reading>();
-  /** What people were told last of each service, and of redundancy. */
+  /** The last alert about each service, and about redundancy. */
   readonly #last = new Map<string, { readonly event: string; readonly from: ManagedHost }>();
-  /** When the managers' group last changed anywhere: only then may the word on a delivery have been lost. */
+  /** When the managers' group last changed on any node. Only such a change can lose a delivery confirmation. */
   #changedMs = 0;
-  /** What was on more nodes than it may when an agent ended: a story has put it there, or a node that is cut off runs on. */
+  /**
+   * Resources that were active on too many nodes when an agent finished, because a test started them there or a
+   * fabric-fenced node kept running.
+   */
   readonly #twice = new Set<string>();
 
   constructor(cluster: ManagedCluster) {
@@ -42,7 +45,10 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
     }
   }
 
-  /** What a manager has said while it was apart, and has not written down, is lost with it: decision 0040 names that limit. */
+  /**
+   * Forgets alerts that a partitioned manager sent but did not persist before it exited. Decision 0040 documents this
+   * limitation.
+   */
   onRecovered(host: ManagedHost): void {
     const managers = this.#cluster.hosts.flatMap(({ manager }) => manager ?? []);
     if (managers.length === 0) this.#last.clear();
@@ -59,7 +65,7 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
     const name = `${news.seq} ${news.at}`;
     const before = this.#read.get(name);
     this.evaluations++;
-    // Who is cut off from the one that has told cannot know of it, and better tells twice than not at all.
+    // A node that is partitioned from the first sender cannot know of the alert. A duplicate is better than no alert.
     const isInTouch = before?.from === host || (before && host.manager?.sees(before.from.id)) === true;
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} says again what people know: ${news.text}`);
@@ -75,7 +81,7 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
   atRest(): void {
     const state = this.#cluster.hosts.find(({ manager }) => manager !== null)?.manager?.core.state;
     for (const [subject, { event }] of this.#last) {
-      // Nobody need be told that what is gone from the configuration does not run.
+      // A resource that was removed from the configuration needs no recovery alert.
       if (subject !== 'redundancy' && !state?.document.includes(`${subject}:`)) continue;
       const isAmiss = state?.troubles.some((trouble) => (trouble.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;

@@ -1,10 +1,13 @@
-/** What managers say of nodes and resources is so: fenced, stopped, started. Of a node that has left, that is what its resources are said to be. */
+/**
+ * Checks that the status reported by managers is true: a fenced node runs nothing, a stopped resource runs nowhere, and
+ * a started resource runs somewhere.
+ */
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** A monitor finds out within this what has changed by itself. */
+/** A monitor detects any spontaneous change within this time. */
 const NOTICED_MS = 35_000;
 const LOOKS_BETWEEN = 8;
 
@@ -34,7 +37,10 @@ export class WhatIsSaidIsSo implements ManagedChecker {
     }
   }
 
-  /** Devices of these worlds are slow or broken, and never lie, unless a script has one say *off*. */
+  /**
+   * Checks that no fence device is marked as unreliable. Simulated devices can be slow or broken, but report false
+   * results only if a script makes them say "off".
+   */
   #refuseAccusations({ name, manager }: ManagedHost): void {
     for (const [device, { disproof, callsOff = [] }] of Object.entries(manager?.core.state.devices ?? {})) {
       if (callsOff.length > 0 && callsOff.every((node) => this.#cluster.behaviour.calledOff?.has(node))) continue;

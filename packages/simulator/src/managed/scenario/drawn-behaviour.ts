@@ -1,4 +1,4 @@
-/** How the modelled parts of a managed cluster behave while faults strike, and afterwards. */
+/** Random behavior of the simulated agents, fence devices and hosts, during and after the fault phase. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { FenceRun, PowerLook } from '../world/fence-devices.ts';
@@ -10,9 +10,9 @@ import type { ManagedScenario } from './managed-scenario.ts';
 const LONG_AFTER_MS = 3_600_000;
 
 export class DrawnBehaviour implements Behaviour {
-  /** Faults have ended: agents and devices do their work. */
+  /** True once the fault phase is over. Agents and devices then always succeed. */
   isCalm = false;
-  /** Nodes whose device is broken now. */
+  /** Nodes whose fence device is currently broken. */
   readonly brokenDevices = new Set<string>();
   readonly #scenario: ManagedScenario;
   readonly #random: SeededRandom;
@@ -32,7 +32,7 @@ export class DrawnBehaviour implements Behaviour {
     const effectAt = random.unit();
     const works: AgentRun = { durationMs, effectAt, takesEffect: true, exitCode: null };
     if (this.isCalm) return works;
-    // Stops fail less often: each leads to an isolation.
+    // Stops fail less often than other operations, because each failed stop causes fencing.
     const share = operation === 'stop' ? 0.3 : 1;
     const takesEffect = random.chance(0.5);
     if (random.chance(share * hangProbability))
@@ -49,7 +49,10 @@ export class DrawnBehaviour implements Behaviour {
     return { cutMs: answerMs * cutShare, answerMs, succeeds: true };
   }
 
-  /** Some devices notice late that a host is off; a broken one may say for ever that it is on, and none says *off* of a host that has power. */
+  /**
+   * Draws the result of a power status query. Some devices are slow to notice that a host is off, and a broken one may
+   * report "on" forever. No device reports "off" for a powered host.
+   */
   power(target: string, isCheck: boolean): PowerLook {
     const random = isCheck ? this.#ofPowerChecks : this.#random;
     const { answerMs, succeeds } = this.device(target, random);
@@ -58,7 +61,7 @@ export class DrawnBehaviour implements Behaviour {
     return { answerMs, looksAt: random.unit(), says, succeeds: succeeds || says !== null };
   }
 
-  /** It does nothing, or says nothing of what it did. */
+  /** Draws a run of a broken device: it either does nothing, or cuts the power without reporting success. */
   #broken(answerMs: number, random: SeededRandom): FenceRun {
     const cutMs = random.chance(0.2) ? answerMs / 2 : null;
     return { cutMs, answerMs: random.chance(0.3) ? LONG_AFTER_MS : answerMs, succeeds: false };

@@ -1,6 +1,6 @@
 /**
- * Counts what happens in managed clusters, and says what a run of many seeds must have met to be worth anything: each kind of fault, each kind
- * of answer, and the states that are hard to come by.
+ * Counts events in cluster simulations, and lists the coverage that a large run must reach: every kind of fault, every
+ * kind of reply, and the rare states.
  */
 import type { Effects, InputBody, OperationInFlight, Write } from '@nyx/crm/core';
 import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
@@ -8,14 +8,14 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS } from './managed-scenario.ts';
 
-/** Entries of the journal and messages between managers that must have been met. */
+/** Kinds of event log entries that must occur. */
 const JOURNAL_KINDS = [
   ...['node-joined', 'node-lost', 'node-left', 'quorum', 'dc', 'fencing-delayed', 'fencing-started'],
   ...['fencing-succeeded', 'fencing-failed', 'failure', 'failover', 'operation-failed', 'settled', 'configuration'],
   ...['service-down', 'service-back', 'redundancy-lost', 'redundancy-back'],
 ];
 
-/** Names that must not be zero after a thousand seeds or more. */
+/** Coverage counters that must be nonzero after 1,000 seeds or more. */
 export const REQUIRED_MANAGED_COVERAGE: readonly string[] = [
   ...MANAGED_FAULTS.map((name) => `fault: ${name}`),
   ...JOURNAL_KINDS.map((kind) => `journal: ${kind}`),

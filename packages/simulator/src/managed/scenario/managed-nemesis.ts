@@ -1,4 +1,4 @@
-/** Strikes a managed cluster with the faults that its scenario foresees, and makes everything whole in the end. */
+/** Injects the scenario's faults into a simulated cluster, and repairs everything at the end. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -8,7 +8,7 @@ import type { Operators } from './operators.ts';
 
 type FaultName = keyof ManagedFaultWeights;
 
-/** One fault as it struck, for the trace and for making a failing list shorter. */
+/** A record of one injected fault, used for the trace and for minimization. */
 export interface ManagedFault {
   readonly index: number;
   readonly atMs: number;
@@ -16,9 +16,9 @@ export interface ManagedFault {
   readonly words: string;
 }
 
-/** Faults that follow at once do so within this. */
+/** The maximum delay between faults that are meant to coincide. */
 const TOGETHER_MS = 150;
-/** People and boards look after a host that is off, or whose ring has ended, so often. */
+/** How often each host is checked for being powered off or having no ring daemon. */
 const CARE_INTERVAL_MS = 1000;
 
 export class ManagedNemesis {
@@ -53,7 +53,7 @@ export class ManagedNemesis {
     this.#scheduleNext();
   }
 
-  /** No more faults: what was broken works, and who is down is started. */
+  /** Ends the fault phase: repairs the network, disks and devices. Hosts that are down are restarted soon after. */
   healAll(): void {
     this.#isOver = true;
     this.#behaviour.isCalm = true;
@@ -64,7 +64,10 @@ export class ManagedNemesis {
     }
   }
 
-  /** Somebody switches a host on again that is off, and starts Nyx where it has ended: soon or late, while faults strike. */
+  /**
+   * Acts as an operator who powers a host back on and restarts Nyx on it. During the fault phase, this happens after a
+   * random delay.
+   */
   #careFor(host: ManagedHost, random: SeededRandom): void {
     const isDown = !host.isPowered || !host.ring.isUp;
     const delayMs =
@@ -92,7 +95,7 @@ export class ManagedNemesis {
     });
   }
 
-  /** The next fault, unless they have ended. */
+  /** Injects the next fault, unless the fault phase is over. */
   strikeNow(): void {
     if (this.#isOver) return;
     const index = this.#index++;
@@ -173,7 +176,10 @@ export class ManagedNemesis {
     return `managers stand still for ${durationMs.toFixed(0)} ms: ${hosts.map(({ name }) => name).join(' ')}`;
   }
 
-  /** A host that hangs or is frozen goes on afterwards as if nothing had been; one whose kernel has panicked is reset. */
+  /**
+   * Injects a host fault. A hung or frozen host resumes afterward with its state intact. A host with a kernel panic is
+   * reset.
+   */
   #strikeHost(
     name: 'freezeHost' | 'hangHost' | 'panicHost' | 'cyclePower',
     host: ManagedHost,

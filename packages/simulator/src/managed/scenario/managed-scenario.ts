@@ -1,10 +1,10 @@
-/** One seed's managed cluster: its size, its configuration, how its agents and devices behave, and which faults strike it. */
+/** Generates the cluster scenario for a seed: size, configuration, behavior of agents and fence devices, and faults. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DATA, type DocumentTerms, MIGRATING, SERVICE, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
 import { RARE_SETTINGS } from '../world/rare-settings.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 
-/** How often each fault strikes, as a weight among the others. */
+/** The relative frequency of each fault. */
 export interface ManagedFaultWeights {
   readonly losePower: number;
   readonly losePowerEverywhere: number;
@@ -48,27 +48,30 @@ export interface ManagedScenario {
   readonly terms: DocumentTerms;
   readonly noticesDeaths: boolean;
   readonly clockSkewMaxMs: number;
-  /** Whether hosts reach each other on a network that carries no link. */
+  /** True if the hosts can also reach each other over a network that carries no cluster link. */
   readonly hasOtherNetwork: boolean;
-  /** How long agents take. */
+  /** The duration of a resource agent run. */
   readonly agentMs: Range;
-  /** How long the source of a live migration takes, where that is longer. */
+  /** The duration of `migrate_to`, if it differs from that of other operations. */
   readonly migrationMs?: Range;
-  /** Of one run of an agent, while faults strike. */
+  /** The probability that one agent run fails during the fault phase. */
   readonly failProbability: number;
   readonly hangProbability: number;
-  /** By node, in the order of ids: how long its device takes. */
+  /** The response time of each node's fence device, in order of node ID. */
   readonly deviceMs: readonly number[];
-  /** The power is gone after this share of it. */
+  /** The fraction of a fence device's response time after which the power is off. */
   readonly cutShare: number;
-  /** Hosts are switched on within this time. */
+  /** All hosts first boot within this time. */
   readonly firstBootsMs: number;
   readonly faults: ManagedFaultWeights;
   readonly faultIntervalMs: Range;
   readonly faultPhaseMs: number;
-  /** How often the next fault follows at once. */
+  /** The probability that the next fault follows almost immediately. */
   readonly togetherProbability: number;
-  /** A person says, truly, that hosts are off for which others wait. Hosts then stay off for longer, and may boot without their cables. */
+  /**
+   * True if an operator runs `nyxctl recover` for hosts that really are off. Hosts then stay off longer and may boot
+   * disconnected from the network.
+   */
   readonly hasRecoveries: boolean;
 }
 
@@ -80,7 +83,7 @@ export const MANAGED_FAULTS = [
   ...['cutBriefly', 'freezeHost', 'hangHost', 'panicHost', 'cyclePower'],
 ] as (keyof ManagedFaultWeights)[];
 
-/** Rarer than the others: they end much that other faults need. */
+/** Faults with a low weight, because they destroy state that other faults need in order to have an effect. */
 const RARE: readonly (keyof ManagedFaultWeights)[] = ['losePowerEverywhere', 'fence', 'leave', 'announceRestart'];
 
 function drawFaults(random: SeededRandom): ManagedFaultWeights {
@@ -139,7 +142,7 @@ function drawManagedScenario(random: SeededRandom): ManagedScenario {
   };
 }
 
-/** What a named scenario holds fast of what is otherwise drawn. */
+/** Overrides parts of a randomly generated scenario to produce a named scenario. */
 type Narrowed = (drawn: ManagedScenario, random: SeededRandom) => ManagedScenario;
 
 const withFaults =
@@ -149,7 +152,7 @@ const withFaults =
     faults: weightsOf((name) => (names.includes(name) ? 3 : 0)),
   });
 
-/** One ticket for the service or its disk, and perhaps another for what moves without a stop. */
+/** Draws one ticket for the service or its disk, plus one for the live-migrating resource if there is one. */
 function drawTickets(resources: readonly string[], random: SeededRandom): readonly TicketTerms[] {
   const need = (ticket: string, allows: string, isForPromotion: boolean): TicketTerms => ({
     ticket,
@@ -165,7 +168,10 @@ function drawTickets(resources: readonly string[], random: SeededRandom): readon
   ];
 }
 
-/** A stop whose failure is ignored is not among them: who asks for that asks for a resource that runs twice. */
+/**
+ * The `on-fail` combinations to choose from. Ignoring a failed stop is excluded, because it allows a resource to run
+ * twice.
+ */
 const ON_FAIL: readonly NonNullable<DocumentTerms['onFail']>[] = [
   { monitor: 'block' },
   { stop: 'block' },
@@ -175,7 +181,7 @@ const ON_FAIL: readonly NonNullable<DocumentTerms['onFail']>[] = [
   { monitor: 'ignore', start: 'ignore', stop: 'block' },
 ];
 
-/** Tickets come and go, and half of these worlds block or ignore what fails. */
+/** Tickets are granted and revoked repeatedly. Half of these scenarios also use `on-fail: block` or `ignore`. */
 const withTickets: Narrowed = (drawn, random) => {
   const resources = drawn.terms.resources.filter((each) => !SINGLE_RESOURCES.includes(each) || each === MIGRATING);
   const onFail = random.chance(0.5) ? random.pick(ON_FAIL) : null;
@@ -227,7 +233,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     )(drawn),
     terms: { ...drawn.terms, fencing: 'disk' },
   }),
-  // The network comes and goes while slow devices are at work, mostly on nodes that are still there.
+  // The network flaps while slow fence devices are running, mostly against nodes that are still alive.
   blinks: (drawn, random) => ({
     ...withFaults('cutBriefly', 'blackout', 'cutPair', 'fence', 'move', 'crashResource')(drawn),
     terms: { ...drawn.terms, fencing: random.chance(0.7) ? 'disk' : 'devices' },
@@ -235,7 +241,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     failProbability: 0.1,
     faultIntervalMs: [500, 5000],
   }),
-  // Slow live migrations, one after the other, and all that can come between their two ends.
+  // Slow live migrations in quick succession, with any fault possible between `migrate_to` and `migrate_from`.
   migrations: (drawn) => ({
     ...drawn,
     terms: { ...drawn.terms, resources: [...SERVICE_MEMBERS, MIGRATING] },
@@ -277,10 +283,10 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   ),
 };
 
-/** The scenarios that can be asked for by name; without a name everything is drawn. */
+/** The names of the predefined scenarios. Without a name, the whole scenario is random. */
 export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 
-/** Draws a scenario, within the bounds of a named one unless `name` is `null`. */
+/** Generates a random scenario, restricted to the named scenario unless `name` is `null`. */
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
   return name === null ? drawn : (NAMED[name]?.(drawn, random.stream('named')) ?? drawn);

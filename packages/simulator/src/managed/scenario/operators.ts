@@ -1,4 +1,4 @@
-/** People who ask the cluster for changes, whenever it is least convenient. */
+/** Simulated operators, who send commands to the cluster at random moments. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
@@ -19,14 +19,14 @@ export type OperatorAct =
   | 'start'
   | 'restart';
 
-/** A request may be refused, or lost with its manager. */
+/** The retry interval. A request can be rejected, or lost when its manager exits. */
 const RELEASE_INTERVAL_MS = 5000;
 
 const CHANGES = ['stickiness', 'maintenance', 'unmanaged', 'resource', 'parameter', 'node'] as const;
 
 export class Operators {
   readonly #cluster: ManagedCluster;
-  /** What the documents that were ever written say, by their text. */
+  /** The settings of every configuration submitted so far, by its text. */
   readonly #written = new Map<string, DocumentTerms>();
   #latest: DocumentTerms;
   readonly #first: DocumentTerms;
@@ -39,12 +39,12 @@ export class Operators {
     this.#written.set(documentOf(terms), terms);
   }
 
-  /** What a document says that one of them wrote. */
+  /** Returns the settings of a configuration that an operator submitted, or `null` for any other text. */
   termsOf(document: string): DocumentTerms | null {
     return this.#written.get(document) ?? null;
   }
 
-  /** Asks some host; what for, in words. */
+  /** Sends a command to a random host and returns a description for the trace. */
   act(name: OperatorAct, random: SeededRandom): string {
     const host = random.pick(this.#cluster.hosts);
     const command = this.#command(name, random);
@@ -86,7 +86,10 @@ export class Operators {
     return random.pick([SERVICE, ...this.#latest.resources.slice(3)]);
   }
 
-  /** Of a node, a resource or the cluster; it ends as often as it begins. */
+  /**
+   * Draws a command that starts or ends maintenance mode, with equal probability, for a node, a resource or the
+   * cluster.
+   */
   #maintenance(random: SeededRandom, node: string): ClusterCommand {
     const begins = random.chance(0.5);
     const scope = random.pick(['cluster', 'node', 'resource'] as const);
@@ -94,7 +97,7 @@ export class Operators {
     return { type: 'maintenance', begins, nodes: scope === 'node' ? [node] : [], resources };
   }
 
-  /** Somebody sees that hosts are off, and says so to a manager that waits for no others. */
+  /** Sends `recover` to a manager if all the nodes that it is waiting for are really powered off. */
   recover(): void {
     const { hosts } = this.#cluster;
     for (const host of hosts.filter(({ answers }) => answers)) {
@@ -106,7 +109,7 @@ export class Operators {
     }
   }
 
-  /** Somebody notices what is held still, and ends it. */
+  /** Ends all maintenance modes and starts the resources that operators have stopped. */
   release(): void {
     const { hosts, queue } = this.#cluster;
     const host = hosts.find(({ answers }) => answers);
@@ -121,11 +124,11 @@ export class Operators {
 
   #changed(random: SeededRandom): DocumentTerms {
     const latest = this.#latest;
-    // No two documents are alike: what is in force tells who wrote it.
+    // A new stickiness makes every configuration unique, so the current one identifies the request that submitted it.
     const stickiness = latest.stickiness + 1;
     if (latest.settings && random.chance(0.7))
       return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
-    // What needs a ticket stays, and stays managed: else nothing could be promised of it.
+    // With tickets, resources are never removed or unmanaged, because the ticket guarantees would no longer apply.
     switch (random.pick(latest.tickets ? (['stickiness', 'parameter'] as const) : CHANGES)) {
       case 'stickiness':
         return { ...latest, stickiness };
@@ -142,14 +145,14 @@ export class Operators {
     }
   }
 
-  /** One that stands alone comes or goes. */
+  /** Returns the resource list with standalone resources removed or restored. */
   #otherResources(random: SeededRandom): readonly string[] {
     const { resources } = this.#latest;
     if (resources.length < this.#first.resources.length) return this.#first.resources;
     return resources.length > 3 ? resources.filter((each) => each !== random.pick(resources.slice(3))) : resources;
   }
 
-  /** Of many nodes one is taken out, and comes back. */
+  /** Returns the node list with one node removed or restored. Removes a node only from clusters of four or more. */
   #otherNodes(random: SeededRandom): readonly number[] {
     const { nodes } = this.#latest;
     if (nodes.length < this.#first.nodes.length || nodes.length < 4) return this.#first.nodes;
@@ -165,7 +168,10 @@ export class Operators {
   }
 }
 
-/** Some settings come, go, or give way to another of their kind. Whether nodes are isolated for failures stays as it was. */
+/**
+ * Randomly adds, removes or swaps some rare settings. Settings that can fence a node for a resource failure stay
+ * unchanged.
+ */
 function otherSettings(settings: readonly RareSetting[], random: SeededRandom): readonly RareSetting[] {
   return RARE_SETTINGS.flatMap((choices) => {
     const kept = choices.filter((choice) => settings.includes(choice));

@@ -1,9 +1,12 @@
-/** The ring under a managed cluster: with the default timing of real ones, over modelled links. */
+/** The ring scenario used in cluster simulations: production default timing over modeled links. */
 import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
 import { DEFAULT_RING_LIMITS } from '@nyx/membership/core/ring/options';
 import { NO_FAULTS, type Scenario } from '../../scenario/scenario.ts';
 
-/** Two heartbeats, a join and a busy host: by so much two nodes may differ in noticing that they lost each other. */
+/**
+ * The maximum difference between the times at which two nodes detect that they lost each other. Covers two heartbeats,
+ * a join and a busy host.
+ */
 export const DETECTION_SKEW_MS = 350;
 
 export const ringScenario = (nodeCount: number): Scenario => ({

@@ -1,4 +1,7 @@
-/** Runs the managed cluster of one seed: a phase of faults, then everything works again and the cluster must be whole. */
+/**
+ * Runs the cluster simulation for one seed: a fault phase, then a repair of all faults, after which the cluster must
+ * recover fully.
+ */
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
@@ -19,23 +22,26 @@ import { whatIsMissing } from './wholeness.ts';
 import { WritingAgents } from './writing-agents.ts';
 
 /**
- * Once all hosts, links and devices are back, whatever can run does within this time: a hanging agent is given up after its
- * timeout of 20 s, and failures are forgotten after 30 s.
+ * Every runnable resource must be running within this time after all hosts, links and devices are repaired. It covers
+ * the 20 s timeout of a hung agent and the 30 s failure timeout.
  */
 export const RECOVERY_MS = 120_000;
-/** For so long it must then stay so. */
+/** The cluster must then stay healthy for this long. */
 const REST_MS = 3000;
 const LOOK_MS = 250;
-/** Agents go on writing while nodes find together again, and have ended long before the cluster is judged at rest. */
+/**
+ * How long agents keep writing attributes after the fault phase. This overlaps with nodes rejoining, but ends well
+ * before the final checks.
+ */
 const WRITES_AFTER_FAULTS_MS = 1500;
 
 export interface ManagedRunOptions {
   readonly seed: number;
-  /** A named scenario, or `null` for one that is drawn altogether. */
+  /** The name of a predefined scenario, or `null` for a fully random one. */
   readonly scenario?: string | null;
   readonly skippedFaults?: ReadonlySet<number>;
   readonly onTrace?: (line: string) => void;
-  /** Properties whose sentence has one of these words in it are not checked: to see what else there is. */
+  /** Skips the properties whose description contains one of these words, to reveal further violations. */
   readonly except?: readonly string[];
 }
 
@@ -52,7 +58,7 @@ export interface ManagedRunResult {
 const isolatesWhoAnswers = ({ settings, tickets = [] }: DocumentTerms): boolean =>
   isolatesForFailures(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
 
-/** The properties that only some documents have. */
+/** Returns the checkers that apply only to configurations with tickets or `on-fail` policies. */
 const checkersOf = (cluster: ManagedCluster, { tickets, onFail }: DocumentTerms): readonly ManagedChecker[] => [
   ...(tickets ? [new TicketsAreHeeded(cluster, tickets)] : []),
   ...(onFail ? [new WhatIsBlockedIsLeftAlone(cluster, (operation) => onFail[operation] === 'block')] : []),

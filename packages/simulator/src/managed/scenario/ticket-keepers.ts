@@ -1,4 +1,7 @@
-/** People and booth, who give tickets and take them away while faults strike, and who see to it afterwards that everything may run. */
+/**
+ * Simulates operators and booth granting and revoking tickets during the fault phase. Afterward, grants all tickets so
+ * that every resource can run.
+ */
 
 import type { Effects, InputBody } from '@nyx/crm/core';
 import { type TicketState, ticketChanges } from '@nyx/crm/core';
@@ -9,7 +12,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 import { whatIsUnsettled } from './wholeness.ts';
 
-/** More is given than taken, or hardly anything would run. */
+/** The ticket states to draw from. Grants outnumber revocations, or resources would rarely run. */
 const WORDS: readonly TicketState[] = [
   'granted',
   'granted',
@@ -20,7 +23,7 @@ const WORDS: readonly TicketState[] = [
   'revoked',
   'standby',
 ];
-/** A request may be refused, or lost with its manager. */
+/** The retry interval. A request can be rejected, or lost when its manager exits. */
 const REPEAT_MS = 5000;
 
 export class TicketKeepers implements ManagedChecker {
@@ -29,7 +32,7 @@ export class TicketKeepers implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   readonly #needs: readonly TicketTerms[];
   readonly #random: SeededRandom;
-  /** The ids of commands and writes that take a ticket away. */
+  /** The IDs of commands and attribute writes that revoke a ticket or put it in standby. */
   readonly #takings = new Set<string>();
   #strike: () => void = () => {};
   #count = 0;
@@ -42,7 +45,10 @@ export class TicketKeepers implements ManagedChecker {
     this.#random = random;
   }
 
-  /** `strike` brings a fault about: words and their answers are followed by one far more often than chance would have it. */
+  /**
+   * Starts changing tickets. `strike` injects a fault, and is called around ticket requests and replies so that faults
+   * often coincide with them.
+   */
   begin(untilMs: number, strike: () => void): void {
     this.#strike = strike;
     for (const { ticket } of this.#needs) this.#speakLater(ticket, untilMs, 'granted');
@@ -82,8 +88,8 @@ export class TicketKeepers implements ManagedChecker {
   }
 
   /**
-   * Once everything works again they have failures forgotten, wait until what has no ticket has stopped, and then give all tickets. Returns what they
-   * are waiting for, or `null`.
+   * Runs after the faults are repaired: cleans up failures, waits until resources without a ticket have stopped, then
+   * grants all tickets. Returns a description of the pending step, or `null` when done.
    */
   tidyUp(): string | null {
     const { hosts, queue } = this.#cluster;

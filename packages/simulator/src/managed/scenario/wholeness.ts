@@ -1,4 +1,4 @@
-/** Whether a managed cluster in which everything works again is as it should be. */
+/** Decides whether a simulated cluster has fully recovered after all faults were repaired. */
 import type { DocumentTerms } from '../world/documents.ts';
 import {
   addedResources,
@@ -13,7 +13,10 @@ import {
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
-/** Members of the service follow each other, and the promoted disk: where one is neither started nor stopped, others may have to wait for it. */
+/**
+ * Returns the resources whose state is not checked. Service members depend on each other and on the promoted disk, so
+ * if one of those is unmanaged, all members may be blocked.
+ */
 const untouchable = ({ unmanaged }: DocumentTerms): readonly string[] =>
   unmanaged === 'all'
     ? []
@@ -24,7 +27,10 @@ const untouchable = ({ unmanaged }: DocumentTerms): readonly string[] =>
 const wayIn = (terms: DocumentTerms, resource: string): string =>
   wayOf({ agent: agentOf(resource), parameters: parametersOf(terms, resource) });
 
-/** Something that runs and is not configured, or not in this way, as a sentence. */
+/**
+ * Describes a resource that is running but is not configured, or is configured differently. Returns `null` if there is
+ * none.
+ */
 function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): string | null {
   for (const { name, agents } of cluster.hosts) {
     for (const resource of agents?.active ?? []) {
@@ -39,7 +45,7 @@ function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): strin
   return null;
 }
 
-/** A clone that has fewer instances than it could. No node stands by in the worlds that have such clones. */
+/** Finds a clone that runs fewer instances than it could. Scenarios with such clones never put a node in standby. */
 function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { id: string; words: string } | null {
   for (const resource of addedResources(terms)) {
     const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
@@ -49,7 +55,7 @@ function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { i
   return null;
 }
 
-/** What keeps the cluster from rest, in a sentence, or `null`: all nodes take part, and nothing is left to do. */
+/** Describes why the cluster has not settled. Returns `null` if all nodes are members and no work is pending. */
 export function whatIsUnsettled(cluster: ManagedCluster): string | null {
   const states = cluster.hosts.map((host) => ({ host, state: host.answers ? host.manager?.core.state : undefined }));
   const silent = states.find(({ state }) => state === undefined);
@@ -63,7 +69,10 @@ export function whatIsUnsettled(cluster: ManagedCluster): string | null {
   return null;
 }
 
-/** What is still missing, in a sentence, or `null`: the cluster is at rest, and whatever can run does. */
+/**
+ * Describes why the cluster has not fully recovered. Returns `null` if it has settled and every runnable resource is
+ * running.
+ */
 export function whatIsMissing(
   cluster: ManagedCluster,
   termsOf: (document: string) => DocumentTerms | null,
@@ -86,7 +95,7 @@ export function whatIsMissing(
   if (missing !== undefined) return `${missing} runs nowhere: ${why(missing)}`;
   const short = whatRunsTooSeldom(cluster, terms);
   if (short !== null) return `${short.words}: ${why(short.id)}`;
-  // What is not managed may still run as it was configured before, where no monitor finds it.
+  // An unmanaged resource may still run with its old parameters, in which case no monitor finds it.
   const isFound = (resource: string): boolean =>
     cluster.hosts.some(({ agents }) => {
       const ways = agents?.waysOf(resource) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Agents that write attributes of their node all the time, each one after the other, as monitors do. They state what they rely on: that they read what
- * they have just written, and that it is still so later, unless their node or its manager has begun anew.
+ * Simulates resource agents that continually write node attributes, one write at a time, as monitors do. Checks that an
+ * agent reads its own writes, and that the value persists unless the node or its manager restarts.
  */
 import { type AttributeChange, type Effects, findAttribute, type InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -17,7 +17,7 @@ interface Written {
 }
 
 const SCOPES = ['transient', 'private', 'permanent'] as const;
-/** An agent that has waited for so long tries again later. */
+/** An agent abandons a write after this time and tries again later. */
 const PATIENCE_MS = 5000;
 
 export class WritingAgents implements ManagedChecker {
@@ -36,14 +36,14 @@ export class WritingAgents implements ManagedChecker {
     this.#random = random;
   }
 
-  /** Lets them write until some moment, so that all they wrote has arrived when the cluster has come to rest. */
+  /** Starts the writes. They stop at `untilMs`, so that all of them have propagated by the time the cluster settles. */
   begin(untilMs: number): void {
     this.#untilMs = untilMs;
     for (const host of this.#cluster.hosts) for (const scope of SCOPES) this.#writeLater(host, scope);
   }
 
   #writeLater(host: ManagedHost, scope: (typeof SCOPES)[number]): void {
-    // Often, as a monitor does, or once for a long time, as a start or a promotion does.
+    // Short delays imitate a monitor. Long delays imitate a start or a promotion.
     this.#cluster.queue.after(this.#random.pick([20, 300, 3000, 30_000]) * (0.5 + this.#random.unit()), () => {
       if (this.#cluster.queue.nowMs > this.#untilMs) return;
       const writeId = this.#write(host, scope);
@@ -89,7 +89,7 @@ export class WritingAgents implements ManagedChecker {
     }
   }
 
-  /** Nobody has moved for a while, so what was on its way has arrived everywhere. */
+  /** Checks the last writes on every node. The cluster has settled, so no write is still in flight. */
   atRest(): void {
     for (const written of this.#latest.values()) {
       const host = this.#cluster.host(written.change.owner);

@@ -1,10 +1,10 @@
-/** What a script can expect of a cluster. */
+/** The conditions that a cluster script can test. */
 import { assert } from '@nyx/foundation';
 import type { OperatorRequest } from '../checkers/checker.ts';
 import { nameOfNode } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
-/** What is otherwise than `words` say, or `null` where it is so. */
+/** Evaluates the condition in `words`. Returns `null` if it holds, and otherwise a description of the actual state. */
 export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | null, words: string): string | null {
   const [first = '', second = '', ...others] = words.split(' ');
   switch (first) {
@@ -37,7 +37,10 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
   }
 }
 
-/** Every host that is on has a manager that takes part, and nobody has anything left to do. */
+/**
+ * Returns `null` if every powered host has a manager that is a member and has no pending work, and otherwise the
+ * reason.
+ */
 function unsettled({ hosts }: ManagedCluster): string | null {
   for (const host of hosts) {
     if (!host.isPowered || host.hasLeft) continue;

@@ -1,10 +1,10 @@
-/** What people ask for in the words of a script, as commands of the cluster. */
+/** Translates the `ask` lines of a script into cluster commands. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { type DocumentTerms, documentOf, nameOfNode } from '../world/documents.ts';
 import { durationOf } from './duration.ts';
 
-/** The command, and what the newest document then says. */
+/** A command, and the configuration settings that result from it. */
 export interface ScriptedRequest {
   readonly command: ClusterCommand;
   readonly terms: DocumentTerms;
@@ -41,7 +41,7 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
 }
 
 function changedTerms(terms: DocumentTerms, [key = '', ...values]: readonly string[]): DocumentTerms {
-  // No two documents are alike: what is in force tells who wrote it.
+  // A new stickiness makes every configuration unique, so the current one identifies the request that submitted it.
   const changed = { ...terms, stickiness: terms.stickiness + 1 };
   if (key === 'nodes') return { ...changed, nodes: values.map(Number) };
   if (key === 'resources') return { ...changed, resources: values };

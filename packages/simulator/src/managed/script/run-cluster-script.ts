@@ -53,14 +53,14 @@ import { isolationBy, ScriptedBehaviour } from './scripted-behaviour.ts';
 const PATIENCE_MS = 60_000;
 const LOOK_MS = 20;
 
-/** Runs a script. Throws a {@link Violation} where a property or an expectation does not hold. */
+/** Runs a cluster script. Throws a {@link Violation} if a property or an expectation fails. */
 export function runClusterScript(text: string, onTrace: (line: string) => void = () => {}): void {
   const script = new ClusterScript(onTrace);
   for (const command of commandsOf(text)) script.execute(command);
   script.rest();
 }
 
-/** The commands in the order in which they are carried out, with what is repeated as often as it is. */
+/** Returns the script's commands in execution order, with comments removed and `repeat` blocks expanded. */
 function commandsOf(text: string): readonly string[] {
   const commands: string[] = [];
   let repeated: { readonly count: number; readonly from: number } | null = null;
@@ -102,7 +102,7 @@ class ClusterScript {
     else this.#act(this.#present, verb, words);
   }
 
-  /** The end of the script. Where the cluster is whole then, what holds of one at rest holds of it too. */
+  /** Ends the script. If the cluster is complete and settled, also runs the checkers' final checks. */
   rest(): void {
     if (this.#present.hosts.every(({ answers }) => answers) && this.#wrong('settled') === null) this.#present.rest();
   }
@@ -229,7 +229,7 @@ class ClusterScript {
     else this.#present.crashManager(host);
   }
 
-  /** The first reaches none of the others; nobody named: everybody reaches everybody. */
+  /** Cuts the links between the first node and each of the others. Without nodes, restores all links. */
   #cut({ ring, hosts }: ManagedCluster, [first, ...others]: readonly number[]): void {
     if (first === undefined) ring.network.healAll();
     for (const left of hosts) {

@@ -1,4 +1,4 @@
-/** Agents and devices that do their work, each in the same time, but for what a script wants to go wrong. */
+/** Agents and fence devices that succeed in a fixed time unless a script says otherwise. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import type { FenceRun, PowerLook } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
@@ -11,10 +11,10 @@ const DEVICE_MS = 300;
 const REFUSAL_MS = 20;
 const LONG_AFTER_MS = 3_600_000;
 
-/** The power is gone after half of the time. */
+/** A successful fencing run that cuts the power halfway through its duration. */
 const isolationWithin = (answerMs: number): FenceRun => ({ cutMs: answerMs / 2, answerMs, succeeds: true });
 
-/** What a device does in the words of a script: `fails`, `hangs`, `4s`, `answers 8s`. */
+/** Parses a fence device's behavior from a script: `fails`, `hangs`, `4s` or `answers 8s`. */
 export function isolationBy([first = '', second]: readonly string[]): FenceRun {
   if (first === 'fails') return { cutMs: null, answerMs: DEVICE_MS, succeeds: false };
   if (first === 'hangs') return { cutMs: null, answerMs: LONG_AFTER_MS, succeeds: false };
@@ -23,14 +23,17 @@ export function isolationBy([first = '', second]: readonly string[]): FenceRun {
 }
 
 export class ScriptedBehaviour implements Behaviour {
-  /** By `RESOURCE ACTION NODE`: what the agent does instead of its work, or how long that takes. */
+  /** By `RESOURCE ACTION NODE`: the agent's fault, or its duration in milliseconds. */
   readonly agents = new Map<string, number | 'fails' | 'hangs'>();
-  /** By node: how its device goes about an isolation. */
+  /** By node: how its fence device behaves when fencing. */
   readonly devices = new Map<string, FenceRun>();
-  /** By node: what its device says of its power, whatever is so; `nothing`: it does not know that. */
+  /**
+   * By node: the power state that its fence device reports regardless of the real state. `nothing` means that the
+   * device cannot report it.
+   */
   readonly words = new Map<string, 'on' | 'off' | 'nothing'>();
   readonly calledOff = new Set<string>();
-  /** A manager that ends is started again after so long. */
+  /** The delay before an exited manager is restarted. */
   restMs = 0;
 
   agent({ name }: ManagedHost, { resource, operation }: OperationInFlight): AgentRun {

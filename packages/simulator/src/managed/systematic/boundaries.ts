@@ -11,9 +11,9 @@ import { nameOfNode } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
 export type Boundary =
-  /** A frame of ordered messages is about to leave, or has just left, for one recipient. */
+  /** A frame of ordered messages is about to be sent, or has just been sent, to one recipient. */
   | { readonly type: 'before-frame' | 'after-frame'; readonly from: NodeId; readonly to: NodeId }
-  /** A manager has applied a message, and has started the agents that follow from it. */
+  /** A manager has applied a message and started the resulting agent operations. */
   | { readonly type: 'after-delivery'; readonly node: NodeId; readonly message: string };
 
 /**
@@ -27,7 +27,10 @@ export interface BoundaryFault {
   readonly node: NodeId;
 }
 
-/** Longer than a stop, a plan and a start take together, and shorter than the ring tolerates. */
+/**
+ * How long messages are lost before the partition follows. Longer than a stop, a plan and a start together, but too
+ * short for the ring to evict the node.
+ */
 const MESSAGE_LOSS_MS = 100;
 
 /** The faults to inject at a boundary, one per run. */
@@ -64,10 +67,13 @@ export function carriesMessages({ bytes }: Packet): boolean {
   return typeof frame !== 'string' && frame.type === 'message';
 }
 
-/** Reports each boundary from now on, until a fault is injected. A fault that is injected from the callback takes effect exactly there. */
+/**
+ * Reports each message boundary until a fault is injected. A fault injected from the callback takes effect exactly at
+ * that boundary.
+ */
 export class BoundaryInjector {
   readonly #cluster: ManagedCluster;
-  /** The packets that the injected fault drops; `null` before the fault. */
+  /** Selects the packets that the injected fault drops; `null` before the fault. */
   #drops: ((packet: Packet) => boolean) | null = null;
 
   constructor(cluster: ManagedCluster, onBoundary: (boundary: Boundary) => void) {
@@ -105,7 +111,7 @@ export class BoundaryInjector {
         if (direction !== 'inbound') cluster.ring.network.cut(node, id, 0);
       }
     };
-    // The packet at the boundary has passed the network's own check already, so the cuts are repeated here.
+    // The packet at the boundary has already passed the network's check for cut links, so check it again here.
     this.#drops = ({ from, to }) => !cluster.ring.network.passes(from, to);
     switch (type) {
       case 'partition':

@@ -20,7 +20,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import { type Boundary, type BoundaryFault, BoundaryInjector, describeBoundary, faultsAt } from './boundaries.ts';
 import { TRANSITIONS, type TransitionSetup, transitionNamed } from './transitions.ts';
 
-/** A transition in one cluster. */
+/** A transition, with the size and the DC of the cluster in which it runs. */
 interface Layout {
   readonly transition: string;
   readonly nodeCount: number;
@@ -57,7 +57,7 @@ export const SYSTEMATIC_SCENARIO_NAMES: readonly string[] = [...new Set(LAYOUTS.
 const LOOK_MS = 50;
 /** Fencing is slow enough that both sides of a partition have time to start a resource first. */
 const FENCING = isolationBy(['1s']);
-/** A fault lasts until the cluster has settled without the node, or for this long. */
+/** A fault lasts until the cluster has settled without the affected node, but at most this long. */
 const FAULT_MS = 10_000;
 
 const listed = new Map<string | null, readonly SystematicCase[]>();
@@ -76,8 +76,8 @@ export function systematicCases(scenario: string | null): readonly SystematicCas
 }
 
 /**
- * The case that a seed stands for. Any run of as many consecutive seeds as there are cases covers each case once. The stride is a prime,
- * so that a shorter run is a sample across all transitions.
+ * Returns the case for a seed. With N cases, any N consecutive seeds cover each case once. The stride is a prime, so
+ * that a shorter run samples all transitions.
  */
 export function caseOfSeed(scenario: string | null, seed: number): SystematicCase {
   const cases = systematicCases(scenario);
@@ -105,7 +105,10 @@ export function runCase(which: SystematicCase, onTrace: (line: string) => void =
 
 const PLANS_MAX = 2000;
 
-/** The cases of a scenario replay the same beginning, so they share parsed documents and plans. The scheduler is a pure function. */
+/**
+ * Returns an environment that caches parsed configurations and plans, because the cases of a scenario replay the same
+ * beginning. This is safe because the scheduler is a pure function.
+ */
 function sharedEnvironment(): Environment {
   const environment = rememberingEnvironment();
   const plans = new Map<string, ReturnType<Environment['schedule']>>();
@@ -260,7 +263,7 @@ class Run {
       throw new Violation('the cluster recovers once the fault is repaired', missing() ?? '');
   }
 
-  /** Lets time pass until the condition holds. Returns false if it does not within `timeoutMs`. */
+  /** Advances virtual time until the condition holds. Returns false if it does not hold within `timeoutMs`. */
   #runUntil(condition: () => boolean, timeoutMs: number): boolean {
     const { queue } = this.cluster;
     const endMs = queue.nowMs + timeoutMs;

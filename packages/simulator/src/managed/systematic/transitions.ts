@@ -6,14 +6,14 @@ import { DATA, type DocumentTerms, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 
-/** A settled cluster, and the means to start a transition in it. */
+/** A settled cluster and the handles needed to start a transition in it. */
 export interface TransitionSetup {
   readonly cluster: ManagedCluster;
   readonly behaviour: ScriptedBehaviour;
   readonly terms: DocumentTerms;
   /** The host that runs the first resource, or has it promoted. */
   readonly active: ManagedHost;
-  /** The first of the other hosts. */
+  /** The first host other than the active one. */
   readonly standby: ManagedHost;
   /** Applies a changed configuration. */
   readonly configure: (change: Partial<DocumentTerms>) => void;
@@ -32,8 +32,8 @@ const SINGLE = 'backup';
 const move = (resource: string, { name }: ManagedHost): ClusterCommand => ({ type: 'move', resource, node: name });
 
 /**
- * Sends a request while the active host stops a resource. The request voids the follow-ups of the current plan, so the next
- * start needs a dispatch of its own, which can be lost.
+ * Sends a request while the active host stops a resource. The request cancels the pending actions of the current plan,
+ * so the DC must send the next start in a separate message, which can be lost.
  */
 function askDuringStop({ cluster, active, standby }: TransitionSetup, command: ClusterCommand): void {
   let isAsked = false;

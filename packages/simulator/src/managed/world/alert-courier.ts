@@ -1,17 +1,20 @@
-/** Brings alerts of one manager to the chat that all share, with the production queue. A message under way arrives although its sender ends. */
+/**
+ * Delivers one manager's alerts to a shared recipient, using the production queue. An alert in flight arrives even if
+ * its sender exits.
+ */
 import { type AlertEffect, AlertQueue } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
 
 const DELIVERY_MS = 40;
-/** From when a manager lets go of a message until people have it. */
+/** The time from sending an alert until the recipient has it. */
 export const ON_ITS_WAY_MS = DELIVERY_MS / 2;
 
 export interface CourierPorts {
   readonly queue: EventQueue;
   readonly epochMs: () => number;
-  /** The chat shows it. */
+  /** Called when the alert reaches the recipient. */
   readonly show: (alert: AlertEffect) => void;
-  /** The receiver's answer is here. */
+  /** Called when the recipient's confirmation reaches the manager. */
   readonly onDelivered: (alert: AlertEffect) => void;
 }
 

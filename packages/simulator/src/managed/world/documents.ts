@@ -1,38 +1,44 @@
-/** The configuration documents of managed worlds: a service in a group, perhaps on a promotable disk, and a few resources beside it. */
+/**
+ * Generates the configurations of simulated clusters: a service group, optionally on a promotable disk, and a few
+ * standalone resources.
+ */
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
 import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
-/** What a document says, as far as operators change it here. */
+/** The configuration settings that simulated operators can change. */
 export interface DocumentTerms {
-  /** Ids of the nodes. */
+  /** The node IDs. */
   readonly nodes: readonly number[];
   readonly resources: readonly string[];
   readonly stickiness: number;
-  /** The value of a parameter, by resource; where there is none the parameter is not set. */
+  /** By resource: the value of its `variant` parameter. The parameter is not set for resources without an entry. */
   readonly variants: Readonly<Record<string, number>>;
-  /** Never started or stopped; `all`: maintenance. */
+  /** The unmanaged resources. `all` makes every resource unmanaged. */
   readonly unmanaged: 'all' | readonly string[];
-  /** How failures end: `30s`, or `never` without a cleanup. */
+  /** When failures expire, such as `30s`. With `never`, only a cleanup clears them. */
   readonly failureTimeout: string;
-  /** `disk`: one device, which cuts nodes off from a disk that they share and leaves them running. */
+  /**
+   * The fencing method. `disk` is fabric fencing: one device revokes a node's access to a shared disk and leaves the
+   * node running.
+   */
   readonly fencing: 'devices' | 'disk' | 'unfenced';
-  /** What a device does with its node. */
+  /** The action that a fence device performs. */
   readonly fenceAction: 'off' | 'reboot';
   readonly settings?: readonly RareSetting[];
   readonly tickets?: readonly TicketTerms[];
-  /** What follows the failure of an operation, where that is not a recovery. */
+  /** By operation: its `on-fail` policy, if that is not the default recovery. */
   readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
 }
 
-/** The agent of the device that cuts hosts off from the disk which they share, and leaves them running. */
+/** The fence agent that revokes a host's access to the shared disk and leaves the host running. */
 export const SHARED_DISK = 'fence_disk';
 
 export const SERVICE = 'service';
-/** Members of the group, in their order. */
+/** The members of the service group, in start order. */
 export const SERVICE_MEMBERS: readonly string[] = ['disk', 'address', 'web'];
-/** Runs on every node and is promoted on one, where the service runs. */
+/** A promotable clone that runs on every node and is promoted on the node that runs the service. */
 export const DATA = 'data';
-/** On how many nodes each clone may run at once, by the names that tests use too. */
+/** By clone: on how many nodes it may run at once. Includes clone names used only in tests. */
 const CLONE_PLACES: Readonly<Record<string, number>> = {
   [DATA]: Infinity,
   cache: Infinity,
@@ -40,11 +46,14 @@ const CLONE_PLACES: Readonly<Record<string, number>> = {
   front: Infinity,
   pair: 2,
 };
-/** On how many nodes the resource may run at once. An instance of a unique clone is a resource of its own. */
+/**
+ * Returns on how many nodes the resource may run at once. Each instance of a unique clone counts as a separate
+ * resource.
+ */
 export const nodesAllowedFor = (resource: string): number => CLONE_PLACES[resource] ?? 1;
-/** It moves without a stop. */
+/** The resource that uses live migration. */
 export const MIGRATING = 'mail';
-/** Resources that stand alone. */
+/** The standalone resources, which are not in the service group. */
 export const SINGLE_RESOURCES: readonly string[] = ['mail', 'backup', 'queue'];
 
 export const nameOfNode = (id: number): string => `node-${id}`;
@@ -68,11 +77,11 @@ export const parametersOf = ({ variants }: DocumentTerms, resource: string): Rea
 const settingsAt = ({ settings = [] }: DocumentTerms, place: SettingPlace): readonly string[] =>
   settings.flatMap((setting) => setting[place] ?? []);
 
-/** The names on record of what rare settings add to the resources. */
+/** Returns the names of the resources that rare settings add, as they appear in the cluster state. */
 export const addedResources = ({ settings = [] }: DocumentTerms): readonly string[] =>
   settings.flatMap(({ runs = [] }) => runs);
 
-/** What is written at the place, to follow other entries of a mapping or a list. */
+/** Returns the rare settings for a place in the YAML, each with a leading comma, for appending to a mapping or list. */
 const more = (terms: DocumentTerms, place: SettingPlace): string =>
   settingsAt(terms, place)
     .map((setting) => `, ${setting}`)
@@ -101,7 +110,7 @@ function resourceLine(terms: DocumentTerms, resource: string): string {
   return `${resource}: { promotable: { notify: true${more(terms, 'promotable')} }, primitive: { ${primitive} }${managed} }`;
 }
 
-/** The service follows the promoted disk, which may be promoted on any node. */
+/** Constraints that let the disk be promoted on any node and make the service follow the promoted instance. */
 const dataConstraints = (nodes: readonly number[], hasService: boolean): readonly string[] => [
   ...nodes.map((id) => `  - { locate: promoted ${DATA}, prefer: ${nameOfNode(id)} }`),
   ...(hasService
@@ -109,7 +118,7 @@ const dataConstraints = (nodes: readonly number[], hasService: boolean): readonl
     : []),
 ];
 
-/** The document that says it. */
+/** Returns the YAML configuration for the given settings. */
 export function documentOf(terms: DocumentTerms): string {
   const { nodes, resources, fencing, fenceAction } = terms;
   const members = SERVICE_MEMBERS.filter((resource) => resources.includes(resource));

@@ -1,23 +1,23 @@
 /**
- * The devices that can take a host's power. Each is as fast as it is, cuts the power at another moment than it answers, and can be
- * broken for a while.
+ * Simulated power fence devices. Each has its own speed, cuts the power and replies at different moments, and can be
+ * temporarily broken.
  */
 import type { EventQueue } from '../../world/event-queue.ts';
 
-/** How one run of a fence agent goes. */
+/** The timing and outcome of one fence agent run. */
 export interface FenceRun {
-  /** When the power is gone, or `null` where the device does not cut it. */
+  /** The delay until the power is off, or `null` if the device does not cut it. */
   readonly cutMs: number | null;
   readonly answerMs: number;
   readonly succeeds: boolean;
 }
 
-/** How a device goes about the question whether its host has power. */
+/** The timing and outcome of one power status query. */
 export interface PowerLook {
   readonly answerMs: number;
-  /** It tells how it was after this share of that time. */
+  /** The fraction of `answerMs` after which the device reads the power state. */
   readonly looksAt: number;
-  /** What it says whatever is so; `null`: the truth of that moment. */
+  /** The state that the device reports regardless of the real one, or `null` to report the real state. */
   readonly says: 'on' | 'off' | null;
   readonly succeeds: boolean;
 }
@@ -26,7 +26,10 @@ export interface FenceOrder {
   readonly target: string;
   readonly action: 'off' | 'reboot';
   readonly timeoutMs: number;
-  /** Whether whoever gave the order can still give it: a device acts on what it has heard. */
+  /**
+   * True while the requesting host still has power. A request that has already reached the device is executed
+   * regardless.
+   */
   readonly isAskerPowered: () => boolean;
   readonly answer: (answer: {
     readonly succeeded: boolean;
@@ -41,10 +44,10 @@ export interface DevicePorts {
   readonly cut: (order: FenceOrder) => void;
 }
 
-/** A device has heard of an order after so long. */
+/** The time that a request takes to reach the device. */
 const HEARD_MS = 20;
 
-/** Carries an order out: whoever gave it may be dead when the power goes. */
+/** Executes a fencing request. The requesting host may already be dead when the target loses power. */
 export function isolate(order: FenceOrder, { queue, draw, cut }: DevicePorts): void {
   const { cutMs, answerMs, succeeds } = draw(order.target);
   queue.after(Math.min(HEARD_MS, cutMs ?? HEARD_MS), () => {

@@ -1,38 +1,38 @@
 /**
- * What really runs on one host, and the agents that act on it. Agents take their time, fail with or without an effect, hang until
- * their timeout, and go on when the manager that started them is gone.
+ * The true resource state of one host, and the simulated resource agents that change it. Agents take time, can fail
+ * with or without an effect, can hang until their timeout, and outlive the manager that started them.
  */
 import type { Ending, InputBody, OperationInFlight } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
 
-/** How one run of an agent goes. */
+/** The timing and outcome of one resource agent run. */
 export interface AgentRun {
   readonly durationMs: number;
-  /** After this share of its time it has its effect, if it has one. */
+  /** The fraction of `durationMs` after which the operation takes effect, if it does. */
   readonly effectAt: number;
   readonly takesEffect: boolean;
-  /** The exit code, or `null` for that of an agent that does its work. */
+  /** The exit code, or `null` to use the code that a working agent would return. */
   readonly exitCode: number | null;
 }
 
 export interface AgentPorts {
   readonly queue: EventQueue;
-  /** How this run shall go. */
+  /** Decides the timing and outcome of an agent run. */
   readonly draw: (operation: OperationInFlight) => AgentRun;
-  /** A resource has begun or ceased to run here. */
+  /** Called when a resource starts or stops running on this host. */
   readonly onActive: (resource: string, isActive: boolean) => void;
-  /** An instance has been promoted here, or is not promoted any more. */
+  /** Called when an instance on this host becomes promoted or stops being promoted. */
   readonly onPromoted: (resource: string, isPromoted: boolean) => void;
-  /** The agents of another host that has power, to which something goes over without a stop. */
+  /** Returns the agents of a live migration's target host, or `null` if that host is off. */
   readonly agentsOf: (host: string) => HostAgents | null;
-  /** Whether the kernel tells of the end of a resource's last process. */
+  /** True if the kernel reports the exit of a resource's last process. */
   readonly noticesDeaths: boolean;
 }
 
 interface Running {
   readonly operation: OperationInFlight;
   readonly answer: (ending: Ending) => void;
-  /** Nobody waits for it any more, or it was ended before its time. */
+  /** `orphaned` means that the manager that started the agent has exited. `ended` includes cancellation. */
   state: 'running' | 'orphaned' | 'ended';
   startedMs: number;
 }
@@ -54,25 +54,31 @@ const CANCELLED: Pick<Ending, 'status' | 'exitCode' | 'exitReason'> = {
 
 type Report = Extract<InputBody, { type: 'recurring-report' }>;
 
-/** What an agent is run with, which is what it starts, finds and stops. */
+/**
+ * Returns an operation's agent and parameters as one string. An agent only finds and stops a resource that was started
+ * with the same string.
+ */
 export const wayOf = ({ agent, parameters }: Pick<OperationInFlight, 'agent' | 'parameters'>): string =>
   `${agent} ${JSON.stringify(parameters)}`;
 
-/** They fail where the resource does not run. */
+/** Operations that fail if the resource is not running. */
 const NEEDS_RUNNING: readonly string[] = ['promote', 'migrate_from'];
 
 const CHANGES_NOTHING: readonly string[] = ['monitor', 'notify'];
 
 export class HostAgents {
   readonly active = new Set<string>();
-  /** Which of the active resources are promoted. */
+  /** The active resources that are promoted. */
   readonly promoted = new Set<string>();
-  /** By resource: the ways in which it was started and still runs. What somebody else began any agent of it finds. */
+  /**
+   * By resource: each agent and parameter combination with which it is running. A manually started resource has none
+   * and matches any.
+   */
   readonly #ways = new Map<string, readonly string[]>();
-  /** Resources whose last stop did not succeed. */
+  /** Resources whose last stop failed. */
   readonly stopFailed = new Set<string>();
   readonly #ports: AgentPorts;
-  /** By resource: one at a time runs, the others wait. */
+  /** By resource: the queue of agent runs. Only the first is executing. */
   readonly #runs = new Map<string, Running[]>();
   readonly #recurring = new Map<string, Recurring>();
   #report: (report: Report) => void = () => {};
@@ -82,12 +88,15 @@ export class HostAgents {
     this.#ports = ports;
   }
 
-  /** A manager has started: results of recurring operations are for it. */
+  /** Sends the results of recurring operations to a newly started manager. */
   serve(report: (report: Report) => void): void {
     this.#report = report;
   }
 
-  /** The ways in which a resource runs here. More than one is a mistake. */
+  /**
+   * Returns the agent and parameter combinations with which a resource runs on this host. More than one indicates a
+   * bug.
+   */
   waysOf(resource: string): readonly string[] {
     return this.#ways.get(resource) ?? [];
   }
@@ -97,7 +106,7 @@ export class HostAgents {
     return this.active.has(operation.resource) && (ways.length === 0 || ways.includes(wayOf(operation)));
   }
 
-  /** How an agent that does its work ends. */
+  /** Returns the exit code that a working agent would return. */
   #exitCodeOf(operation: OperationInFlight): number {
     const isFound = this.#finds(operation);
     if (operation.operation === 'monitor') {
@@ -114,7 +123,7 @@ export class HostAgents {
     this.#ports.onPromoted(resource, isPromoted);
   }
 
-  /** An agent's action takes effect. */
+  /** Applies the effect of an agent operation. */
   #change(operation: OperationInFlight, target: HostAgents | null): void {
     const { resource } = operation;
     switch (operation.operation) {
@@ -146,19 +155,22 @@ export class HostAgents {
     }
   }
 
-  /** What moves without a stop is at one end at any time. Its connection does not outlive a boot of the target. */
+  /**
+   * Moves a live-migrating resource atomically, so it runs on exactly one host at any time. Has no effect if the target
+   * has lost power since the migration began.
+   */
   #handOver(operation: OperationInFlight, target: HostAgents | null): void {
     if (target === null || !target.#isPowered || !this.#finds(operation)) return;
     this.#startOrStop({ ...operation, operation: 'stop' });
     target.#startOrStop({ ...operation, operation: 'start' });
   }
 
-  /** Whether agents of a former manager are still at work. */
+  /** True if agents started by a previous manager are still running. */
   get hasOrphans(): boolean {
     return [...this.#runs.values()].some((runs) => runs.some((run) => run.state === 'orphaned'));
   }
 
-  /** The manager has ended: what it had started goes on, what it had planned does not begin. */
+  /** Handles the manager's exit: running agents continue, while queued and recurring operations are dropped. */
   orphan(): void {
     this.#recurring.clear();
     this.#report = () => {};
@@ -169,18 +181,18 @@ export class HostAgents {
     }
   }
 
-  /** The host has lost its power. */
+  /** Handles a power loss: all resources stop. */
   losePower(): void {
     this.#isPowered = false;
     for (const resource of [...this.active]) this.#set(resource, false);
   }
 
-  /** Somebody starts a resource here without asking the cluster; any agent of it finds it. */
+  /** Starts a resource outside the cluster's control. Its agent finds it with any parameters. */
   startByHand(resource: string): void {
     this.#set(resource, true);
   }
 
-  /** A resource ends by itself. */
+  /** Makes a running resource crash. */
   crashResource(resource: string): void {
     if (!this.active.has(resource)) return;
     this.#set(resource, false);
@@ -255,7 +267,7 @@ export class HostAgents {
     });
   }
 
-  /** How the end of a resource is noticed here before its next monitor. */
+  /** How a resource crash is detected on this host before the next monitor, or `null` if it is not. */
   get detection(): string | null {
     return this.#ports.noticesDeaths ? 'kernel event' : null;
   }

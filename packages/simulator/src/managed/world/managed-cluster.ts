@@ -1,6 +1,6 @@
 /**
- * A whole cluster: hosts with power, ring processes, managers, agents, fence devices and disks, and people who ask for changes. The ring and
- * the managers are the production cores; the rest is modelled, and is the truth that checkers compare with.
+ * A whole simulated cluster: hosts, ring daemons, managers, agents, fence devices, disks and operators. The ring and
+ * the managers run the production state machines. Everything else is modeled and gives checkers the true state.
  */
 import { createHash } from 'node:crypto';
 import type {
@@ -32,17 +32,17 @@ import { SignsOfLife } from './signs-of-life.ts';
 import { StateDisk } from './state-disk.ts';
 import { StateWriter } from './state-writer.ts';
 
-/** How what is modelled behaves now. */
+/** Decides how the modeled agents, devices and hosts behave. */
 export interface Behaviour {
   agent(host: ManagedHost, operation: OperationInFlight): AgentRun;
   device(target: string): FenceRun;
-  /** `isCheck`: nobody is silent. */
+  /** Decides the result of a power status query. `isCheck` is true for a routine check, when no node is unreachable. */
   power(target: string, isCheck: boolean): PowerLook;
-  /** The nodes whose device was made to say *off* whatever is so. */
+  /** The nodes whose fence device was made to report "off" regardless of the real state. */
   readonly calledOff?: ReadonlySet<string>;
-  /** After how long a manager that has ended is started again. */
+  /** Returns the delay before an exited manager is restarted. */
   managerRestMs(): number;
-  /** A host whose device switches it on again, or that a person does. */
+  /** Returns the delay before a host boots after being fenced with `reboot`. */
   bootMs(): number;
 }
 
@@ -52,16 +52,18 @@ export interface ClusterTerms {
   readonly ring: Scenario;
   readonly document: string;
   readonly noticesDeaths: boolean;
-  /** By how much two nodes may differ in noticing that they lost each other. */
+  /** The maximum difference between the times at which two nodes detect that they lost each other. */
   readonly detectionSkewMs: number;
   readonly clockSkewMaxMs: number;
-  /** Hosts reach each other on the network of the service too, whatever becomes of the ring's. */
+  /**
+   * True if the hosts can also reach each other over the service network, regardless of the state of the cluster links.
+   */
   readonly hasOtherNetwork: boolean;
   readonly environment?: Environment;
 }
 
 const EPOCH_START_MS = Date.UTC(2026, 0, 1);
-/** From the start of the program until it is connected to its ring. */
+/** The range of times from a manager's start until it is connected to its ring daemon. */
 const MANAGER_START_MS = [150, 600] as const;
 const LOOK_MS = 500;
 const FIRST_CLIENT = 100;
@@ -74,11 +76,14 @@ export class ManagedCluster implements Checker {
   readonly hosts: readonly ManagedHost[];
   readonly requests: OperatorRequest[] = [];
   readonly environment: Environment;
-  /** The hosts that may write to the disk they share, of those that a device can cut off from it. */
+  /** The hosts that may write to the shared disk. Relevant only with fabric fencing. */
   readonly registered = new Set<string>();
-  /** Agents at the disk's device, with the manager that began them. */
+  /** The fence agents currently operating on the shared disk, each with the manager that started it. */
   readonly #atDisk: { readonly agents: HostAgents | null; readonly manager: ManagerProcess }[] = [];
-  /** In the scheduler's plans such actions wait for nothing: the last look before them alone holds them back. */
+  /**
+   * Simulates a scheduler bug: actions of this kind lose all ordering dependencies, so only the manager's final safety
+   * check delays them.
+   */
   hurried: 'start' | 'promote' | null = null;
   behaviour: Behaviour;
   readonly terms: ClusterTerms;
@@ -86,7 +91,7 @@ export class ManagedCluster implements Checker {
   readonly #signs: SignsOfLife;
   readonly #checkers: ManagedChecker[] = [];
   readonly #say: (words: string) => void;
-  /** By number: the latest entry of the journal that was said. */
+  /** By sequence number: the event log entry last written to the trace. */
   readonly #told = new Map<number, string>();
   #clients = FIRST_CLIENT;
 
@@ -122,7 +127,7 @@ export class ManagedCluster implements Checker {
     return host;
   }
 
-  /** Whether what runs on the host can change what others may have taken over. */
+  /** True if the host's resources can write to shared data, that is, the host is not fabric-fenced. */
   canWrite(host: ManagedHost): boolean {
     return !host.document.includes(SHARED_DISK) || this.registered.has(host.name);
   }
@@ -131,9 +136,9 @@ export class ManagedCluster implements Checker {
     this.#say(words);
   }
 
-  // What people and faults do to hosts.
+  // Actions of operators and faults on hosts.
 
-  /** Switches a host on. Its ring starts after so long. */
+  /** Powers a host on. Its ring daemon starts after `startsAfterMs`. */
   boot(host: ManagedHost, startsAfterMs = 0): void {
     if (host.isPowered) return;
     const agents = this.#agentsOf(host);
@@ -149,7 +154,7 @@ export class ManagedCluster implements Checker {
     });
   }
 
-  /** Starts the ring process of a host that has power, and its manager with it. */
+  /** Starts the ring daemon and the manager on a powered host. */
   startRing(host: ManagedHost): void {
     if (!host.isPowered || host.ring.isUp) return;
     host.hasLeft = false;
@@ -169,7 +174,7 @@ export class ManagedCluster implements Checker {
     for (const checker of this.#checkers) checker.onPowerLoss?.(host);
   }
 
-  /** A host stands still, with all that runs there. A kernel that goes on answers, and nothing else does. */
+  /** Stalls all processes on a host. If `kernelAnswers` is true, the kernel still answers network probes. */
   stall(host: ManagedHost, durationMs: number, kernelAnswers: boolean): void {
     if (!host.isPowered) return;
     host.ring.stall(durationMs);
@@ -177,19 +182,19 @@ export class ManagedCluster implements Checker {
     if (!kernelAnswers) host.frozenUntilMs = this.queue.nowMs + durationMs;
   }
 
-  /** The ring process ends without a farewell, and its manager with it. What runs on the host goes on. */
+  /** Crashes the ring daemon, which also ends the manager. The host's resources keep running. */
   crashRing(host: ManagedHost): void {
     this.ring.crash(host.ring, false);
   }
 
-  /** The manager ends, and the ring starts another. */
+  /** Crashes the manager. The ring daemon starts a new one after `restMs`. */
   crashManager(host: ManagedHost, restMs = this.behaviour.managerRestMs()): void {
     if (host.manager === null) return;
     this.#endManager(host);
     this.#startManagerSoon(host, restMs);
   }
 
-  /** Gives a host's manager a command, as a person does. `null` where there is no manager to ask. */
+  /** Sends an operator command to a host's manager. Returns `null` if the host has no manager. */
   ask(host: ManagedHost, command: ClusterCommand): OperatorRequest | null {
     const { manager } = host;
     if (manager === null) return null;
@@ -201,7 +206,7 @@ export class ManagedCluster implements Checker {
     return request;
   }
 
-  // What the ring tells its clients.
+  // Events from the ring daemon to its clients.
 
   onGroupDelivery(process: SimulatedProcess, delivery: GroupDelivery): void {
     if (delivery.group !== MANAGER_GROUP) return;
@@ -281,7 +286,7 @@ export class ManagedCluster implements Checker {
     this.#sweep(agents, manager);
   }
 
-  /** Tells the manager once what a former one had left running has ended. */
+  /** Notifies the manager once all agents left running by the previous manager have finished. */
   #sweep(agents: HostAgents, manager: ManagerProcess): void {
     const isAtDisk = this.#atDisk.some((other) => other.agents === agents && other.manager !== manager);
     if (agents.hasOrphans || isAtDisk) this.queue.after(SWEEP_POLL_MS, () => this.#sweep(agents, manager));
@@ -344,7 +349,7 @@ export class ManagedCluster implements Checker {
     for (const checker of this.#checkers) checker.onStep?.(host, input, effects);
   }
 
-  /** Says an entry of the journal once, unless somebody has another in its place. */
+  /** Writes an event log entry to the trace, unless the same entry was already traced under that sequence number. */
   #tellEntry(host: ManagedHost, { seq, by, kind, message }: JournalEntry): void {
     const words = `${seq} ${kind}: ${message}`;
     if (this.#told.get(seq) === `${by} ${words}`) return;
@@ -450,7 +455,10 @@ export class ManagedCluster implements Checker {
     });
   }
 
-  /** As persistent reservations: a host registers itself, and only registered hosts can end the registration of another. */
+  /**
+   * Models SCSI persistent reservations: a host registers itself, and only a registered host can remove another host's
+   * registration.
+   */
   #register(
     host: ManagedHost,
     manager: ManagerProcess,
@@ -489,7 +497,7 @@ export class ManagedCluster implements Checker {
     });
   }
 
-  /** Tells the checkers that the cluster has come to rest. */
+  /** Runs the checkers' final checks. Call this once the cluster has settled. */
   rest(): void {
     for (const checker of this.#checkers) checker.atRest?.();
   }

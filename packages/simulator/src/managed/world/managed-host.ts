@@ -1,4 +1,4 @@
-/** One host of a managed cluster: its power, its ring process, its manager, its disk, and what runs on it. */
+/** One host of a simulated cluster: its power state, ring daemon, manager, disk and resources. */
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
 import { nameOfNode } from './documents.ts';
@@ -11,25 +11,25 @@ export class ManagedHost {
   readonly name: string;
   readonly ring: SimulatedNode;
   readonly disk: StateDisk;
-  /** The configuration file of the host, of which each start reads the local part. */
+  /** The host's configuration file. Each starting manager reads its local settings from this file. */
   document: string;
-  /** What runs since it was last switched on; `null` without power. */
+  /** The host's resources and agents since its last boot, or `null` while it is powered off. */
   agents: HostAgents | null = null;
-  /** When it was last switched on. */
+  /** When the host was last powered on. */
   poweredSinceMs = 0;
-  /** Until then not even its kernel runs. */
+  /** The whole host, including its kernel, is frozen until this time. */
   frozenUntilMs = 0;
-  /** Its ring took leave in order, and has not started since. */
+  /** True if the ring daemon shut down gracefully and has not been started since. */
   hasLeft = false;
   manager: ManagerProcess | null = null;
   connection: RingConnection | null = null;
-  /** Since when no manager of the host has taken part, or `null` where one does. */
+  /** Since when the host has had no manager that is a cluster member, or `null` if it has one. */
   awaySinceMs: number | null = 0;
-  /** Its ring has started since the host was switched on. */
+  /** True if the ring daemon has started since the host was powered on. */
   hasStartedRing = false;
-  /** Its present manager has been a member of the cluster, and may have been told to start something. */
+  /** True if the current manager has been a cluster member, and so may have started resources. */
   hasTakenPart = false;
-  /** By how much its civil time is ahead of others'. */
+  /** How far the host's wall clock is ahead of the simulated time. */
   readonly clockSkewMs: number;
 
   constructor(ring: SimulatedNode, disk: StateDisk, document: string, clockSkewMs: number) {
@@ -48,7 +48,7 @@ export class ManagedHost {
     return this.agents !== null;
   }
 
-  /** Whether its manager runs and does not stand still. */
+  /** True if the host's manager and ring daemon are running and not stalled. */
   get answers(): boolean {
     return this.manager !== null && !this.manager.isOver && this.manager.stalledSinceMs === null && this.ring.answers;
   }

@@ -1,6 +1,6 @@
 /**
- * One start of a host's manager: the production core, with a shell that does in virtual time what the real one does. It may stand still: what
- * comes meanwhile waits, then timers that ran out are due.
+ * One manager process: the production state machine, with an I/O shell that runs in virtual time. While the process is
+ * stalled, its inputs are queued. On resuming, it handles them and then the expired timers.
  */
 import {
   type AlertEffect,
@@ -18,36 +18,36 @@ import { AlertCourier } from './alert-courier.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateWriter } from './state-writer.ts';
 
-/** What a manager has of its host. */
+/** The host facilities that a manager uses. */
 export interface ManagerPorts {
   readonly queue: EventQueue;
   readonly ring: RingConnection;
   readonly disk: StateWriter;
-  /** The host's clocks. */
+  /** Reads the host's monotonic clock and wall clock. */
   readonly now: () => { readonly nowMs: number; readonly epochMs: number };
-  /** How long each node that has just been lost has been silent, by name. */
+  /** Returns, by node name, how long ago each newly lost node was last heard from. */
   readonly silence: (names: readonly string[]) => Readonly<Record<string, number>>;
   readonly nameOf: (id: number) => string;
   readonly runAgent: (work: Effects['agents'][number]) => void;
-  /** Somebody is told of an event. */
+  /** Called when an alert reaches its recipient. */
   readonly onAlert: (alert: AlertEffect) => void;
   readonly onReplies: (replies: Effects['replies']) => void;
-  /** Everything has moved away: the ring is to take leave. */
+  /** Called to shut the ring daemon down gracefully, after all resources have moved away. */
   readonly leave: () => void;
-  /** It wants to begin anew. */
+  /** Called when the manager asks to be restarted. */
   readonly restart: (reason: string) => void;
-  /** After each step. */
+  /** Called after each step of the state machine. */
   readonly onStep: (input: InputBody, effects: Effects) => void;
 }
 
-/** A step takes its time, and what arrives meanwhile is handled before the next plan is made. */
+/** The delay before planning. As in production, inputs that arrive in the meantime are handled before the next plan. */
 const PLAN_TURN_MS = 3;
 const LOOK_MS = 400;
 
 export class ManagerProcess {
   readonly core: ManagerCore;
   readonly startedMs: number;
-  /** What its ring has found. The simulated rings all list each other, so only a test says anything here. */
+  /** Peers with a conflicting node list. Simulated nodes always list each other, so only tests set this. */
   estrangedPeers: readonly EstrangedPeer[] = [];
   readonly #ports: ManagerPorts;
   readonly #courier: AlertCourier;
@@ -81,31 +81,34 @@ export class ManagerProcess {
     return this.#isOver;
   }
 
-  /** Since when it has stood still, or `null` where it runs. */
+  /** When the current stall began, or `null` if the process is not stalled. */
   get stalledSinceMs(): number | null {
     return this.#stalledSinceMs;
   }
 
-  /** Whether a node is in the ring, as far as this manager has heard. */
+  /** True if the node is a ring member in this manager's latest view. */
   sees(node: number): boolean {
     return this.#view?.configuration.members.some((member) => member.node === node) ?? false;
   }
 
-  /** Watches the membership from this view on and joins the managers' group. */
+  /** Passes the initial membership view to the manager and joins the managers' group. */
   join(view: MembershipView, detectionSkewMs: number): void {
     this.take(this.#membership(view));
     this.#look(detectionSkewMs, this.core.state.formerNodes.length > 0);
     this.#ports.ring.send({ type: 'client-join', client: this.client, group: MANAGER_GROUP });
   }
 
-  /** Nothing else of the links changes here, so the look is repeated only where a cluster listens for former nodes. */
+  /**
+   * Reports the link status to the manager. The simulated status does not otherwise change, so the report is repeated
+   * only if the cluster watches for removed nodes.
+   */
   #look(detectionSkewMs: number, isRepeated: boolean): void {
     if (this.#isOver) return;
     this.take({ type: 'links', links: [], refusedPeers: [], estrangedPeers: this.estrangedPeers, detectionSkewMs });
     if (isRepeated) this.#ports.queue.after(LOOK_MS, () => this.#look(detectionSkewMs, true));
   }
 
-  /** Ends it at once, without a farewell. */
+  /** Ends the manager abruptly, as in a crash. */
   end(): void {
     if (this.#isOver) return;
     this.#isOver = true;
@@ -123,7 +126,7 @@ export class ManagerProcess {
     });
   }
 
-  /** Something has happened: it is handled now, or once the process runs again. */
+  /** Handles an input now, or queues it while the process is stalled. */
   take(input: InputBody): void {
     if (this.#isOver) return;
     if (this.#stalledSinceMs !== null) {
@@ -136,7 +139,7 @@ export class ManagerProcess {
     this.#carryOut(effects);
   }
 
-  /** Takes what the ring process delivers. */
+  /** Handles a delivery from the ring daemon. */
   takeFromRing(delivery: NodeDelivery): void {
     if (delivery.type === 'silence') return this.take(delivery);
     if (delivery.type === 'membership') return this.take(this.#membership(delivery.view));
@@ -162,7 +165,7 @@ export class ManagerProcess {
     return { type: 'membership', view, silentMs };
   }
 
-  /** In the order that the core's contract states. */
+  /** Executes the effects in the order that the state machine's contract requires. */
   #carryOut(effects: Effects): void {
     const { disk, ring, now, runAgent, onReplies } = this.#ports;
     for (const write of effects.writes) disk.write(write);

@@ -1,12 +1,12 @@
-/** The one place where the simulator builds a manager's core: what it needs of a host, in the words of the production code. */
+/** The inputs for building a manager's production state machine. The simulator builds it only in this file. */
 import { type ClusterState, type Environment, ManagerCore, settingsOfHost } from '@nyx/crm/core';
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
   readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs'>;
-  /** Unlike that of any other start of a manager. */
+  /** An ID that is unique to this manager process. */
   readonly startId: string;
-  /** What the disk had, or `null`. */
+  /** The state recovered from disk, or `null`. */
   readonly recovered: ClusterState | null;
   readonly environment: Environment;
 }

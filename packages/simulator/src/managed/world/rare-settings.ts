@@ -1,10 +1,11 @@
 /**
- * Settings that few documents have. The scheduler is held to them by its own cases; here the manager has to live with them while faults strike.
+ * Rarely used configuration settings. The scheduler's own tests check their semantics; here they test the manager under
+ * faults.
  *
- * With any choice of them everything can run once failures are forgotten, as long as no node stands by.
+ * With any combination of them, every resource can run once failures have expired, provided that no node is in standby.
  */
 
-/** Where a setting is written. */
+/** The place in the configuration where a setting is inserted. */
 export type SettingPlace =
   | 'document'
   | 'defaults'
@@ -12,7 +13,7 @@ export type SettingPlace =
   | 'devices'
   | 'resources'
   | 'constraints'
-  /** Every resource that runs once. */
+  /** Every resource that is not a clone. */
   | 'primitives'
   | 'their operations'
   | 'their monitor'
@@ -20,15 +21,15 @@ export type SettingPlace =
   | 'promotable'
   | 'its monitor';
 
-/** What is written, by place. */
+/** A rare setting: the YAML text to insert at each place. */
 export interface RareSetting extends Partial<Readonly<Record<SettingPlace, string>>> {
-  /** The names on record of what `resources` adds. */
+  /** The names of the resources that `resources` adds, as they appear in the cluster state. */
   readonly runs?: readonly string[];
 }
 
 const DUMMY = '{ agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 10s } } }';
 
-/** A clone on every node, which the service needs in one way or another. */
+/** Adds a clone that runs on every node, with a constraint that makes the service depend on it. */
 const cache = (settings: string, constraints: string): RareSetting => ({
   resources: `cache: { clone: { ${settings} }, primitive: ${DUMMY} }`,
   runs: ['cache'],
@@ -38,7 +39,7 @@ const cache = (settings: string, constraints: string): RareSetting => ({
 const onFail = (place: SettingPlace, ...policies: readonly string[]): readonly RareSetting[] =>
   policies.map((policy) => ({ [place]: `on-fail: ${policy}` }));
 
-/** A document has one of each list at most. */
+/** Lists of alternative settings. A configuration uses at most one from each list. */
 export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   onFail('their monitor', 'stop', 'standby', 'fence'),
   onFail('its monitor', 'demote', 'stop', 'standby'),
@@ -90,6 +91,6 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   ],
 ];
 
-/** Whether the failure of a start or a monitor is to cost the node its power. */
+/** True if the settings fence a node when a start or monitor operation fails. */
 export const isolatesForFailures = (settings: readonly RareSetting[] = []): boolean =>
   settings.some((setting) => Object.values(setting).join().includes('on-fail: fence'));

@@ -1,4 +1,4 @@
-/** The socket between a manager and the ring process of its host: everything arrives, in order, after a moment. */
+/** Simulates the socket between a manager and its host's ring daemon: reliable and ordered, with a small latency. */
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { LocalEvent } from '../../world/body.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
@@ -12,7 +12,7 @@ export class RingConnection {
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
   readonly #node: SimulatedNode;
-  /** The ring process that it was made to. */
+  /** The incarnation of the ring daemon that this connection belongs to. */
   readonly #incarnation: number | null;
   readonly #deliver: (delivery: NodeDelivery) => void;
   #lastSentMs = 0;
@@ -33,7 +33,7 @@ export class RingConnection {
     this.#deliver = deliver;
   }
 
-  /** Gives the ring process an event. What was given reaches it though the manager ends. */
+  /** Sends an event to the ring daemon. The event arrives even if the manager exits first. */
   send(event: LocalEvent): void {
     this.#lastSentMs = this.#laterThan(this.#lastSentMs);
     this.#queue.at(this.#lastSentMs, () => {
@@ -41,7 +41,7 @@ export class RingConnection {
     });
   }
 
-  /** Takes what the ring process has for the manager. */
+  /** Passes a delivery from the ring daemon to the manager. */
   receive(delivery: NodeDelivery): void {
     this.#lastReceivedMs = this.#laterThan(this.#lastReceivedMs);
     this.#queue.at(this.#lastReceivedMs, () => this.#deliver(delivery));

@@ -1,4 +1,7 @@
-/** What a host can find out of another one: when its ring heard it last, whether its kernel answers, whether its device works, whether it has power. */
+/**
+ * Simulates the liveness checks that a host can run on a peer: when the ring last heard from it, whether its kernel
+ * answers, whether its fence device works, and whether it has power.
+ */
 import type { Effects } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
@@ -7,10 +10,10 @@ import type { FenceRun, PowerLook } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
-/** A kernel that has not answered by then is silent. */
+/** The timeout of a kernel probe. */
 const KERNEL_WAIT_MS = 25;
 
-/** The cluster, as far as this looks at it. */
+/** The parts of the simulated cluster that the liveness checks use. */
 interface Surroundings {
   readonly ring: ClusterWorld;
   readonly queue: EventQueue;
@@ -27,7 +30,7 @@ export class SignsOfLife {
     this.#cluster = cluster;
   }
 
-  /** For how long the ring of a host has not heard another one. */
+  /** Returns how long ago the first host's ring daemon last heard from the second host. */
   silentMs({ ring }: ManagedHost, { id }: ManagedHost): number {
     const { body } = ring;
     return body instanceof RingBody ? ring.clockMs - body.heardAtMs(id) : 0;
@@ -47,7 +50,9 @@ export class SignsOfLife {
     });
   }
 
-  /** It is never ended before its time here: its answer must do no harm whenever it comes. */
+  /**
+   * Runs a routine power check. The simulator never cancels one, so the manager must tolerate its reply at any time.
+   */
   checkPower(
     manager: ManagerProcess,
     { target, uses }: Extract<Effects['agents'][number], { type: 'check-power' }>,
@@ -58,7 +63,10 @@ export class SignsOfLife {
     );
   }
 
-  /** A device looks at some moment between the question and its answer, which may be much later. */
+  /**
+   * Queries the power state. The device reads it at some point between the request and the reply, so the reply can be
+   * stale.
+   */
   #look(host: ManagedHost, look: PowerLook, timeoutMs: number, answer: (word: PowerLook['says']) => void): void {
     const { queue } = this.#cluster;
     const { answerMs, succeeds, looksAt, says } = look;
@@ -88,7 +96,7 @@ export class SignsOfLife {
     });
   }
 
-  /** Whether packets go between the two hosts, and the other's kernel runs. */
+  /** True if packets pass both ways between the two hosts and the target's kernel is running. */
   #kernelAnswers(asker: ManagedHost, { id, isPowered, frozenUntilMs }: ManagedHost): boolean {
     const { ring, terms, queue } = this.#cluster;
     const isReached = terms.hasOtherNetwork || (ring.network.passes(asker.id, id) && ring.network.passes(id, asker.id));

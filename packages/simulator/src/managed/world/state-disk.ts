@@ -1,6 +1,6 @@
 /**
- * The disk on which a host's manager keeps its state: bytes in the form of the real log, written one record after the other.
- * It can be full, read-only, slow, and lose its power in the middle of a write.
+ * The simulated disk that holds a manager's state log, in the real byte format. It can be full, read-only or slow, and
+ * can lose power in the middle of a write.
  */
 import { type ClusterState, type LogWrite, StateLog, type Write } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
@@ -12,16 +12,16 @@ const REASONS: Readonly<Record<Exclude<DiskCondition, 'well'>, string>> = {
   full: 'ENOSPC: no space left on device',
   'read-only': 'EROFS: read-only file system',
 };
-/** How often a write that hangs looks whether the disk works again. */
+/** How often a hung write checks whether the disk has recovered. */
 const HUNG_DISK_POLL_MS = 50;
 const FIRST_CAPACITY = 2 ** 16;
 
-/** What became of a write that somebody waits for. */
+/** The completion callback of a write. `failure` is `null` on success. */
 export type Written = (failure: string | null) => void;
 
 export class StateDisk {
   condition: DiskCondition = 'well';
-  /** Writes end only after this moment. */
+  /** No write completes before this time. */
   hungUntilMs = 0;
   flushMs: readonly [low: number, high: number] = [1, 8];
   readonly #queue: EventQueue;
@@ -29,7 +29,7 @@ export class StateDisk {
   #bytes = Buffer.alloc(FIRST_CAPACITY);
   #length = 0;
   #log = new StateLog();
-  /** Rises with each start of a manager: writes of an earlier one reach the disk no more. */
+  /** Incremented for each manager start, so that pending writes of a previous manager are dropped. */
   #session = 0;
   #underWay: LogWrite | null = null;
 
@@ -38,7 +38,7 @@ export class StateDisk {
     this.#random = random;
   }
 
-  /** A manager starts and reads what the disk has; `tornBytes` of it were no whole record. */
+  /** Opens the log for a new manager and recovers its state. `tornBytes` is the length of an incomplete last record. */
   open(): { readonly state: ClusterState | null; readonly tornBytes: number } {
     this.#session++;
     this.#underWay = null;
@@ -49,12 +49,15 @@ export class StateDisk {
     return recovered ?? { state: null, tornBytes: 0 };
   }
 
-  /** What a manager that started now would find; changes nothing. */
+  /** Returns the state that a manager would recover now, without changing the disk. */
   read(): ClusterState | null {
     return new StateLog().recover(this.#bytes.subarray(0, this.#length), 'the state log')?.state ?? null;
   }
 
-  /** Writes a record. Calls must not overlap. Nobody is told where the manager has ended meanwhile. */
+  /**
+   * Writes a record. Calls must not overlap. The callback is skipped if the host loses power or another manager opens
+   * the log first.
+   */
   write(write: Extract<Write, { type: 'state' | 'journal' }>, written: Written): void {
     const session = this.#session;
     const record = write.type === 'state' ? this.#log.state(write.text) : this.#log.journal(write.entries);
@@ -79,14 +82,14 @@ export class StateDisk {
     this.#queue.after(low + this.#random.unit() * (high - low), end);
   }
 
-  /** The host has lost its power: of a write that was under way any part may be there. */
+  /** Simulates a power loss. Any prefix of a write in progress may reach the disk. */
   losePower(): void {
     this.#session++;
     if (this.#underWay !== null && this.condition === 'well') this.#putPart(this.#underWay);
     this.#underWay = null;
   }
 
-  /** The disk of another host, or its own of an earlier day, takes this one's place. */
+  /** Replaces the contents with those of another host's disk, or of an older copy of this one. */
   replaceBy(other: StateDisk): void {
     this.#bytes = Buffer.from(other.#bytes);
     this.#length = other.#length;

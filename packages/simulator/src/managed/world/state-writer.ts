@@ -1,10 +1,10 @@
-/** Writes what a manager owes to its disk, one after the other, and answers each token, as the real shell does. */
+/** Performs a manager's disk writes in order and reports the result for each token, as the production shell does. */
 import type { InputBody, Write } from '@nyx/crm/core';
 import type { StateDisk } from './state-disk.ts';
 
 export interface WriterPorts {
   readonly answer: (input: InputBody) => void;
-  /** The write is on the disk. */
+  /** Called when a write is on disk. */
   readonly onWritten: (write: Write) => void;
 }
 
@@ -20,7 +20,7 @@ export class StateWriter {
   }
 
   write(write: Write): void {
-    // Of states that wait, only the last one matters, unless somebody waits for an answer.
+    // A new state replaces the queued one, unless the queued write has a token that must be answered.
     const last = this.#waiting.at(-1);
     if (write.type === 'state' && last?.type === 'state' && last.token === null) this.#waiting.pop();
     this.#waiting.push(write);

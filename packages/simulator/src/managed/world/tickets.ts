@@ -1,10 +1,10 @@
-/** What needs a ticket in a document, and what becomes of it when the ticket is gone. */
+/** A ticket constraint: the resources that depend on a ticket, and what happens to them when it is lost. */
 
 export interface TicketTerms {
   readonly ticket: string;
-  /** As the constraint names it. */
+  /** The dependent resource or group, as named in the constraint. */
   readonly allows: string;
-  /** The names on record of that. */
+  /** The primitives that `allows` stands for, as they appear in the cluster state. */
   readonly resources: readonly string[];
   readonly isForPromotion: boolean;
   readonly onLoss: 'stop' | 'demote' | 'fence' | 'freeze';
