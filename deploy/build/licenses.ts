@@ -2,7 +2,7 @@
  * Prints the licence of everything that is installed with Nyx and comes from others: the npm packages in its bundles, and those that are
  * laid beside them.
  *
- *   node deploy/build/licences.ts METAFILE.json... PACKAGE_DIRECTORY...
+ *   node deploy/build/licenses.ts METAFILE.json... PACKAGE_DIRECTORY...
  *
  * METAFILE is what `esbuild --metafile` has written. Fails where a package names no licence.
  */

@@ -1,9 +1,9 @@
 /**
- * `pnpm gen:readme`: runs a cluster in the lab, cuts the power of the active node, and writes what it saw
- * into README.md: the drawing of the parts, and the journal and the graph of the failover.
+ * `pnpm gen:performance` cuts the power of the active node of a lab cluster, and writes the event log and a graph of
+ * the failover into `docs/reference/performance.md`.
  *
- * `pnpm gen:readme --figures` runs the benchmark instead, with the options that follow, and writes its table. Both are for
- * a machine that does nothing else.
+ * `pnpm gen:performance --figures` runs the benchmark instead, with the options that follow, and writes its table.
+ * Run both on an idle machine.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -22,10 +22,9 @@ import type { LabDirectory } from '../lab/lab-directory.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { figuresSection } from './figures-section.ts';
-import { drawParts, type NodeParts } from './parts-drawing.ts';
 
-const README = fileURLToPath(new URL('../../README.md', import.meta.url));
-const graphOf = (page: PageColours): string => `docs/failover-${page}.svg`;
+const PAGE = fileURLToPath(new URL('../../docs/reference/performance.md', import.meta.url));
+const graphOf = (page: PageColours): string => `failover-${page}.svg`;
 const SETTLE_DEADLINE_MS = 30_000;
 /** A manager has compiled what a takeover needs by then. */
 const WARM_MS = 15_000;
@@ -35,16 +34,11 @@ const LINE_WIDTH = 96;
 export function replaceSection(document: string, section: string, lines: readonly string[]): string {
   const [begin, end] = [`<!-- ${section}: begin -->`, `<!-- ${section}: end -->`];
   const [from, to] = [document.indexOf(begin), document.indexOf(end)];
-  if (from < 0 || to < from) throw new Error(`README.md lacks the marks of the section "${section}"`);
+  if (from < 0 || to < from) throw new Error(`performance.md lacks the markers of the section "${section}"`);
   return [document.slice(0, from), begin, '\n', lines.join('\n'), '\n', document.slice(to)].join('');
 }
 
 const asText = (lines: readonly string[]): readonly string[] => ['```text', ...lines, '```'];
-
-async function partsOf(session: ClusterSession, name: string): Promise<NodeParts> {
-  const { stdout } = await session.lab.exec(name, ['ps', '-eo', 'cls,rtprio,args', '--no-headers']);
-  return { name, processes: stdout.split('\n').filter((line) => line.trim() !== '') };
-}
 
 /** The story's entries, with the time since the power was cut. */
 function transcript(entries: readonly JournalEntry[], cutAtMs: number): readonly string[] {
@@ -59,7 +53,7 @@ function transcript(entries: readonly JournalEntry[], cutAtMs: number): readonly
   });
 }
 
-/** Draws the failover from `deadNode`, and returns how the README shows the drawing. */
+/** Draws the failover from `deadNode`, and returns how the page shows the drawing. */
 async function writeGraph(
   session: ClusterSession,
   deadNode: string,
@@ -72,13 +66,13 @@ async function writeGraph(
   const newNode = session.nodes.find((node) => node !== deadNode) ?? '';
   const failover = { ...times, newNode, pages, parts: accountOf(entries, times) };
   for (const page of ['light', 'dark'] as const) {
-    writeFileSync(new URL(`../../${graphOf(page)}`, import.meta.url), drawFailover(failover, page));
+    writeFileSync(new URL(`../../docs/reference/${graphOf(page)}`, import.meta.url), drawFailover(failover, page));
   }
   return [
     '',
     '<picture>',
     `  <source media="(prefers-color-scheme: dark)" srcset="${graphOf('dark')}">`,
-    `  <img alt="The same failover as a graph: what each part of the outage was spent on" src="${graphOf('light')}">`,
+    `  <img alt="The same failover as a graph, with the duration of each phase" src="${graphOf('light')}">`,
     '</picture>',
     '',
   ];
@@ -89,12 +83,12 @@ async function measureFigures(words: readonly string[]): Promise<void> {
   if (options === 'help') throw new Error('the options are those of pnpm bench:failover');
   await requirePackages({ ask: false, peers: true });
   const say = (line: string): void => void process.stderr.write(`${line}\n`);
-  const figures = await withOwnLab('readme', (directory) => measureInTurns(directory, options, say));
+  const figures = await withOwnLab('performance', (directory) => measureInTurns(directory, options, say));
   const summary = summaryOf(figures);
   for (const line of reportLines(summary)) say(line);
-  if (!summary.ok) throw new Error('a takeover of Nyx was not as it must be: README.md stays as it is');
+  if (!summary.ok) throw new Error('a failover of Nyx failed its checks, so performance.md was not updated');
   const section = figuresSection(summary, availableParallelism());
-  writeFileSync(README, replaceSection(readFileSync(README, 'utf8'), 'figures', section));
+  writeFileSync(PAGE, replaceSection(readFileSync(PAGE, 'utf8'), 'figures', section));
 }
 
 async function observe(directory: LabDirectory): Promise<void> {
@@ -104,30 +98,24 @@ async function observe(directory: LabDirectory): Promise<void> {
   await session.untilServing();
   await pause(WARM_MS);
   const status = await session.untilServing();
-  const [first, second] = session.nodes;
-  if (first === undefined || second === undefined) throw new Error('the lab has two nodes');
-  const parts = [await partsOf(session, first), await partsOf(session, second)] as const;
-  const page = session.watch.pages.at(-1);
-  const drawing = drawParts([...parts], status, `served by ${page?.node ?? 'nobody'}`);
 
   const active = await session.activeNode();
   const { outage } = await session.measureTakeover(active);
   await session.untilStatus('everything settled', SETTLE_DEADLINE_MS, ({ settled }) => settled);
   const entries = await session.eventsAfter(status.lastEvent);
   const journal = transcript(entries, (await session.lab.machine(active)).offAtMs ?? 0);
-  const result = `The client was ${outage.httpOutageMs} ms without a page and ${outage.pingOutageMs} ms without a ping.`;
+  const result = `The client got no HTTP response for ${outage.httpOutageMs} ms and no ping reply for ${outage.pingOutageMs} ms.`;
 
   const command = `$ pnpm lab kill ${active}`;
   const sections = {
-    parts: asText(drawing),
     failover: asText([command, ...journal, '', result]),
     graph: await writeGraph(session, active, entries),
   };
   const document = Object.entries(sections).reduce(
     (written, [section, lines]) => replaceSection(written, section, lines),
-    readFileSync(README, 'utf8'),
+    readFileSync(PAGE, 'utf8'),
   );
-  writeFileSync(README, document);
+  writeFileSync(PAGE, document);
 }
 
 const [first, ...words] = process.argv.slice(2);
@@ -135,6 +123,6 @@ if (first === '--figures') {
   await measureFigures(words);
 } else {
   await requirePackages({ ask: false });
-  await withOwnLab('readme', observe);
+  await withOwnLab('performance', observe);
 }
 process.exit(0);
