@@ -7,18 +7,18 @@ x-node: &node
     dockerfile: deploy/containers/Dockerfile
     args: { BASE: "${BASE:-debian:12}" }
   init: true
-  # Addresses are taken, given back and announced; heartbeats go before other work.
+  # Needed to add and remove addresses, to send gratuitous ARP, and to run the ring with real-time priority.
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
-  # A start of the container is a boot of the node.
+  # Clear /run at each start of the container, as a boot does.
   tmpfs: [/run]
   volumes: ["cluster:/etc/nyx/cluster:ro"]
-  # To leave in order takes a while.
+  # A graceful shutdown waits for the resources to stop.
   stop_grace_period: 1m
   depends_on:
     secrets: { condition: service_completed_successfully }
     power: { condition: service_started }
 
-# The image of the nodes, and never a stranger's of that name.
+# Use the locally built image; never pull an image of that name from a registry.
 x-built: &built { image: nyx, pull_policy: never }
 
 services:
@@ -51,7 +51,7 @@ services:
     networks:
       service: { ipv4_address: 172.28.0.20 }
 
-  # Switches nodes off for the others. Nobody else may talk to Docker.
+  # The fence device. It is the only container with access to Docker.
   power:
     <<: *built
     init: true
@@ -62,7 +62,7 @@ services:
     networks:
       power: { ipv4_address: 172.28.3.2 }
 
-  # Makes what nodes and power switch share, once.
+  # Creates the cluster key and the fence device's certificate on the first start.
   secrets:
     <<: *built
     command: [/usr/lib/nyx/containers/secrets]

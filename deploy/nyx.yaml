@@ -1,26 +1,26 @@
-# Two nodes, a web server on a floating address, and a message to the chat whenever it moves.
+# Example: two nodes, a web server on a floating IP address, and a chat message whenever the service moves.
 #
-# Copy this file to /etc/nyx/nyx.yaml on both nodes and adapt names and addresses. It founds the cluster at the
-# first start; afterwards `nyxctl config show` prints what is in force and `nyxctl config apply FILE` changes it.
+# Copy this file to /etc/nyx/nyx.yaml on both nodes, and adapt the names and addresses. The first start of nyxd creates
+# the cluster from it. After that, use `nyxctl config show` and `nyxctl config apply FILE`.
 
 cluster: nyx
 
-# One address for each link, the first link first. Each link shall be a network of its own.
+# One address for each heartbeat link, starting with link 0. Use a separate network for each link.
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
   nyx-secondary: { id: 2, links: [12.0.1.2, 10.77.1.2] }
 
-# Made once by `nyxctl keygen` and copied to the other node, mode 0600.
+# Create the key once with `nyxctl keygen`, and copy it to the other node with mode 0600.
 key: /etc/nyx/cluster.key
 
 # fast, default or wide-area.
 timing: default
 
-# With two nodes no majority can be left, so each waits for the other at its first start, and fencing decides later.
+# One of two nodes is no majority. Each node waits for the other at startup; after that, fencing decides which continues.
 quorum: { two-node: true }
 
-# A node that is lost is switched off before its service starts elsewhere. Without this section nothing is taken
-# over from a lost node. { secret: bmc } is the text of /etc/nyx/secrets/bmc, mode 0600.
+# A lost node is powered off before its service starts on the other node. Without fencing there is no failover.
+# { secret: bmc } is the content of /etc/nyx/secrets/bmc, which must have mode 0600.
 fencing:
   power-primary:
     agent: fence_ipmilan
@@ -31,7 +31,7 @@ fencing:
     targets: [nyx-secondary]
     parameters: { ip: 10.0.9.2, username: nyx, password: { secret: bmc }, lanplus: "1" }
 
-# A group starts in this order, on one node, and stops in reverse.
+# The members of a group run on one node, start in this order and stop in reverse order.
 resources:
   nyx-service:
     group:
@@ -47,7 +47,7 @@ resources:
         agent: ocf:heartbeat:nginx
         parameters: { configfile: /etc/nginx/nginx.conf }
         operations: { monitor: [{ interval: 10s }] }
-      # A chat that cannot be reached does not keep the service down.
+      # The service starts even if the chat server is unreachable.
       res_mattermost:
         agent: ocf:nyx:Mattermost
         parameters: { webhook: { secret: mattermost } }

@@ -1,5 +1,5 @@
-# A node of Nyx in a container, with nginx to keep alive. `pnpm package` makes the package that is installed here.
-# BASE: Debian 12, also as an image of one's own.
+# A Nyx node with nginx. `pnpm package` builds the package that is installed here.
+# BASE is the Debian 12 base image; override it to use your own.
 ARG BASE=debian:12
 FROM ${BASE}
 COPY dist/nyx_*.deb /var/tmp/

@@ -5,7 +5,7 @@ nodes:
   secondary: { id: 2, links: [172.28.1.12, 172.28.2.12] }
 key: /etc/nyx/cluster.key
 fencing:
-  # Beside the nodes' own networks: who is cut off by a broken one must still be isolated.
+  # On a separate network, so that a node can still be fenced when its links are down.
   power:
     agent: fence_docker
     targets: [primary, secondary]

@@ -7,7 +7,7 @@ import { documentedLines } from './command-lines.ts';
 /** By the name of their file in `test/namespaces`. */
 const SHARES = {
   'first-hour':
-    /^nyxctl (setup web|invite|join \d|rehearse|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
+    /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
   databases: /^nyxctl (cleanup postgresql|(un)?standby "\$\(hostname)/,
@@ -20,8 +20,18 @@ export const RUNNERS = Object.keys(SHARES) as readonly Runner[];
 
 /** What no machine of namespaces can give, with the program that types it. */
 export const RUN_APART = [
-  { lines: /^nyxctl replicate /, by: 'test:drbd', because: 'DRBD needs a kernel of its own' },
-  { lines: /^nyxctl fence add hypervisor /, by: 'test:hypervisor', because: 'it needs a libvirt with guests' },
+  {
+    lines: /^nyxctl replicate /,
+    page: 'docs/getting-started.md',
+    by: 'test:drbd',
+    because: 'DRBD needs a kernel of its own',
+  },
+  {
+    lines: /^nyxctl fence add hypervisor /,
+    page: 'docs/guides/fencing.md',
+    by: 'test:hypervisor',
+    because: 'it needs a libvirt with guests',
+  },
 ] as const;
 
 /** Sentences speak of a command by these words, which lack what it needs to run. */

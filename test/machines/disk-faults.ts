@@ -99,7 +99,7 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
   );
   for (const [command, words] of [
     [`standby ${holder.name}`, 'would run nowhere'],
-    ['rehearse --yes', 'no other node could take'],
+    ['failover test --yes', 'no other node could take'],
   ] as const) {
     await eventually(`${command} is refused`, async () =>
       (await other.run(`nyxctl ${command}`)).stderr.replace(/\s+/g, ' ').includes(words),

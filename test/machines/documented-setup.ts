@@ -18,7 +18,9 @@ export function documentedBlock(page: string, title: string): string {
 
 /** The lines of a block of `docs/getting-started.md`, each as a person types it. */
 export const firstHourLines = (title: string): readonly string[] =>
-  documentedBlock('first-hour.md', title).trim().split('\n');
+  documentedBlock(title.includes('virtual machine') ? 'guides/fencing.md' : 'getting-started.md', title)
+    .trim()
+    .split('\n');
 
 /** Types a block of that page, and answers what its commands ask: with the secret of that name, or with yes. Returns what they print. */
 export async function typeFirstHour(

@@ -63,7 +63,7 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
   await type(first, 'on either host, fence devices');
   await type(second, 'on either host, the service');
   await bePatient(first);
-  for (const machine of machines) await machine.write(SITE, documentedBlock('replicated-disk.md', SITE));
+  for (const machine of machines) await machine.write(SITE, documentedBlock('guides/drbd.md', SITE));
   const replicate = asHere(firstHourLines('on both hosts, one after the other').join());
   for (const machine of machines) await ask(machine, replicate.replace('nyxctl ', ''), '--yes');
   await bePatient(first);

@@ -80,9 +80,9 @@ test.each(RUNNERS)('the test %s has lines to run, and sees that none is left', (
 });
 
 test.each(RUN_APART)(
-  'what is left to $by, because $because, stands in the first hour, which that types',
-  ({ lines, by }) => {
-    const typed = commandLinesIn(pageAt('docs/getting-started.md')).filter((line) => lines.test(line));
+  'the command that only $by runs, because $because, is on the page that this test follows',
+  ({ lines, page, by }) => {
+    const typed = commandLinesIn(pageAt(page)).filter((line) => lines.test(line));
     expect(typed).toHaveLength(1);
     expect(LINES.filter((line) => lines.test(line) && !line.includes(' DISK '))).toEqual(typed);
     expect(JSON.parse(pageAt('package.json')).scripts).toHaveProperty([by]);

@@ -1,4 +1,4 @@
-/** The benchmark's table for the README, with what has to be known to read it. Pure. */
+/** Formats the benchmark results, with their conditions, for `docs/reference/performance.md`. */
 import { type Result, type Summary, tableOf } from '../bench/report.ts';
 import { type Spread, spreadOf } from '../bench/statistics.ts';
 
@@ -22,20 +22,18 @@ const cellOf = ({ httpOutageMs: { min, median, max } }: Result): string =>
 export function figuresSection(summary: Summary, processors: number): readonly string[] {
   const [headings = [], ...rows] = tableOf(summary, cellOf);
   const byContender = [...Map.groupBy(summary.figures, ({ contender }) => contender).values()];
-  const turns = spreadOf(byContender.map((figures) => new Set(figures.map(({ run }) => run)).size));
+  const runs = spreadOf(byContender.map((figures) => new Set(figures.map(({ run }) => run)).size));
   return [
     '',
-    '## Beside others',
-    '',
-    `How long a client was without a page, in milliseconds${turns.max > 1 ? ': the median, with the least and the most' : ''}. Each had ${rangeOf(turns)} ${turns.max > 1 ? 'turns' : 'turn'} on the`,
-    `same two nodes, which share ${processors} processors with the client. The client asks every 10 ms, so about that much means no outage.`,
+    `The table shows how long a client got no HTTP response, in milliseconds${runs.max > 1 ? ': the median, with the minimum and maximum' : ''}.`,
+    `Each product had ${rangeOf(runs)} ${runs.max > 1 ? 'runs' : 'run'} on the same two nodes, which share ${processors} cores with the client.`,
+    'The client sends a request every 10 ms, so a value near 10 means no outage.',
     '',
     rowOf(headings),
     rowOf(headings.map((_, column) => (column === 0 ? '---' : '--:'))),
     ...rows.map(([name = '', ...cells]) => rowOf([LABELS[name] ?? name, ...cells])),
     '',
-    'Nyx and Pacemaker isolate the dead node first, by a device that answers in 20 ms (the slow one in 2 s), and then start file system, address and nginx.',
-    'keepalived isolates nobody and moves only the address. `pnpm bench:failover` measures all this on your machine;',
-    '[Speed and cost](docs/reference/performance.md) has hosts that hang, and what a node needs.',
+    'Nyx and Pacemaker first fence the dead node, with a device that answers in 20 ms (the slow device in 2 s). Then they start',
+    'the file system, the address and nginx. keepalived does not fence and moves only the address.',
   ];
 }
