@@ -1,6 +1,6 @@
 /**
- * Actions and the orders between them: their flags, making and finding them. Whether each can run is decided in
- * `obtain.ts`, which actions there are elsewhere.
+ * Low-level functions to create, find, flag and order actions. `obtain.ts` decides whether an action is runnable; other
+ * files decide which actions exist.
  */
 import { type Action, type Cluster, type Node, noteChange, type Resource } from '../state/cluster.ts';
 import { ACTION, ORDER } from './flags.ts';
@@ -18,13 +18,13 @@ function setFlags(action: Action, flags: number): void {
 export const operationKey = (id: string, task: string, intervalMs = 0): string => `${id}_${task}_${intervalMs}`;
 export const notifyKey = (id: string, type: string, task: string): string => `${id}_${type}_notify_${task}_0`;
 
-/** An interval out of a key; 0 where it has none. */
+/** Parses the interval from an operation key. Returns 0 if the key has none. */
 function intervalOf(key: string): number {
   const match = /_(\d+)$/.exec(key);
   return match ? Number(match[1]) : 0;
 }
 
-/** A new action, which is optional until something requires it. */
+/** Creates an action. It is optional until something requires it. */
 export function newAction(
   cluster: Cluster,
   resource: Resource | null,
@@ -65,7 +65,7 @@ export function newAction(
   return action;
 }
 
-/** The action with that key that belongs to no resource, made where it does not exist. */
+/** Returns the cluster-level action (one without a resource) with the given key, creating it if needed. */
 export function obtainClusterAction(
   cluster: Cluster,
   key: string,
@@ -86,17 +86,20 @@ function addToResource(resource: Resource, action: Action): void {
   else resource.actionsByKey.set(action.key, [action]);
 }
 
-/** The resource's actions with that key, one a node, in the order of their making. */
+/** Returns the resource's actions with the given key, one per node, in creation order. */
 export const actionsWithKey = (resource: Resource, key: string): readonly Action[] =>
   resource.actionsByKey.get(key) ?? [];
 
-/** Sets the next role. `why`, in words for people, is the reason given for a resource that is stopped before it gets a node. */
+/**
+ * Sets the resource's next role. `why` is the reason shown to operators if the resource is stopped before it is
+ * assigned.
+ */
 export function setNextRole(resource: Resource, role: Resource['nextRole'], why: string | null = null): void {
   resource.nextRole = role;
   resource.nextRoleReason = why;
 }
 
-/** The latest action that matches: by key or task (any where `null`), and by node (any where `null`). */
+/** Returns the last action that matches the key, task and node. A `null` argument matches anything. */
 export function findAction(
   actions: readonly Action[],
   key: string | null,
@@ -112,14 +115,17 @@ export function findAction(
   return null;
 }
 
-/** Actions of the resource with that task on that node (of any node with `node` null). */
+/** Returns the resource's actions with the given task on the node, or on any node if `node` is `null`. */
 export const actionsOn = (resource: Resource, task: string, node: Node | null): readonly Action[] =>
   resource.actions.filter((action) => action.task === task && (node === null || action.node === node));
 
-/** From how many orders on what stands after an action is looked up instead of searched. */
+/** The number of orderings from which an action's successors are indexed in a set instead of searched linearly. */
 const MANY = 16;
 
-/** Whether there is any order between the two. Either list tells; a marker's may be long, so the shorter one is read. */
+/**
+ * True if `first` is already ordered before `then`. Both actions list the ordering; a pseudo-action's list can be long,
+ * so the shorter list is searched.
+ */
 function isOrdered(first: Action, then: Action): boolean {
   if (first.after.length < Math.min(MANY, then.before.length)) return isAfter(first, then);
   if (then.before.length < MANY) return then.before.some((relation) => relation.action === first);
@@ -129,11 +135,17 @@ function isOrdered(first: Action, then: Action): boolean {
 
 const isAfter = (first: Action, then: Action): boolean => first.after.some((relation) => relation.action === then);
 
-/** Whether an order adds nothing to a `known` one. That both have one action wait says little: an optional order is no mandatory one. */
+/**
+ * True if the existing ordering `known` makes a new one with `flags` redundant. Sharing only `ORDER.ordered` is not
+ * enough, because an optional ordering does not replace a mandatory one.
+ */
 const covers = (known: number, flags: number): boolean =>
   (known & flags) === flags || (known & flags & ~ORDER.ordered) !== 0;
 
-/** Adds an order; false where the same (or a stronger one of the same kind) is there already. */
+/**
+ * Orders `first` before `then`. Returns false if nothing was added, for example because an equal or stronger ordering
+ * exists.
+ */
 export function orderActions(first: Action | null, then: Action | null, flags: number): boolean {
   if (flags === 0 || !first || !then || first === then) return false;
   if (isOrdered(first, then)) {

@@ -1,5 +1,6 @@
 /**
- * Decides the actions of bundles and the orders between containers, addresses, connections and what runs inside.
+ * Creates the actions of a bundle and the orderings between its containers, IP addresses, connections and bundled
+ * resource.
  */
 import { colocate } from '../constraints/colocation.ts';
 import { orderOperations } from '../constraints/order.ts';

@@ -1,13 +1,13 @@
 /**
- * Which file makes the orders and actions of a resource: dispatches by kind. Collective resources come back here for
- * what they contain.
+ * Dispatches the creation of actions and implicit orderings by resource kind. Groups, clones and bundles call back into
+ * this file for their children.
  */
 import type { Cluster, Resource } from '../state/cluster.ts';
 import { addBundleActions, addBundleOrders } from './bundle.ts';
 import { addCloneActions, addCloneOrders, addGroupActions, addGroupOrders } from './collective.ts';
 import { addPrimitiveActions, addPrimitiveOrders } from './primitive.ts';
 
-/** Orders inside the resource, whatever its kind. */
+/** Adds the implicit orderings of a resource of any kind. */
 export function addInternalOrders(cluster: Cluster, resource: Resource): void {
   switch (resource.kind) {
     case 'primitive':
@@ -24,7 +24,7 @@ export function addInternalOrders(cluster: Cluster, resource: Resource): void {
   }
 }
 
-/** Actions of the resource and of everything in it, whatever its kind. */
+/** Creates the actions of a resource of any kind and of all its children. */
 export function addActions(cluster: Cluster, resource: Resource): void {
   switch (resource.kind) {
     case 'primitive':

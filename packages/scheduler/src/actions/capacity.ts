@@ -1,6 +1,5 @@
 /**
- * Decides the orders by which nodes are emptied before they are filled: where capacity counts, a start waits for the
- * stops on its node.
+ * Creates the orderings for utilization-based placement: a start waits for the stops that free capacity on its node.
  */
 import { sortNodes } from '../assign/node-order.ts';
 import { usesCapacity } from '../assign/utilization.ts';
@@ -24,7 +23,7 @@ export function addCapacityOrders(cluster: Cluster, resource: Resource): void {
   }
 }
 
-/** The marker after all stops on the node. */
+/** Returns the pseudo-action that follows all stops on the node. */
 function emptiedMarker(cluster: Cluster, node: Node): Action {
   const emptied = pseudoAction(cluster, `load_stopped_${node.name}`);
   if (!emptied.node) {

@@ -1,6 +1,4 @@
-/**
- * Decides how a resource's history on a node is deleted: after its stop, before its next start.
- */
+/** Schedules the deletion of a resource's history on a node, after its stop and before its next start. */
 import { orderOperations } from '../constraints/order.ts';
 import type { Cluster, Node, Resource } from '../state/cluster.ts';
 import { operationKey } from './action.ts';

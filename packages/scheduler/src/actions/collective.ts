@@ -1,6 +1,6 @@
 /**
- * Decides the markers of groups and clones (start and running, stop and stopped, promote and promoted, demote and
- * demoted) and the orders between them and the members.
+ * Creates the pseudo-actions of groups and clones (start/running, stop/stopped, promote/promoted, demote/demoted) and
+ * orders them with the actions of the members.
  */
 
 import { compareNumbers } from '../assign/instance-order.ts';
@@ -14,7 +14,7 @@ import { ACTION, ORDER } from './flags.ts';
 import { addNotifications } from './notify.ts';
 import { obtainAction } from './obtain.ts';
 
-/** A function that is called for each part of a collective resource. */
+/** A callback that is invoked for each child of a group, clone or bundle. */
 export type ForPart = (cluster: Cluster, part: Resource) => void;
 
 export function addGroupOrders(cluster: Cluster, group: Resource, addInternalOrders: ForPart): void {
@@ -120,7 +120,10 @@ export function addCloneOrders(cluster: Cluster, clone: Resource, addInternalOrd
   if (state.promotable) addPromotableOrders(cluster, clone, state.ordered);
 }
 
-/** Each instance starts after all instances before it, and stops before them, also where an instance between them does neither. */
+/**
+ * In an ordered clone, each instance starts after all earlier instances and stops before them. Every pair is ordered,
+ * in case an instance in between has no action.
+ */
 function orderInstances(cluster: Cluster, clone: Resource): void {
   clone.children.forEach((instance, index) => {
     for (const earlier of clone.children.slice(0, index)) {
@@ -143,7 +146,7 @@ function addPromotableOrders(cluster: Cluster, clone: Resource, ordered: boolean
     orderOperations(cluster, clone, 'promote', instance, 'promote', ORDER.thenImpliesFirstGraphed);
     orderOperations(cluster, clone, 'demote', instance, 'demote', ORDER.thenImpliesFirstGraphed);
     orderOperations(cluster, instance, 'demote', clone, 'demoted', ORDER.firstImpliesThenGraphed);
-    // Promotions are ordered from instance to instance, up to an instance that keeps its role.
+    // Only adjacent instances are ordered, so an instance that keeps its role breaks the chain of promotions.
     if (ordered && previous) {
       orderOperations(cluster, previous, 'promote', instance, 'promote', ORDER.ordered);
       orderOperations(cluster, instance, 'demote', previous, 'demote', ORDER.ordered);
@@ -152,7 +155,7 @@ function addPromotableOrders(cluster: Cluster, clone: Resource, ordered: boolean
   }
 }
 
-/** What the instances of a collective resource are about to do. */
+/** Summarizes the current state and required actions of a clone's or bundle's instances. */
 interface InstanceActivity {
   starting: boolean;
   stopping: boolean;
@@ -183,7 +186,7 @@ function observe(instance: Resource, activity: InstanceActivity): void {
   activity.restarting ||= starting && stopping;
 }
 
-/** A marker of a collective resource. */
+/** Returns the pseudo-action of a group, clone or bundle for the given task, creating it if needed. */
 export function marker(
   cluster: Cluster,
   collective: Resource,
@@ -198,7 +201,7 @@ export function marker(
   return action;
 }
 
-/** Actions of the instances, and the markers around them. */
+/** Creates the actions of all instances, and the start and stop pseudo-actions that enclose them. */
 export function addInstanceActions(
   cluster: Cluster,
   collective: Resource,

@@ -1,6 +1,7 @@
 /**
- * Compares recorded operations with the configuration, and decides what a difference leads to: a recurring operation is cancelled or
- * rescheduled, a resource restarted or reloaded, the history of a removed resource deleted.
+ * Compares the operation history with the configuration and schedules the response to any difference: canceling or
+ * rescheduling a recurring operation, restarting or reloading a resource, or deleting the history of a removed
+ * resource.
  */
 
 import { order } from '../constraints/order.ts';
@@ -37,7 +38,7 @@ export function handleConfigChanges(cluster: Cluster): void {
   }
 }
 
-/** Failures of resources that are no longer configured are forgotten before they are stopped. */
+/** Clears the fail counts of resources that are no longer configured, before they are stopped. */
 export function forgetRemovedFailures(cluster: Cluster): void {
   for (const resource of cluster.resources) {
     if (!resource.removed) continue;
@@ -49,7 +50,10 @@ export function forgetRemovedFailures(cluster: Cluster): void {
   }
 }
 
-/** The resources that a history entry may concern: for an anonymous clone each instance that goes by that name. */
+/**
+ * Returns the resources that a history entry may belong to. For an anonymous clone, these are all instances recorded
+ * under that name.
+ */
 function resourcesOf(cluster: Cluster, entry: ResourceHistory): readonly Resource[] {
   const base = stripInstance(entry.resource);
   const direct = cluster.byId.get(removedKey(cluster, entry.resource));
@@ -98,7 +102,10 @@ function checkEntry(cluster: Cluster, resource: Resource, node: Node, entry: Res
   });
 }
 
-/** The index of the record since which the resource is active, or `null` where it was stopped last. */
+/**
+ * Returns the index of the history record since which the resource has been active, or `null` if it has been stopped
+ * since.
+ */
 function activeFrom(records: readonly OperationRecord[]): number | null {
   let start = -1;
   let stop = -1;
@@ -110,7 +117,7 @@ function activeFrom(records: readonly OperationRecord[]): number | null {
     else if (record.operation === 'monitor' && impliedByMonitor <= stop) {
       if (record.exitCode === 0 || record.exitCode === 8) impliedByMonitor = index;
     } else if (record.operation === 'promote' || (record.operation === 'demote' && impliedByRole <= stop)) {
-      // The latest promotion tells as what the resource runs; a demotion after it has no digest.
+      // Prefer the latest promotion, which records the parameters in use. A later demotion has no digest.
       impliedByRole = index;
     }
   });
@@ -128,7 +135,7 @@ function checkRecord(cluster: Cluster, resource: Resource, node: Node, record: O
   }
   if (intervalMs === 0 && !CHECKED.has(operation)) return;
   if (!differs(cluster, resource, node, record) || countFailures(cluster, resource, node, true).count === 0) return;
-  // The parameters of a connection to a container depend on the container's node, and are compared once that is known.
+  // The parameters of a container's connection depend on the container's node, so compare them after assignment.
   if (isContainerConnection(resource)) cluster.lastFailures.push({ resource, node, record });
   else clearFailCount(cluster, resource, node, 'action definition changed');
 }
@@ -138,7 +145,9 @@ function scheduleCancel(cluster: Cluster, resource: Resource, task: string, inte
   order(cluster, { resource, task: 'stop' }, { action: cancel }, ORDER.ordered);
 }
 
-/** Acts on a difference between record and configuration, and tells whether there is one. */
+/**
+ * Schedules the response to any difference between a history record and the configuration. Returns true if they differ.
+ */
 function differs(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): boolean {
   const { operation, intervalMs } = record;
   if (intervalMs > 0 && !findOperation(resource, operation, intervalMs)) {
@@ -160,7 +169,7 @@ function differs(cluster: Cluster, resource: Resource, node: Node, record: Opera
 }
 
 function forceRestart(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): void {
-  // Of a one-off operation (a start, a promotion, or a probe that found the resource active) the start is repeated.
+  // For a one-time operation (a start, a promotion, or a probe that found the resource active), repeat the start.
   const task = record.intervalMs === 0 ? 'start' : record.operation;
   const key = operationKey(resource.id, task, record.intervalMs);
   const required = obtainAction(cluster, resource, key, task, null, false);

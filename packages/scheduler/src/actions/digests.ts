@@ -1,6 +1,4 @@
-/**
- * Decides whether a recorded operation ran with the parameters that are configured now.
- */
+/** Uses parameter digests to detect whether a recorded operation ran with the currently configured parameters. */
 import type { OperationRecord, ParameterDigests } from '../model/history.ts';
 import { holds } from '../rules/evaluate.ts';
 import type { Cluster, Node, Resource } from '../state/cluster.ts';
@@ -20,17 +18,19 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 const escapeText = (text: string): string => text.replace(/[&<>"\n\r\t]/g, (character) => ESCAPES[character] as string);
 
-/** The text whose digest history records. */
+/** Serializes parameters to the text from which the recorded digest is computed. */
 function digestedText(parameters: Readonly<Record<string, string>>): string {
   const names = Object.keys(parameters).sort();
   const pairs = names.map((name) => ` ${name}="${escapeText(parameters[name] as string)}"`).join('');
   return ` <parameters${pairs}/>\n`;
 }
 
-/** The digest of parameters, in the form that history records. */
+/** Returns the digest of the parameters as it is stored in the operation history. */
 export const digestOf = (parameters: Readonly<Record<string, string>>): string => md5(digestedText(parameters));
 
-/** As {@link digestOf}; a resource has the same parameters on most nodes, so that each text is digested once a run. */
+/**
+ * Like {@link digestOf}, but cached for the scheduler run, because a resource has the same parameters on most nodes.
+ */
 function knownDigestOf(cluster: Cluster, parameters: Readonly<Record<string, string>>): string {
   const text = digestedText(parameters);
   let digest = cluster.digests.get(text);
@@ -41,7 +41,10 @@ function knownDigestOf(cluster: Cluster, parameters: Readonly<Record<string, str
   return digest;
 }
 
-/** The resource's parameters on a node: those that hold there win over those that hold everywhere. */
+/**
+ * Returns the resource's parameters on a node. Conditional parameters whose rule matches override the unconditional
+ * ones.
+ */
 export function parametersOn(cluster: Cluster, resource: Resource, node: Node | null): Record<string, string> {
   const parameters: Record<string, string> = {};
   const add = (more: Readonly<Record<string, string>>): void => {
@@ -56,13 +59,13 @@ export function parametersOn(cluster: Cluster, resource: Resource, node: Node | 
   return parameters;
 }
 
-/** What an operation runs with: the resource's parameters on the node and the operation's own. */
+/** Returns the parameters of an operation: the resource's parameters on the node plus the operation's own. */
 function operationParameters(cluster: Cluster, resource: Resource, node: Node, name: string, intervalMs: number) {
   const operation = findOperation(resource, name, intervalMs);
   const parameters: Record<string, string> = { ...parametersOn(cluster, resource, node), ...operation?.parameters };
   if (resource.parent?.kind === 'bundle' && resource.remoteConnection && parameters.addr === '#uname') {
     const host = resource.container?.assignedTo ?? resource.container?.runningOn[0];
-    // Where the container has no place yet, the connection was to a container on its own node.
+    // If the container has no host yet, fall back to the node on which the connection's operation ran.
     parameters.addr = (host ?? node).name;
   }
   for (const key of Object.keys(parameters)) if (isLeftOut(key)) delete parameters[key];
@@ -76,7 +79,7 @@ function operationParameters(cluster: Cluster, resource: Resource, node: Node, n
 const LEFT_OUT = new Set(['crm_feature_set', 'id']);
 const isLeftOut = (name: string): boolean => LEFT_OUT.has(name) || name.startsWith('CRM_meta_');
 
-/** The digests to be recorded with an operation that the plan begins. */
+/** Returns the digests to record for a scheduled operation. */
 export function digestsFor(
   cluster: Cluster,
   resource: Resource,
@@ -96,14 +99,14 @@ export function digestsFor(
   };
 }
 
-/** Whether anything differs, private parameters included. */
+/** True if any parameter, including private ones, has changed since the recorded operation. */
 export function hasOtherParameters(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): boolean {
   const recorded = record.digests?.all;
   if (!recorded) return false;
   return digestOf(operationParameters(cluster, resource, node, record.operation, record.intervalMs)) !== recorded;
 }
 
-/** What the difference between a record's parameters and the present ones asks for. */
+/** Returns whether the parameter changes since the recorded operation require a restart, a reload or nothing. */
 export function changeSince(
   cluster: Cluster,
   resource: Resource,
@@ -116,7 +119,7 @@ export function changeSince(
   if (knownDigestOf(cluster, parameters) === recorded.all || onlyPrivateChanged(cluster, parameters, recorded))
     return 'none';
   const own = findOperation(resource, record.operation, record.intervalMs)?.parameters;
-  // What an operation has of its own is in no list of reloadable parameters.
+  // Parameters of the operation itself are never listed as reloadable.
   if (own && record.intervalMs === 0) return 'restart';
   if (recorded.restart !== undefined && restartChanged(cluster, parameters, recorded)) return 'restart';
   return 'reload';
@@ -127,13 +130,13 @@ function restartChanged(
   parameters: Readonly<Record<string, string>>,
   recorded: ParameterDigests,
 ): boolean {
-  // Without a list every parameter counts.
+  // If the record has no list of non-reloadable parameters, a change to any parameter forces a restart.
   const listed = recorded.restartParameters;
   const forcing = Object.entries(parameters).filter(([key]) => listed === undefined || listed.includes(key));
   return knownDigestOf(cluster, Object.fromEntries(forcing)) !== recorded.restart;
 }
 
-/** Whether nothing but private parameters differs; their values may be masked in the document at hand. */
+/** True if only private parameters differ. Their values may be masked in a sanitized CIB. */
 function onlyPrivateChanged(
   cluster: Cluster,
   parameters: Readonly<Record<string, string>>,
@@ -141,7 +144,7 @@ function onlyPrivateChanged(
 ): boolean {
   if (recorded.secure === undefined) return false;
   const listed = recorded.secureParameters ?? [];
-  // Parameters of the fencer itself (`pcmk_...`) are none of the agent's.
+  // Exclude the `pcmk_...` parameters, which belong to the fencer and not to the agent.
   const isPublic = ([key]: [string, string]): boolean => !listed.includes(key) && !key.startsWith('pcmk_');
   const rest = Object.fromEntries(Object.entries(parameters).filter(isPublic));
   if (knownDigestOf(cluster, rest) === recorded.secure) return true;

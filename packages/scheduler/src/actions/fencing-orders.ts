@@ -1,5 +1,6 @@
 /**
- * Decides what waits for a node's fencing, and which stops and demotions there it stands for.
+ * Orders actions after the fencing of a node, and turns the stops and demotions that fencing implies into
+ * pseudo-actions.
  */
 
 import {
@@ -16,7 +17,7 @@ import { orderActions, setFlag } from './action.ts';
 import { ACTION, ORDER } from './flags.ts';
 import { notifyAfterFencing } from './notify.ts';
 
-/** Orders every resource's actions against the fencing of `target`. */
+/** Orders the actions of every managed resource relative to the fencing of `target`. */
 export function orderAgainstFencing(cluster: Cluster, fencing: Action, target: Node): void {
   for (const resource of cluster.resources.flatMap(primitivesOf)) {
     if (!resource.managed) continue;
@@ -29,7 +30,7 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
   for (const action of resource.actions) {
     if (action.needs === 'fencing') orderActions(fencing, action, ORDER.ordered);
     else if (action.needs === 'quorum' && action.task === 'start') {
-      // Where nothing is known of the resource on the target, it may be active there.
+      // If the resource's state on the fencing target is unknown, it may be active there, so the start must wait.
       if (resource.scores.has(target) && !isKnown(resource, target)) {
         orderActions(fencing, action, ORDER.ordered | ORDER.unrunnableFirstBlocks);
       }
@@ -37,7 +38,9 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
   }
 }
 
-/** Any instance of an anonymous clone tells of all of them. */
+/**
+ * True if the resource's state on the node is known. For an anonymous clone, a result for any instance counts for all.
+ */
 function isKnown(resource: Resource, node: Node): boolean {
   const { parent } = resource;
   return resource.known.has(node) || (parent?.kind === 'clone' && !resource.unique && parent.known.has(node));

@@ -1,6 +1,6 @@
 /**
- * Decides which nodes are fenced and shut down now, and the order of fencing and shutdowns among nodes.
- * What waits for a fencing is decided in `fencing-orders.ts`.
+ * Schedules node fencing and shutdowns, and orders them among the nodes. `fencing-orders.ts` orders resource actions
+ * after fencing.
  */
 import { order } from '../constraints/order.ts';
 import { type Action, type Cluster, isGuest, isRemoteOrGuest, type Node, type Resource } from '../state/cluster.ts';

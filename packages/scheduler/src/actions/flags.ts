@@ -1,75 +1,77 @@
-/**
- * What an action's state and an order between two actions can be, as bits: they are combined and passed as masks.
- */
+/** Bit flags for the state of an action and for the semantics of an ordering between two actions. */
 
-/** State of an action. */
+/** Flags for the state of an action. */
 export const ACTION = {
-  /** It need not happen. */
+  /** The action is not required. */
   optional: 1,
-  /** It can happen. */
+  /** The action can be executed. */
   runnable: 2,
-  /** It is a marker for others and does nothing itself. */
+  /** A pseudo-action: it executes nothing and only orders other actions. */
   pseudo: 4,
-  /** A live migration may stand for it. */
+  /** A live migration may replace the action. */
   migratable: 8,
-  /** It is in the graph even where it need not happen. */
+  /** The action is included in the transition graph even if it is optional. */
   alwaysInGraph: 16,
-  /** It becomes runnable once enough of its predecessors are. */
+  /** The action becomes runnable once a minimum number of its predecessors are runnable. */
   minRunnable: 32,
-  /** It runs on the controller, whatever its node. */
+  /** The action is executed by the DC, whichever node it concerns. */
   onDc: 64,
-  /** A reschedule of a recurring operation whose parameters changed. */
+  /** A recurring operation that must be rescheduled because its parameters changed. */
   reschedule: 128,
-  /** A recurring operation of which only a failure is known that has expired: it may still run, and its present result is not known. */
+  /**
+   * A recurring operation whose only record is an expired failure. It may still be running, but its current result is
+   * unknown.
+   */
   expired: 256,
 } as const;
 
-/** What an order between a first and a then action entails. */
+/** Flags for the semantics of an ordering between a `first` and a `then` action. */
 export const ORDER = {
   none: 0,
-  /** First before then, if both happen. */
+  /** `first` runs before `then` if both are scheduled. */
   ordered: 1,
-  /** If first happens, then must happen too. */
+  /** If `first` is required, `then` is required too. */
   firstImpliesThen: 2,
   /**
-   * The inverse of an order: "stop web, then stop database" for "start database, then start web". While the database is stopped, web
-   * cannot migrate live. Whether web must be stopped follows from the order of the starts.
+   * Marks the inverse of an ordering: "stop web, then stop database" for "start database, then start web". If the
+   * database has to stop, web cannot be live-migrated. Whether web must stop at all follows from the ordering of the
+   * starts.
    */
   thenImpliesFirst: 4,
-  /** If first cannot run, then cannot. */
+  /** If `first` is unrunnable, `then` is unrunnable too. */
   unrunnableFirstBlocks: 8,
-  /** If then happens, first must happen too, where then is of a promoted resource. */
+  /** If `then` is required and its resource is promoted, `first` is required too. */
   promotedThenImpliesFirst: 16,
-  /** As firstImpliesThen, for actions on the node of first alone. */
+  /** Like `firstImpliesThen`, but only for `then` actions on the same node as `first`. */
   firstImpliesSameNodeThen: 32,
-  /** If first happens, then is in the graph. */
+  /** If `first` is required, `then` is included in the transition graph. */
   firstImpliesThenGraphed: 64,
   thenImpliesFirstGraphed: 128,
-  /** Only where both are on the same node. */
+  /** The ordering applies only if both actions are on the same node. */
   ifOnSameNode: 256,
-  /** Capacity: only where first's node is where then is going. */
+  /** Used for utilization: the ordering applies only if `first` is on the node where `then` runs or migrates to. */
   ifOnSameNodeOrTarget: 512,
-  /** Between resources that must not be together: only where first must happen on the node of then. */
+  /** Used for anti-colocation: the ordering applies only if `first` is required and on the same node as `then`. */
   ifRequiredOnSameNode: 1024,
-  /** A stop between two starts: required if then is, or if then cannot run. */
+  /** `first` is a stop that is part of a restart. It becomes required if `then` is required or unrunnable. */
   intermediateStop: 2048,
-  /** Enough of the firsts make then runnable. */
+  /** `then` becomes runnable once a minimum number of its `first` actions are runnable. */
   minRunnable: 4096,
-  /** Only where first is not done by migration. */
+  /** The ordering applies only if `first` is not replaced by a live migration. */
   ifFirstUnmigratable: 8192,
-  /** First runs only where then is done by migration. */
+  /** `first` is runnable only if `then` is part of a live migration. */
   unmigratableThenBlocks: 16_384,
-  /** If first cannot run, then is a marker only. */
+  /** If `first` is unrunnable, the live migration is abandoned and `then` becomes a real action. */
   firstElseThen: 32_768,
-  /** If then must happen, first must not. */
+  /** If `then` is required, `first` is canceled. */
   thenCancelsFirst: 65_536,
-  /** Then cannot run where first cannot, unless then changes nothing. */
+  /** If `first` is unrunnable, `then` is unrunnable too, unless `then` would not change the resource's state. */
   asymmetric: 131_072,
   serialize: 262_144,
-  /** Kept although then is on a guest node. */
+  /** The ordering is kept even if `then` is on a guest node. */
   guestAllowed: 524_288,
-  /** A probe on a node whose connection first makes. */
+  /** `then` is a probe of the connection to the container that `first` starts. */
   nestedRemoteProbe: 1_048_576,
-  /** If then must happen and is not done by migration, first is not either. */
+  /** If `then` is required and is not a live migration, `first` cannot be a live migration either. */
   thenForbidsMigration: 2_097_152,
 } as const;

@@ -1,5 +1,6 @@
 /**
- * Decides how a guest node is fenced: by the stop of its container, for which a marker stands.
+ * Schedules the fencing of a guest node. The fencing is a pseudo-action that is completed by stopping the node's
+ * container.
  */
 import type { Cluster, Node } from '../state/cluster.ts';
 import { fenceAction } from '../state/fencing-need.ts';
@@ -16,7 +17,7 @@ export function fenceGuest(cluster: Cluster, node: Node): void {
   setFlag(fencing, ACTION.pseudo | ACTION.runnable);
   clearFlag(fencing, ACTION.optional);
   if (stop?.node && has(stop, ACTION.pseudo)) {
-    // The host of the container is fenced itself, which ends the guest.
+    // The container's host is being fenced, which also takes down the guest node.
     const hostFencing = fenceAction(cluster, stop.node, null, false, null);
     orderActions(hostFencing, fencing, ORDER.unrunnableFirstBlocks | ORDER.firstImpliesThen);
   } else if (stop) orderActions(stop, fencing, ORDER.unrunnableFirstBlocks | ORDER.firstImpliesThen);

@@ -1,6 +1,4 @@
-/**
- * MD5 of text, as the digests of recorded operations use it. It guards against nothing; it only tells change.
- */
+/** MD5 for the parameter digests in the operation history. It is used only to detect changes, not for security. */
 const SHIFTS = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21];
 const SINES = Array.from({ length: 64 }, (_, index) => Math.floor(Math.abs(Math.sin(index + 1)) * 2 ** 32) | 0);
 
@@ -33,7 +31,7 @@ const PLACES = [
   (index: number): number => (7 * index) % 16,
 ];
 
-/** The digest as 32 hexadecimal digits. */
+/** Returns the MD5 digest of the text as 32 hexadecimal digits. */
 export function md5(text: string): string {
   const data = words(text);
   const state = [0x67452301, 0xefcdab89 | 0, 0x98badcfe | 0, 0x10325476];

@@ -1,6 +1,6 @@
 /**
- * Decides how a live migration goes: `migrate_to` on the source, `migrate_from` on the target, a stop on the source;
- * the start on the target is then a marker.
+ * Schedules a live migration: `migrate_to` on the source, `migrate_from` on the target, then a stop on the source. The
+ * start on the target becomes a pseudo-action.
  */
 import { order } from '../constraints/order.ts';
 import type { Cluster, Node, Resource } from '../state/cluster.ts';

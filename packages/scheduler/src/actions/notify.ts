@@ -1,8 +1,9 @@
 /**
- * Decides the notifications around the operations of a clone: before and after each, to every active instance.
+ * Schedules clone notifications, which are sent to every active instance before and after each start, stop, promotion
+ * and demotion.
  *
- * Markers (pre, confirmed-pre, post, confirmed-post) are made with the clone's actions and take part in the orders; the
- * notify operations themselves are made when it is known which instances do what.
+ * The pseudo-actions (pre, confirmed-pre, post, confirmed-post) are created with the clone's actions and take part in
+ * ordering. The notify operations themselves are created later, when the actions of each instance are final.
  */
 import { INFINITY } from '../model/score.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE, topOf } from '../state/cluster.ts';
@@ -10,12 +11,12 @@ import { findAction, has, notifyKey, orderActions, setFlag } from './action.ts';
 import { ACTION, ORDER } from './flags.ts';
 import { obtainAction } from './obtain.ts';
 
-/** The markers around one operation of a clone. */
+/** The notification pseudo-actions around one operation of a clone. */
 interface Notification {
   readonly operation: string;
   readonly pre: Action | null;
   readonly preDone: Action | null;
-  /** What the operation of the whole clone ends with. */
+  /** The action that completes the operation for the whole clone. */
   readonly done: Action;
   readonly post: Action;
   readonly postDone: Action;
@@ -74,7 +75,7 @@ const PAIRS = [
   ['demote', 'demoted'],
 ] as const;
 
-/** Which notification comes before which. */
+/** Pairs of operations: all notifications for the first are finished before those for the second begin. */
 const SEQUENCE = [
   ['stop', 'start'],
   ['stop', 'promote'],
@@ -84,7 +85,7 @@ const SEQUENCE = [
   ['demote', 'stop'],
 ] as const;
 
-/** Makes the markers of a clone's notifications. */
+/** Creates the notification pseudo-actions of a clone. */
 export function addNotifications(cluster: Cluster, clone: Resource): void {
   const made = new Map<string, Notification>();
   for (const [begin, done] of PAIRS) {
@@ -98,14 +99,14 @@ export function addNotifications(cluster: Cluster, clone: Resource): void {
   notifications.set(clone, made);
 }
 
-/** Makes the notify operations of all clones, once it is settled what their instances do. */
+/** Creates the notify operations of a clone. Call it only after the actions of all instances are final. */
 export function addNotifyOperations(cluster: Cluster, resource: Resource): void {
   for (const notification of notifications.get(resource)?.values() ?? []) {
     if (happens(resource, notification.operation)) notifyAll(cluster, resource, notification);
   }
 }
 
-/** Whether any instance carries the operation out; a stop may be implied by fencing, so it always counts. */
+/** True if any instance executes the operation. Always true for a stop, which fencing may imply. */
 function happens(resource: Resource, operation: string): boolean {
   if (operation === 'stop') return true;
   if (resource.children.length > 0) return resource.children.some((child) => happens(child, operation));
@@ -135,7 +136,7 @@ function notifyAll(cluster: Cluster, resource: Resource, notification: Notificat
   }
 }
 
-/** Whether the node is a remote or guest node whose connection ends or does not come up, so that nobody there can be told of anything. */
+/** True for a remote or guest node whose connection cannot start, so that instances there cannot be notified. */
 function staysUnreachable({ remote }: Node): boolean {
   const start = remote && findAction(remote.actions, null, 'start', null);
   return start !== null && !has(start, ACTION.runnable);
@@ -161,7 +162,8 @@ function notifyOne(
 ): void {
   const before = type === 'pre' ? notification.pre : notification.post;
   const after = type === 'pre' ? notification.preDone : notification.postDone;
-  // An operation that does not come to its end, as where a member of a cloned group cannot start, has no notification after it.
+  // Skip the post-notification if the operation cannot complete, for example when a member of a cloned group cannot
+  // start.
   const takesPlace = type === 'pre' || has(notification.done, ACTION.runnable);
   if (before && after && takesPlace && node.online && has(before, ACTION.runnable)) {
     const key = notifyKey(resource.id, type, notification.operation);
@@ -178,7 +180,7 @@ function notifyOne(
   }
 }
 
-/** Notifies the remaining instances of the stop of those that end with a fenced node, once the fencing is done. */
+/** After a node is fenced, notifies the surviving clone instances that the instances on that node have stopped. */
 export function notifyAfterFencing(cluster: Cluster, resource: Resource, fencing: Action): void {
   const notification = around(cluster, resource, 'stop', null, fencing);
   notifyAll(cluster, topOf(resource), notification);

@@ -1,6 +1,6 @@
 /**
- * Finds or makes actions, and decides whether each must happen and whether it can: by quorum, by the state of its node, by whether its
- * resource is managed.
+ * Finds or creates actions, and decides whether each is required and runnable, based on quorum, the state of its node,
+ * and whether its resource is managed.
  */
 import { type Action, type Cluster, isGuest, type Node, type Resource, ROLE } from '../state/cluster.ts';
 import { canFence, fenceNode } from '../state/fencing-need.ts';
@@ -23,9 +23,10 @@ function needsOf(resource: Resource, task: string): Action['needs'] {
 }
 
 /**
- * The action with that key on that node, made where it does not exist.
+ * Returns the action with the given key on the node, creating it if needed.
  *
- * With `optional` false it becomes required (unless its resource is unmanaged); an existing required action stays so.
+ * If `optional` is false, the action becomes required unless its resource is unmanaged. An action that is already
+ * required stays required.
  */
 export function obtainAction(
   cluster: Cluster,
@@ -48,7 +49,7 @@ export function obtainAction(
   return action;
 }
 
-/** An action that marks a point of the plan and does nothing. */
+/** Returns a pseudo-action, which executes nothing and only orders other actions. */
 export function pseudoAction(cluster: Cluster, key: string, resource: Resource | null = null, task = key): Action {
   const action = obtainAction(cluster, resource, key, task, null, true);
   setFlag(action, ACTION.pseudo | ACTION.runnable);
@@ -61,7 +62,7 @@ function updateOptional(action: Action, resource: Resource, optional: boolean): 
   else if (!optional) clearFlag(action, ACTION.optional);
 }
 
-/** The quorum policy as it applies to this resource now. */
+/** Returns the no-quorum policy that currently applies to the resource. */
 function effectiveQuorumPolicy(cluster: Cluster, resource: Resource): string {
   const policy = cluster.model.options.noQuorumPolicy;
   if (cluster.quorate) return 'ignore';
@@ -71,7 +72,7 @@ function effectiveQuorumPolicy(cluster: Cluster, resource: Resource): string {
   return 'ignore';
 }
 
-/** Whether any (or with `all` every) primitive of the resource is active. */
+/** True if any primitive of the resource is active or, with `all`, if every primitive is. */
 export function isActive(resource: Resource, all: boolean): boolean {
   if (resource.children.length > 0) {
     const states = resource.children.map((child) => isActive(child, all));
@@ -129,13 +130,16 @@ export const promoteAction = (cluster: Cluster, resource: Resource, node: Node |
 export const demoteAction = (cluster: Cluster, resource: Resource, node: Node | null, optional: boolean): Action =>
   obtainAction(cluster, resource, operationKey(resource.id, 'demote'), 'demote', node, optional);
 
-/** Deletes the node's history of the resource, and with it the shutdown lock. The node may be off. */
+/**
+ * Schedules the deletion of the resource's history on the node, which clears its shutdown lock. The node may be
+ * offline.
+ */
 export function forgetShutdownLock(cluster: Cluster, resource: Resource, node: Node): void {
   const key = operationKey(resource.id, 'lrm_delete');
   setFlag(obtainAction(cluster, resource, key, 'lrm_delete', node, false), ACTION.onDc | ACTION.runnable);
 }
 
-/** Clears what is known of the resource's failures on the node. */
+/** Schedules the clearing of the resource's fail count on the node. */
 export function clearFailCount(cluster: Cluster, resource: Resource, node: Node, reason: string): Action {
   const key = operationKey(resource.id, 'clear_failcount');
   const action = obtainAction(cluster, resource, key, 'clear_failcount', node, false);

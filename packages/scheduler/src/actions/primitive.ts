@@ -1,6 +1,6 @@
 /**
- * Decides what a primitive needs to come from its present role and nodes to its next ones: the chain of stop, start,
- * promote and demote, whether it moves, restarts or is recovered.
+ * Creates the stop, start, promote and demote actions that take a primitive from its current role and nodes to its
+ * assigned ones, including moves, restarts and recoveries.
  */
 
 import { colocate } from '../constraints/colocation.ts';
@@ -27,7 +27,7 @@ import { demoteAction, promoteAction, startAction, stopAction } from './obtain.t
 import { addRecurringActions } from './recurring.ts';
 import { orderAfterUnfencing, requireUnfencingOrders } from './unfencing.ts';
 
-/** The role on the way from one role to another. */
+/** `STEP[from][to]` is the next role on the way from role `from` to role `to`. */
 const STEP: Readonly<Record<RoleRank, readonly RoleRank[]>> = {
   [ROLE.unknown]: [ROLE.unknown, ROLE.stopped, ROLE.stopped, ROLE.stopped, ROLE.stopped],
   [ROLE.stopped]: [ROLE.stopped, ROLE.stopped, ROLE.started, ROLE.unpromoted, ROLE.unpromoted],
@@ -38,7 +38,7 @@ const STEP: Readonly<Record<RoleRank, readonly RoleRank[]>> = {
 
 const step = (from: RoleRank, to: RoleRank): RoleRank => STEP[from][to] ?? ROLE.stopped;
 
-/** Orders among the primitive's own operations, and between it and its container. */
+/** Adds the implicit orderings among a primitive's own operations, and between the primitive and its container. */
 export function addPrimitiveOrders(cluster: Cluster, resource: Resource): void {
   if (!resource.managed) return;
   const restart = ORDER.ordered | ORDER.firstImpliesThen | ORDER.intermediateStop;
@@ -87,7 +87,7 @@ function avoidRemoteNodes(resource: Resource): void {
   }
 }
 
-/** Makes every action that the primitive needs (or may need: those are optional). */
+/** Creates all actions of a primitive. Actions that it needs only if an ordering forces a restart are optional. */
 export function addPrimitiveActions(cluster: Cluster, resource: Resource): void {
   if (resource.nextRole === ROLE.unknown) {
     setNextRole(resource, resource.assignedTo ? ROLE.started : ROLE.stopped);
@@ -102,7 +102,7 @@ export function addPrimitiveActions(cluster: Cluster, resource: Resource): void 
   }
   let migrate = false;
   if (current && resource.assignedTo && current !== resource.assignedTo && resource.nextRole >= ROLE.started) {
-    // After a live migration that cannot go on the resource is stopped and started, not migrated again.
+    // If a partial live migration cannot continue, stop and start the resource instead of migrating it again.
     migrate = !migrationEnded && canMigrate(resource, current, resource.assignedTo);
     needStop = true;
   }
@@ -124,7 +124,9 @@ export function addPrimitiveActions(cluster: Cluster, resource: Resource): void 
   if (migrate && current) addMigrationActions(cluster, resource, current);
 }
 
-/** Whether a migration that had begun cannot go on, so that the resource must stop. */
+/**
+ * Abandons a partial live migration that cannot continue, and returns true in that case: the resource must be stopped.
+ */
 function checkPartialMigration(resource: Resource, all: number, clean: number, current: Node | null): boolean {
   const { partialSource, partialTarget, assignedTo } = resource;
   if (!partialSource && !partialTarget) return false;
@@ -141,7 +143,8 @@ function checkMultiplyActive(resource: Resource, all: number, clean: number): bo
   const multiple = resource.needsFencing ? all > 1 : clean > 1;
   if (!multiple) return false;
   if (resource.multipleActive === 'stop_unexpected') {
-    // Only a healthy copy on the assigned node can go on. Without one, what comes after the resource would start on a start that never was.
+    // Keep the resource running only if it is active and healthy on its assigned node. Otherwise its dependents would
+    // start after a pseudo-start that never ran.
     const { assignedTo, runningOn, failedOperations } = resource;
     resource.stopUnexpected =
       runningOn.some((node) => node === assignedTo) && failedOperations.every(({ node }) => node !== assignedTo);
@@ -153,7 +156,10 @@ function checkMultiplyActive(resource: Resource, all: number, clean: number): bo
 const canMigrate = (resource: Resource, current: Node, target: Node): boolean =>
   resource.migratable && !resource.failed && !resource.startPending && !current.unclean && isAvailable(target);
 
-/** The chain down to stopped and up again to the present role: required for a restart, else only possible. */
+/**
+ * Creates the actions that stop the resource and bring it back to its current role. They are required for a restart and
+ * optional otherwise.
+ */
 function addRestart(
   cluster: Cluster,
   resource: Resource,
@@ -193,7 +199,10 @@ function change(
   } else if (to <= ROLE.stopped) stop(cluster, resource, optional);
 }
 
-/** Whether the resource keeps running on `node`, its assigned one, while its unexpected copies are stopped (`stop_unexpected`). */
+/**
+ * True if `multiple-active=stop_unexpected` keeps the resource running on `node`, its assigned node, while it is
+ * stopped on the others.
+ */
 const isExpected = (resource: Resource, node: Node | null): boolean =>
   resource.stopUnexpected &&
   resource.restarting &&

@@ -1,6 +1,4 @@
-/**
- * Decides which resources are probed where: each once on each node whose state of it is not known.
- */
+/** Schedules a probe of each resource on each node where its state is unknown. */
 
 import { compareNumbers } from '../assign/instance-order.ts';
 import { order, orderOperations } from '../constraints/order.ts';
@@ -27,10 +25,10 @@ import { orderAfterUnfencing } from './unfencing.ts';
 export function addProbes(cluster: Cluster): void {
   for (const node of cluster.nodes) {
     const unreachable = isUnreachable(node);
-    // Nobody knows what runs on a remote node whose connection has failed for good. Where only the host of the connection was lost, the
-    // history may still tell.
+    // If the connection to a remote node has failed permanently, the state of its resources is unknown, so fence the
+    // node. If only the connection's host was lost, the history may still be valid.
     if (unreachable && node.remote?.failed) fenceNode(cluster, node, 'the connection is unrecoverable');
-    // Probes are made for an unreachable node, too: those that cannot run show whether the state of any resource there is unknown.
+    // Create probes for an unreachable node too. An unrunnable probe shows that some resource's state there is unknown.
     if (!(node.online || unreachable) || node.unclean || (isRemoteOrGuest(node) && !node.discovery)) continue;
     const probed = node.attributes.get('probe_complete');
     if (probed !== undefined && !metaFlag({ probed }, 'probed', false)) {
@@ -70,8 +68,9 @@ function probeClone(cluster: Cluster, clone: Resource, node: Node): boolean {
 }
 
 /**
- * What is known of a member on a node is known, whichever instance the record has gone to. Where all instances are active elsewhere, that is a
- * surplus one, which is never probed: a member that is new in the group is looked for there in the name of the first instance.
+ * Probes the members of a cloned group whose state on the node is unknown, whichever instance holds their history. If
+ * all instances are active elsewhere, the history belongs to a surplus instance, which is never probed, so a newly
+ * added member is probed as part of the first instance.
  */
 function probeUnknownMembers(cluster: Cluster, clone: Resource, instance: Resource, node: Node): boolean {
   const known = new Set(primitivesOf(clone).flatMap((each) => (each.known.has(node) ? [each.baseId] : [])));
@@ -94,7 +93,10 @@ function probeBundle(cluster: Cluster, bundle: Resource, node: Node): boolean {
   return created;
 }
 
-/** On a node that may have one container of the bundle, all containers are probed before one starts. */
+/**
+ * If only one container of the bundle may run per node, a container's probe is ordered before the starts of the other
+ * containers on that node.
+ */
 function orderOtherContainers(cluster: Cluster, bundle: Resource, container: Resource): void {
   if (bundle.bundle?.perHost !== 1) return;
   for (const other of bundle.bundle?.replicas ?? []) {
@@ -119,25 +121,28 @@ function mayProbe(cluster: Cluster, resource: Resource, node: Node): boolean {
   if (resource.container && !resource.remoteConnection) return false;
   if (resource.removed || resource.known.has(node)) return false;
   if (isSuspected(cluster, resource, node)) return true;
-  // On the guest node that a bundle makes only the bundle's own primitive can run.
+  // Only the bundle's own primitive can run on a bundle node.
   return isSought(resource, node) && (!node.ofBundle || resource.scores.get(node)?.probe === 'exclusive');
 }
 
 const isSuspected = ({ model: { suspected = [] } }: Cluster, { id, baseId }: Resource, node: Node): boolean =>
   suspected.some((each) => each.node === node.name && (each.resource === id || each.resource === baseId));
 
-/** Whether the `discovery` of its locations lets anybody look for the resource on the node. */
+/** True if the `discovery` settings of the resource's location constraints allow probing it on the node. */
 export function isSought(resource: Resource, node: Node): boolean {
   const discovery = resource.scores.get(node)?.probe;
   const isExclusive = resource.exclusiveDiscovery || topOf(resource).exclusiveDiscovery;
   return isExclusive ? discovery === 'exclusive' : discovery !== 'never';
 }
 
-/** Whether the guest node does not exist now: its container is known to be stopped, also on the node where it will start. */
+/**
+ * True if a guest node's container is known to be stopped, including on the node where it will start, so the guest does
+ * not exist now.
+ */
 const isKnownAsStopped = ({ role, assignedTo, known }: Resource): boolean =>
   role === ROLE.stopped && (assignedTo === null || known.has(assignedTo));
 
-/** Whether the guest node ends in this plan, with all that runs there: its container stops, moves, or is reset. */
+/** True if this plan takes down the guest node and its resources because its container stops, moves or is reset. */
 function isGoing(container: Resource, guest: Node): boolean {
   if (guest.remoteRequiresReset) return true;
   if (container.nextRole === ROLE.stopped && !container.failed) return true;
@@ -149,7 +154,8 @@ function probePrimitive(cluster: Cluster, resource: Resource, node: Node): boole
   const container = isGuest(node) ? node.remote?.container : null;
   if (container && isKnownAsStopped(container)) return false;
   if (container && isGoing(container, node)) {
-    // The resource is not probed on a guest that ends, so it may be active there until the container has stopped.
+    // A guest node that is going down is not probed, so assume that the resource is active there until the container
+    // has stopped.
     orderOperations(cluster, container, 'stop', topOf(resource), 'start', ORDER.ordered);
     return false;
   }
@@ -165,7 +171,10 @@ function probePrimitive(cluster: Cluster, resource: Resource, node: Node): boole
   return true;
 }
 
-/** A probe that cannot run keeps what is not active from starting, also one more instance of a clone: it may be active on that node. */
+/**
+ * Orders a probe before the resource's start. An unrunnable probe blocks the start of an inactive resource or clone
+ * instance, because it may already be active on the unprobed node.
+ */
 function orderBeforeStart(cluster: Cluster, action: Action, top: Resource): void {
   const blocking = ORDER.ordered | ORDER.unrunnableFirstBlocks;
   const isStuck = !has(action, ACTION.runnable);

@@ -1,6 +1,4 @@
-/**
- * Decides which recurring operations run, are kept, or are cancelled, given a resource's next role and node.
- */
+/** Decides which recurring operations are started, kept or canceled, based on a resource's next role and node. */
 import { order } from '../constraints/order.ts';
 import type { OperationModel } from '../model/resource.ts';
 import { type Action, type Cluster, type Node, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
@@ -23,7 +21,7 @@ const NEVER_RECURRING = new Set([
 
 function recurringOperations(resource: Resource): readonly OperationModel[] {
   const all = resource.model?.operations ?? [];
-  // Two operations of one name and interval cannot be told apart in the history, so neither is run.
+  // Two operations with the same name and interval are indistinguishable in the history, so neither is run.
   const isAmbiguous = (operation: OperationModel): boolean =>
     all.some(
       (other) => other !== operation && other.name === operation.name && other.intervalMs === operation.intervalMs,
@@ -53,14 +51,17 @@ export function addRecurringActions(cluster: Cluster, resource: Resource): void 
   }
 }
 
-/** What watches a resource that has no node ends with its stop. Begun anew, as after the restart of a connection, it would only fail. */
+/**
+ * Makes the recurring operations of an unassigned resource unrunnable. They end with its stop, and restarting them, for
+ * example after a connection restart, would only fail.
+ */
 function endWithStop(resource: Resource): void {
   for (const action of resource.actions) {
     if (action.intervalMs > 0 && action.task !== 'cancel') clearFlag(action, ACTION.runnable);
   }
 }
 
-/** Recurring actions that the history says are running. */
+/** Returns the recurring actions with this key that are running on the node according to the history. */
 const runningOf = (resource: Resource, key: string, node: Node): readonly Action[] =>
   actionsWithKey(resource, key).filter((action) => action.node === node);
 
@@ -78,11 +79,13 @@ function addForActive(
   const role = rankOf(operation.role);
   const wrongRole = role === ROLE.unknown ? resource.nextRole === ROLE.promoted : role !== resource.nextRole;
   const rescheduled = running.some((action) => has(action, ACTION.reschedule));
-  // What is not managed is never restarted, whatever marker stands for its start: each plan would begin its monitor anew.
+  // An unmanaged resource is never restarted, even if its start is a required pseudo-action. Otherwise every plan would
+  // restart its monitor.
   const restarts = resource.managed && !has(start, ACTION.optional);
   const goesOn = running.length > 0 && !restarts && !rescheduled;
   if (wrongRole) {
-    // A restart of the resource ends the monitor anyway, and a monitor with other parameters is cancelled where parameters are compared.
+    // No cancel is needed otherwise: a restart ends the monitor anyway, and `config-changes.ts` handles a monitor whose
+    // parameters changed.
     if (goesOn) cancelForRole(cluster, resource, node, operation, role);
     return;
   }
@@ -99,7 +102,7 @@ function addForActive(
   else if (resource.role === ROLE.promoted) order(cluster, { resource, task: 'demote' }, { action }, changed);
 }
 
-/** The operation that changes the role from the present one to the next. */
+/** Returns the operation that changes the resource from its current role to its next role. */
 function changeOf(resource: Resource, role: RoleRank): string | null {
   if (role === ROLE.stopped) return resource.nextRole === ROLE.promoted ? 'promote' : 'start';
   switch (resource.role) {
@@ -126,7 +129,7 @@ function cancelForRole(
   if (change) order(cluster, { action: cancel }, { resource, task: change }, ORDER.unrunnableFirstBlocks);
 }
 
-/** The end of a recurring operation: the action that stands for it becomes its cancelling. */
+/** Schedules the cancellation of a recurring operation by turning its action into a cancel action. */
 export function cancelAction(
   cluster: Cluster,
   resource: Resource,
@@ -141,14 +144,14 @@ export function cancelAction(
   return action;
 }
 
-/** Monitors of role `Stopped` run wherever the resource is not, and is looked for. */
+/** Schedules a monitor with `role=Stopped` on every node where the resource is not assigned and may be probed. */
 function addForInactive(cluster: Cluster, resource: Resource, place: Node | null, operation: OperationModel): void {
   if (!resource.unique) return;
   const key = operationKey(resource.id, operation.name, operation.intervalMs);
   for (const node of cluster.nodes) {
     const running = runningOf(resource, key, node);
     if (node === place) {
-      // The monitor that watched that the resource stays stopped here ends before the resource starts.
+      // Cancel the `role=Stopped` monitor on this node before the resource starts here.
       if (running.length > 0) cancelForRole(cluster, resource, node, operation, ROLE.stopped);
       continue;
     }
@@ -157,7 +160,8 @@ function addForInactive(cluster: Cluster, resource: Resource, place: Node | null
     const action = obtainAction(cluster, resource, key, operation.name, node, optional);
     action.expectedExitCode = 7;
     action.role = 'Stopped';
-    // Unmanaged too: until the probe has told, the resource may well run there, and the monitor would call that a failure.
+    // Wait for the probe, even for an unmanaged resource. The resource may be running on the node, which this monitor
+    // would report as a failure.
     for (const probe of resource.actions) {
       if (probe.task === 'monitor' && probe.intervalMs === 0 && probe.node === node) {
         order(cluster, { action: probe }, { action }, ORDER.unrunnableFirstBlocks);

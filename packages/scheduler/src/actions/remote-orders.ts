@@ -1,6 +1,6 @@
 /**
- * Decides how actions on remote and guest nodes wait for the connection to the node, and what becomes of these actions when the
- * connection is lost.
+ * Orders actions on remote and guest nodes relative to the node's connection resource, and handles those actions when
+ * the connection is lost.
  */
 
 import { order } from '../constraints/order.ts';
@@ -28,7 +28,8 @@ export function orderRemoteActions(cluster: Cluster): void {
       continue;
     }
     const target = action.task === 'migrate_to' ? action.migrateTarget?.remote : null;
-    // A live migration to a node whose connection restarts or moves would end half-way if the connection did not come back.
+    // Wait for the target's connection to start. Otherwise the live migration would be left half done if the connection
+    // failed to come back.
     if (target) afterStart(cluster, target, action, ORDER.none);
     if (!node || !isRemoteOrGuest(node) || has(action, ACTION.pseudo)) continue;
     const connection = node.remote;
@@ -39,7 +40,7 @@ export function orderRemoteActions(cluster: Cluster): void {
   }
 }
 
-/** A resource that moves to a remote node is stopped on its present node only once the connection has come up. */
+/** When a resource moves to a remote node, delays the stop on its current node until the connection has started. */
 function keepUntilConnected(cluster: Cluster, resource: Resource, node: Node, connection: Resource): void {
   for (const other of resource.actions) {
     if (other.task !== 'stop' || other.node === node) continue;
@@ -69,7 +70,7 @@ function orderInGuest(cluster: Cluster, action: Action, node: Node, connection: 
     case 'stop':
     case 'demote':
     case 'migrate_to':
-      // The stop of a failed container ends all resources inside, so that nothing waits for their own stops.
+      // Stopping a failed container stops all resources inside it, so their own stops need not be awaited.
       if (!container.failed) beforeStop(cluster, action, connection, ORDER.none);
       break;
     case 'cancel':
@@ -79,7 +80,7 @@ function orderInGuest(cluster: Cluster, action: Action, node: Node, connection: 
   }
 }
 
-/** How a remote node is reached in this plan. */
+/** The state of the connection to a remote node in this plan. */
 type Reach = 'alive' | 'resting' | 'unknown' | 'stopped' | 'failed';
 
 function reachOf(node: Node, connection: Resource): Reach {
@@ -96,7 +97,10 @@ function reachOf(node: Node, connection: Resource): Reach {
   return 'alive';
 }
 
-/** Whether the node's connection is lost and will not come back, so that only fencing makes sure that nothing runs there. */
+/**
+ * True if the connection to a remote node is lost and unrecoverable, so that only fencing can ensure that its resources
+ * are stopped.
+ */
 export const isUnreachable = (node: Node): boolean =>
   !isGuest(node) && isRemoteOrGuest(node) && node.remote !== null && reachOf(node, node.remote) === 'failed';
 
@@ -108,7 +112,7 @@ function orderOnRemote(cluster: Cluster, action: Action, node: Node, connection:
       afterStart(cluster, connection, action, reach === 'failed' ? ORDER.firstImpliesThen : ORDER.none);
       break;
     case 'stop':
-      // The resource survives a restart of the connection, but cannot migrate live meanwhile.
+      // The resource keeps running while the connection restarts, but cannot be live-migrated during that time.
       if (reach === 'alive') beforeStop(cluster, action, connection, ORDER.thenImpliesFirst);
       else if (reach === 'failed') {
         fenceNode(cluster, node, 'resources are active but connection is unrecoverable');
@@ -117,7 +121,7 @@ function orderOnRemote(cluster: Cluster, action: Action, node: Node, connection:
       } else afterStart(cluster, connection, action, ORDER.none);
       break;
     case 'migrate_to':
-      // The migration goes over the cluster node that holds the connection now.
+      // The migration is executed through the cluster node that currently hosts the connection.
       if (reach === 'alive') beforeStop(cluster, action, connection, ORDER.none);
       else orderOnce(cluster, action, node, connection, reach);
       break;

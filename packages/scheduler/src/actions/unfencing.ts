@@ -1,6 +1,4 @@
-/**
- * Decides what must wait for a node's unfencing (its `on`), and when unfencing is required.
- */
+/** Decides when a node must be unfenced (the fencing action `on`) and which actions wait for that. */
 import { order } from '../constraints/order.ts';
 import type { Action, Cluster, Node, Resource } from '../state/cluster.ts';
 import { fenceAction } from '../state/fencing-need.ts';
@@ -10,7 +8,9 @@ import { ORDER } from './flags.ts';
 const concerns = (cluster: Cluster, resource: Resource): boolean =>
   (resource.fenceDevice && cluster.haveUnfencing) || resource.needsUnfencing;
 
-/** Orders an action after the node's unfencing, which becomes required where it never happened. */
+/**
+ * Orders an action after the unfencing of the node. The unfencing becomes required if the node has never been unfenced.
+ */
 export function orderAfterUnfencing(
   cluster: Cluster,
   resource: Resource,
@@ -21,12 +21,15 @@ export function orderAfterUnfencing(
   if (!concerns(cluster, resource)) return;
   const unfence = fenceAction(cluster, node, 'on', true, null);
   orderActions(unfence, action, flags);
-  // A stop needs no unfenced node.
+  // A stop does not require the node to be unfenced.
   if (action.task !== 'stop' && (node.model?.unfencedAt ?? 0) === 0)
     triggerUnfencing(cluster, null, node, `required by ${resource.id}`);
 }
 
-/** Requires unfencing of `node`, or of every node where `resource` may run. Of resources only fence devices cause it. */
+/**
+ * Requires the unfencing of `node`, or of every node where `resource` may run. Does nothing if `resource` is given and
+ * is not a fence device.
+ */
 export function triggerUnfencing(cluster: Cluster, resource: Resource | null, node: Node | null, reason: string): void {
   if (!cluster.haveUnfencing || (resource && !resource.fenceDevice)) return;
   const able = (each: Node): boolean => each.online && !each.unclean && !each.shutdown;
@@ -38,8 +41,9 @@ export function triggerUnfencing(cluster: Cluster, resource: Resource | null, no
 }
 
 /**
- * Orders the resource's stops before, and its starts after, the unfencing of each node where it may run or is active. It does not migrate
- * live away from a node that is unfenced: a resource that is active there must not survive the unfencing.
+ * Orders the resource's stops before, and its starts after, the unfencing of each node where it is active or may run.
+ * The resource cannot be live-migrated off a node that is being unfenced, because it must not stay active across the
+ * unfencing.
  */
 export function requireUnfencingOrders(cluster: Cluster, resource: Resource): void {
   if (!cluster.haveUnfencing || !resource.needsUnfencing) return;

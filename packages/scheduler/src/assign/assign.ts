@@ -1,8 +1,9 @@
 /**
- * Decides on which node a resource runs: a primitive by its colocations and scores, the members of a group one by one, the
- * instances of a clone and the containers of a bundle spread over the nodes without being shuffled.
+ * Assigns resources to nodes. A primitive is assigned by its scores and colocations, and a group member by member.
+ * Clone instances and bundle containers are spread over the nodes without moving active ones needlessly.
  *
- * The kinds are in one file because each assigns the others: a primitive first assigns the primaries of its colocations, of any kind.
+ * All kinds are in one file because they are mutually recursive: a primitive first assigns its colocation primaries,
+ * which can be of any kind.
  */
 import { setNextRole } from '../actions/action.ts';
 import { colocate } from '../constraints/colocation.ts';
@@ -31,9 +32,10 @@ import { addPromotionScores, setInstanceRoles } from './promotable.ts';
 import { banWithoutCapacity } from './utilization.ts';
 
 /**
- * Gives the resource its node, and first the resources on which its node depends.
+ * Assigns the resource to a node, after assigning the resources that its placement depends on.
  *
- * `prefer` is taken where it is no worse than the best node. With `stopIfFails` false a failure can be taken back.
+ * `prefer` is chosen if it scores at least as high as the best node. If `stopIfFails` is false, a failed assignment can
+ * be undone.
  */
 export function assignResource(
   cluster: Cluster,
@@ -80,7 +82,7 @@ function assignPrimitive(cluster: Cluster, resource: Resource, prefer: Node | nu
   return resource.assignedTo;
 }
 
-/** Lets the resource's colocations act on its scores, after its primaries have got their nodes. */
+/** Applies the resource's colocations to its node scores, assigning its primaries first. */
 function applyColocations(cluster: Cluster, resource: Resource): void {
   const all = { asDependent: colocationsOf(cluster, resource), asPrimary: dependentsOf(resource) };
   if (all.asDependent.length === 0 && all.asPrimary.length === 0) return;
@@ -90,7 +92,10 @@ function applyColocations(cluster: Cluster, resource: Resource): void {
   }
 }
 
-/** Gives the colocation's primary its node and lets that act on the resource. An optional colocation that leaves no node is undone. */
+/**
+ * Assigns the colocation's primary and applies the result to the dependent's scores. An optional colocation is undone
+ * if it leaves no allowed node.
+ */
 function applyAsDependent(cluster: Cluster, resource: Resource, colocation: Colocation): void {
   const undoable = colocation.dependentRole >= ROLE.promoted || (colocation.score < 0 && colocation.score > -INFINITY);
   const saved = undoable ? copyScores(resource.scores) : null;
@@ -136,14 +141,18 @@ function chooseNode(cluster: Cluster, resource: Resource, prefer: Node | null, s
   placeResource(cluster, resource, chosen, false, stopIfFails);
 }
 
-/** A remote node can be reached once its connection has a node, and goes down with its connection. */
+/**
+ * Updates a remote node after its connection is assigned: the node is online if the connection has a host, and shuts
+ * down otherwise.
+ */
 function updateRemoteNode(cluster: Cluster, connection: Resource): void {
   const node = cluster.nodeByName.get(connection.id);
   if (!node) return;
   if (connection.assignedTo && connection.nextRole !== ROLE.stopped) {
     node.online = true;
     if (node.unseen) {
-      // The node was judged lost because the host of its connection is; it is reached again from another host.
+      // The node was considered unclean only because its connection's host was lost. It is now reachable from another
+      // host.
       node.unclean = false;
       node.uncleanReason = null;
     }
@@ -160,7 +169,7 @@ function assignGroup(cluster: Cluster, group: Resource, prefer: Node | null, sto
   group.assigning = true;
   group.role = first.role;
   let place: Node | null = null;
-  // Each member goes to the node of the member before it, by an implicit colocation.
+  // An implicit colocation assigns each member to the node of the previous member.
   for (const member of group.children) {
     const memberPlace = assignResource(cluster, member, prefer, stopIfFails);
     place ??= memberPlace;
@@ -168,7 +177,7 @@ function assignGroup(cluster: Cluster, group: Resource, prefer: Node | null, sto
   setNextRole(group, first.nextRole);
   group.assigning = false;
   group.provisional = false;
-  // Members that need not be together have no node in common.
+  // A group with `collocated=false` has no single node.
   return metaFlag(group.meta, 'collocated', true) ? place : null;
 }
 
@@ -188,8 +197,8 @@ function assignClone(cluster: Cluster, clone: Resource, stopIfFails: boolean): v
 }
 
 /**
- * Spreads the instances of a clone, or the containers of a bundle, over the nodes: at most `total`, and `perNode` on each. First every
- * active instance is tried on its node, then the others get what is left.
+ * Assigns the instances of a clone or the containers of a bundle: at most `total` overall and `perNode` on each node.
+ * Active instances are first kept on their current nodes where possible, then the rest are assigned.
  */
 function assignInstances(
   cluster: Cluster,
@@ -219,7 +228,10 @@ function assignInstances(
   }
 }
 
-/** The node of an active instance, unless that node has its share of `optimal` instances already. */
+/**
+ * Returns the current node of an active instance, or `null` if that node already has its fair share of `optimal`
+ * instances.
+ */
 function nodeToKeep(instance: Resource, optimal: number): Node | null {
   if (instance.runningOn.length === 0 || !instance.provisional || instance.failed) return null;
   const node = currentNode(instance);
@@ -229,11 +241,12 @@ function nodeToKeep(instance: Resource, optimal: number): Node | null {
 }
 
 /**
- * Tries to leave the instance on its node; true where that came about. `available` instances may still be assigned.
+ * Tries to assign the instance to its current node, and returns true on success. `available` is the number of instances
+ * that may still be assigned.
  *
- * Where another node is better for the instance, one of the available instances is reserved for that node, and this one is tried again.
- * So the better node gets its instance, and the instance that runs already stays: of two instances on n1 and n2, neither moves to a new
- * and better n3.
+ * If another node scores higher, one of the available instances is reserved for that node and this instance is tried
+ * again. The better node thus gets a new instance and the running one stays: instances on n1 and n2 do not move when a
+ * better node n3 is added.
  */
 function keepInPlace(cluster: Cluster, instance: Resource, current: Node, perNode: number, available: number): boolean {
   const score = instance.scores.get(current);
@@ -250,7 +263,7 @@ function keepInPlace(cluster: Cluster, instance: Resource, current: Node, perNod
       kept = true;
       break;
     }
-    // A group of which no member has any node gains nothing by a second try.
+    // If no member of a cloned group could be assigned, a retry will not help.
     if (reserved === 0 && instance.kind === 'group' && locationsOf(instance, false).length === 0) break;
     restoreScores(saved);
     giveUpStaying(cluster, instance);
@@ -269,7 +282,7 @@ function restoreScores(saved: ReadonlyMap<Resource, NodeScores>): void {
   for (const [resource, scores] of saved) resource.scores = copyScores(scores);
 }
 
-/** Gives the instance a node that has room for it, and counts it there. */
+/** Assigns the instance to a node that is below its instance limit, and increments that node's instance count. */
 function assignInstance(cluster: Cluster, instance: Resource, prefer: Node | null, perNode: number): Node | null {
   if (instance.assigning) return null;
   banFullNodes(instance, perNode);
@@ -303,10 +316,10 @@ function banFullNodes(instance: Resource, perNode: number): void {
 // Bundles
 
 /**
- * Gives the bundle's containers their nodes, then each container's address, connection and inner instance.
+ * Assigns the bundle's containers, then the IP address, connection and bundled instance of each replica.
  *
- * Where colocations lead back to the bundle from the first of its containers, the other containers get their nodes meanwhile, so
- * that a dependent of the bundle knows its nodes.
+ * If colocations lead from the first container back to the bundle, the recursive call assigns the other containers, so
+ * that the bundle's nodes are known to its dependent.
  */
 function assignBundle(cluster: Cluster, bundle: Resource, stopIfFails: boolean): void {
   const state = bundle.bundle;
@@ -334,7 +347,8 @@ function assignReplica(cluster: Cluster, replica: BundleReplica, stopIfFails: bo
   const host = container.assignedTo;
   if (ip) assignResource(cluster, ip, host, stopIfFails);
   if (remote && host && isRemoteOrGuest(host) && host.remote) {
-    // Only one connection leads to a remote or guest node, so the connection to a container there goes over the same host.
+    // A remote or guest node accepts only one connection, so the connection to a container on it must use the same
+    // host.
     const id = '#replica-remote-with-host-remote';
     colocate({ id, score: INFINITY, dependent: remote, primary: host.remote, influence: true });
   }

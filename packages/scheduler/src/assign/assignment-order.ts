@@ -1,6 +1,6 @@
 /**
- * Decides in which order resources are assigned: connections of remote nodes first, then by priority. Where capacity counts, of
- * equal priority the resource with the highest score on its own node goes first.
+ * Decides the order in which resources are assigned: remote node connections first, then by priority. With
+ * utilization-based placement, ties go to the resource with the highest score on its current node.
  */
 import { INFINITY } from '../model/score.ts';
 import type { Cluster, Node, NodeScores, Resource } from '../state/cluster.ts';
@@ -11,7 +11,7 @@ import { withPrimaries } from './colocated-scores.ts';
 import { sortNodes } from './node-order.ts';
 import { usesCapacity } from './utilization.ts';
 
-/** Gives every resource its node, or none. */
+/** Assigns every resource to a node, or to none if it cannot run. */
 export function assignAll(cluster: Cluster): void {
   cluster.resources.sort((left, right) => right.priority - left.priority);
   if (usesCapacity(cluster)) sortByScores(cluster);
@@ -24,9 +24,9 @@ export function assignAll(cluster: Cluster): void {
   }
 }
 
-/** Sorts resources of equal priority by their scores on their own nodes, then by their scores on the best nodes. */
+/** Sorts resources of equal priority by their scores on their current nodes, then by their scores on the best nodes. */
 function sortByScores(cluster: Cluster): void {
-  // Nodes that bundles make come last: hardly any resource may run there.
+  // Bundle nodes come last because almost no resource may run on them.
   const entries = cluster.nodes.map((node) => [node, node.ofBundle ? newScore(-INFINITY) : firstScore(node)] as const);
   const nodes = sortNodes(cluster, entries, null).map(([node]) => node);
   const scores = new Map<Resource, NodeScores>();

@@ -1,6 +1,6 @@
 /**
- * Decides how the node of one resource, the primary, acts on another that is colocated with it: on the scores of the dependent, or
- * on its promotion. How resources without a node act on each other is decided in `colocated-scores.ts`.
+ * Applies a colocation whose primary is already assigned to the dependent's node scores or promotion priority.
+ * `colocated-scores.ts` handles colocations between unassigned resources.
  */
 import { addScores, INFINITY } from '../model/score.ts';
 import { anyAvailable } from '../state/availability.ts';
@@ -11,7 +11,7 @@ import { isPlacedInstance, locationOf, nextRoleOf, placeResource } from '../stat
 import { placeOf } from './colocations.ts';
 import { findCompatibleInstance, isBlocked } from './interleave.ts';
 
-/** Lets the node of `primary` (the colocation's, or a part of it) act on `dependent`. */
+/** Applies the assignment of `primary` (the colocation's primary or one of its children) to `dependent`. */
 export function applyColocation(
   cluster: Cluster,
   dependent: Resource,
@@ -43,7 +43,7 @@ export function applyColocation(
   else if (effect === 'role') applyToPromotion(cluster, dependent, primary, colocation);
 }
 
-/** What the primary's node decides for the dependent: its node, its role, or nothing yet. */
+/** Returns what the colocation affects at this point: the dependent's location, its role, or nothing. */
 function effectOf(
   cluster: Cluster,
   dependent: Resource,
@@ -55,22 +55,28 @@ function effectOf(
   if (!dependent.provisional) return 'nothing';
   const mismatch = (role: number, resource: Resource): boolean =>
     role !== ROLE.unknown && role !== nextRoleOf(roleHolder(resource));
-  // A resource inside a container is on a node of its own: there the colocation acts on its role alone.
+  // A bundled resource runs on its own bundle node, so a colocation affects only its role.
   const avoids = cluster.placementRules.placesInAnyRole(colocation) && roleHolder(dependent) === dependent;
   if (!avoids && mismatch(colocation.dependentRole, dependent)) return 'nothing';
   if (mismatch(colocation.primaryRole, primary)) return 'nothing';
   return 'location';
 }
 
-/** The resource whose role a colocation means: for a bundle or its container the resource inside. */
+/**
+ * Returns the resource whose role a colocation refers to. For a bundle or its container, that is the bundled resource.
+ */
 const roleHolder = (resource: Resource): Resource => {
   const replica = resource.parent?.bundle?.replicas.find((each) => each.container === resource);
   return resource.bundle?.inner ?? replica?.child ?? resource;
 };
 
-/** The members of a group that stand for its node. All are on one node, so one is enough, unless `collocated` is off. */
+/**
+ * Returns the group members that represent the group's location. One member is enough unless the group has
+ * `collocated=false`.
+ */
 function membersThatCount(group: Resource, { score }: Colocation): readonly Resource[] {
-  // The members are on several nodes: a dependent can be near some of them, but cannot be with all.
+  // The members may be on different nodes. A dependent can prefer their nodes, but cannot be required to run with all
+  // of them.
   if (!metaFlag(group.meta, 'collocated', true)) return score >= INFINITY ? [] : group.children;
   return score >= INFINITY ? group.children.slice(-1) : group.children.slice(0, 1);
 }
@@ -107,7 +113,10 @@ function addToPromotion(cluster: Cluster, dependent: Resource, colocation: Coloc
   dependent.promotionPriority = addScores(dependent.promotionPriority, gain);
 }
 
-/** Whether one partner is all that an instance needs to look at. What must never be beside the primary must avoid each of its instances. */
+/**
+ * True if a dependent instance needs to consider only one instance of the primary. A mandatory anti-colocation must
+ * consider all of them.
+ */
 const isPairwise = ({ score }: Colocation): boolean => score > -INFINITY;
 
 function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, colocation: Colocation): void {
@@ -117,7 +126,8 @@ function applyWithClone(cluster: Cluster, dependent: Resource, clone: Resource, 
     else applyPromotableToPromotion(cluster, dependent, clone, colocation);
     return;
   }
-  // With interleave=true an instance (or the first member of a cloned group) goes with the primary's instance on the same node.
+  // With `interleave=true`, an instance (or the first member of a cloned group) is colocated with the primary's
+  // instance on the same node.
   if (colocation.dependent.clone?.interleave && isPairwise(colocation)) {
     const instance = findCompatibleInstance(cluster, dependent, clone, ROLE.unknown, false);
     if (instance) applyColocation(cluster, dependent, instance, colocation);
@@ -150,7 +160,7 @@ function applyWithPromotable(dependent: Resource, clone: Resource, colocation: C
         if (placeOf(colocation, node) === wanted) addToScore(score, colocation.score, 'colocation', colocation.id);
       }
     }
-    // An unmanaged instance stays on its node whatever its score there is, so that score says nothing about the node.
+    // An unmanaged instance stays on its node regardless of its score, so ignore that score.
     places.set(place, instance.managed ? (instance.scores.get(place)?.value ?? 0) : 0);
   }
   const bothPromoted = colocation.dependentRole === ROLE.promoted && colocation.primaryRole === ROLE.promoted;
@@ -164,7 +174,7 @@ function applyPromotableToPromotion(
   colocation: Colocation,
 ): void {
   const place = locationOf(dependent, false);
-  // "Together" means the same value of the attribute, which need not mean the same node.
+  // Colocated means having the same value of the node attribute, which is not necessarily the same node.
   const isTogether = (instance: Resource): boolean => {
     const other = locationOf(instance, false);
     if (!place || !other || nextRoleOf(instance) !== colocation.primaryRole) return false;
@@ -178,7 +188,7 @@ function applyPromotableToPromotion(
   else if (colocation.score >= INFINITY) dependent.promotionPriority = -INFINITY;
 }
 
-/** Bans the dependent from all but the given nodes, and adds their scores to its own. */
+/** Bans the dependent from all nodes except the given ones, and adds the given scores to its own. */
 function keepOnly(dependent: Resource, colocation: Colocation, places: ReadonlyMap<Node, number>): void {
   const scores = new Map<string | null, number>();
   for (const [place, score] of places) {

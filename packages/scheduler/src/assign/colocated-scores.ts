@@ -1,9 +1,11 @@
 /**
- * Adds the scores of colocated resources to those of a resource that has no node yet. Where `web` must be with `database` and has a
- * score of 100 for n1, `database`, which gets its node first, has 100 more for n1, too; and so on to the dependents of `web`.
+ * Adds the node scores of colocated resources to an unassigned resource. If `web` must run with `database` and scores
+ * 100 on n1, then `database`, which is assigned first, gains 100 on n1 too. The same applies recursively to the
+ * dependents of `web`.
  *
- * Scores are added along every path over colocations, and a few dozen resources that avoid each other have millions of paths. Once
- * a sum has taken many steps, all that lies beyond a colocation is added at once, where that gives the same result.
+ * Scores are added along every path in the colocation graph, and a few dozen mutually anti-colocated resources produce
+ * millions of paths. After many steps, the traversal therefore adds a precomputed total for everything behind a
+ * colocation, if that gives the same result.
  */
 import { addScores, INFINITY } from '../model/score.ts';
 import { anyAvailable, isAvailable } from '../state/availability.ts';
@@ -12,37 +14,37 @@ import { addToScore, bringScoreTo, copyScores, replaceScore } from '../state/nod
 import { dependentNeighbour, type Neighbour, neighboursOf } from './colocations.ts';
 import { additionOf, ScoreAdditions } from './score-additions.ts';
 
-/** How the scores of a colocated resource are added. */
+/** Options for adding the scores of a colocated resource. */
 export interface AddingOptions {
-  /** Whether an addition that would make a score negative is left out. */
+  /** If true, skip any addition that would make a score negative. */
   readonly onlyNonNegative: boolean;
-  /** Whether the additions are undone where they leave no node. */
+  /** If true, undo the additions if they leave no allowed node. */
   readonly undoable: boolean;
 }
 
-/** What is the same for one colocated resource and all beyond it, but for the colocation over which their scores come. */
+/** The options for one step of the traversal, and the colocation through which the step was reached. */
 interface Adding {
   readonly colocation: Colocation | null;
-  /** Whether the sum goes on from a resource to its primaries, instead of its dependents. */
+  /** True to continue from a resource to its primaries, false to continue to its dependents. */
   readonly towardsPrimaries: boolean;
   readonly onlyNonNegative: boolean;
   readonly undoable: boolean;
 }
 
-/** From so many steps on, the scores beyond a colocation are added at once where possible. */
+/** After this many steps, precomputed totals are used where possible instead of adding scores one by one. */
 const STEPS_ONE_BY_ONE = 100;
-/** The most steps for one sum, and for all of a plan. */
+/** The step limits for one traversal and for the whole scheduler run. */
 const STEPS_OF_SUM = 20_000;
 const STEPS_OF_PLAN = 200_000;
 
-/** One sum over all paths, while the scores of the other resources stay as they are. */
+/** The state of one traversal of the colocation graph. The scores of the visited resources do not change during it. */
 class Sum {
   readonly cluster: Cluster;
-  /** The resources on the present path: no path visits one twice. */
+  /** The resources on the current path. A path never visits a resource twice. */
   readonly onPath: Set<Resource>;
-  /** Additions known by resource, strength and what of the colocation counts; `null` where colocations lead back in a circle. */
+  /** Cached totals by resource, strength and the relevant colocation fields. `null` if the colocations form a cycle. */
   readonly additions = new Map<Resource, Map<string, ScoreAdditions | null>>();
-  /** Whether resources count that are colocated with the target only through others. */
+  /** True if indirectly colocated resources are included. */
   readonly isFar: boolean;
   #steps = 0;
 
@@ -56,7 +58,7 @@ class Sum {
     return this.#steps > STEPS_ONE_BY_ONE;
   }
 
-  /** Whether so many resources have been visited that the sum is given up. */
+  /** True if the traversal has exceeded its step limit and must be abandoned. */
   get isTooLong(): boolean {
     return this.isFar && this.isLong && (this.#steps > STEPS_OF_SUM || this.cluster.scoreSteps > STEPS_OF_PLAN);
   }
@@ -68,8 +70,9 @@ class Sum {
 }
 
 /**
- * The result of `addAll`. Where there are more paths than any time is enough for, only the resources that are colocated with the target
- * itself count: the scores of the others would come again and again, for and against the same nodes.
+ * Returns the result of `addAll`. If the colocation graph has too many paths to traverse, retries with only the
+ * directly colocated resources. The indirect ones would just add the same scores many times, for and against the same
+ * nodes.
  */
 function sumUp(
   cluster: Cluster,
@@ -81,7 +84,7 @@ function sumUp(
   return sum.isTooLong ? addAll(new Sum(cluster, onPath, false)) : result;
 }
 
-/** Adds the scores of the colocations' dependents, and of theirs, to those of the resource. */
+/** Adds the node scores of the colocations' dependents, recursively, to the resource's scores. */
 export function addDependentScores(cluster: Cluster, resource: Resource, colocations: readonly Colocation[]): void {
   if (colocations.length === 0) return;
   const options = { onlyNonNegative: resource.kind === 'clone', undoable: true };
@@ -96,8 +99,8 @@ export function addDependentScores(cluster: Cluster, resource: Resource, colocat
 }
 
 /**
- * `scores` with those of the neighbour, and of its dependents, added; `scores` itself where nothing is to be added. The neighbour is one of
- * `owner`, whose own scores are not added where colocations lead back to it.
+ * Returns `scores` plus the scores of a resource colocated with `owner` and of its dependents, or `scores` itself if
+ * there is nothing to add. The owner's scores are not added if colocations lead back to it.
  */
 export const withNeighbour = (
   cluster: Cluster,
@@ -107,7 +110,10 @@ export const withNeighbour = (
   options: AddingOptions,
 ): NodeScores => sumUp(cluster, [owner], (sum) => addNeighbour(sum, neighbour, scores, options)) ?? scores;
 
-/** Adds the scores of the neighbour to those of the target, whose own are not added once more where colocations lead back to it. */
+/**
+ * Adds the scores of a colocated resource to the target's scores. The target's own scores are not added again if
+ * colocations lead back to it.
+ */
 export function addNeighbourScores(
   cluster: Cluster,
   target: Resource,
@@ -118,7 +124,7 @@ export function addNeighbourScores(
   if (result) target.scores = result;
 }
 
-/** The scores of the resource with those of its primaries, and of theirs, added. */
+/** Returns the resource's scores plus those of its colocation primaries, recursively. */
 export function withPrimaries(cluster: Cluster, resource: Resource): NodeScores {
   const adding = { colocation: null, towardsPrimaries: true, onlyNonNegative: false, undoable: false };
   return sumUp(cluster, [], (sum) => add(sum, resource, null, 1, adding)) ?? resource.scores;
@@ -134,12 +140,15 @@ function addNeighbour(
   return add(sum, other, scores, colocation.score / INFINITY, adding);
 }
 
-/** Marks a score that was positive before an addition was left out, so that it stays positive: it becomes 1 in the end. */
+/**
+ * A sentinel for a positive score whose addition was skipped because it would have become negative. It is replaced by 1
+ * at the end.
+ */
 const LEFT_POSITIVE = -INFINITY - 1;
 
 /**
- * `scores` with those of `source`, and of all beyond it, added at that strength; `null` where they are to stay as they are. Without
- * `scores` the source's own are the beginning.
+ * Returns `scores` plus the scores of `source` and of the resources colocated with it, scaled by `strength`, or `null`
+ * if nothing changes. If `scores` is `null`, starts from the source's own scores.
  */
 function add(
   sum: Sum,
@@ -202,8 +211,8 @@ function addBeyond(sum: Sum, source: Resource, scores: NodeScores, strength: num
 }
 
 /**
- * Does to `scores` what {@link add} does step by step, with one addition for each node; `false`, and nothing is changed, where a
- * step might be undone on the way, so that the order of the steps counts.
+ * Has the same effect on `scores` as {@link add}, but with one addition per node. Returns `false` and changes nothing
+ * if an intermediate step might be undone, because the order of the steps then matters.
  */
 function addAtOnce(sum: Sum, source: Resource, scores: NodeScores, strength: number, adding: Adding): boolean {
   const additions = additionsFrom(sum, source, [...scores.keys()], strength, adding);
@@ -220,18 +229,23 @@ function addAtOnce(sum: Sum, source: Resource, scores: NodeScores, strength: num
     if (isNeverNegative && isAvailable(node)) hasNode = true;
     results.push([score, result]);
   }
-  // A step that leaves no node is undone. No step does where one available node never has a negative score.
+  // A step is undone if it leaves no allowed node. That cannot happen if some available node's score is never negative.
   if (!hasNode) return false;
   for (const [score, result] of results) bringScoreTo(score, result, 'colocation', adding.colocation?.id ?? source.id);
   return true;
 }
 
-/** Below this strength any score adds 1 (`additionOf`), so that weaker colocations need not be told apart. */
+/**
+ * Below this strength every score adds just 1 (see `additionOf`), so all weaker colocations can share a cache entry.
+ */
 const FAINTEST = 0.1 / INFINITY;
 const distinct = (strength: number): number =>
   Math.abs(strength) < FAINTEST ? Math.sign(strength) * FAINTEST : strength;
 
-/** All additions from the source and beyond it, found once for each strength and attribute; `null` where they go round in a circle. */
+/**
+ * Returns the combined additions from the source and all resources behind it, cached per strength and node attribute.
+ * Returns `null` if the colocations form a cycle.
+ */
 function additionsFrom(
   sum: Sum,
   source: Resource,

@@ -1,5 +1,6 @@
 /**
- * Decides which colocations concern a resource: its own, and those of the group, clone or bundle around it that bind it, too.
+ * Collects the colocations that apply to a resource: its own, and those that it inherits from its group, clone or
+ * bundle.
  */
 import { compareColocations, hasInfluence } from '../constraints/colocation.ts';
 import { attributeOf } from '../constraints/location.ts';
@@ -8,16 +9,16 @@ import { hostOfBundleNode } from '../state/build-bundle.ts';
 import { type Cluster, type Colocation, isClone, type Node, type Resource, topOf } from '../state/cluster.ts';
 
 /**
- * The value by which the colocation tells whether two nodes are one place: the node's name, or its value of the colocation's
- * attribute (of two nodes with `rack=1`, "together" is either). For the resources inside a bundle the host counts: no other
- * resource is on the node that their container makes.
+ * Returns the value that a colocation compares to decide whether two nodes are the same location: the node name, or the
+ * value of the colocation's node attribute (two nodes with `rack=1` are equivalent). For a bundle's resources the host
+ * is used, because no other resource runs on a bundle node.
  */
 export function placeOf(colocation: Colocation, node: Node): string | null {
   const place = colocation.dependent.kind === 'bundle' ? hostOfBundleNode(node) : node;
   return colocation.nodeAttribute === '#uname' ? place.name : attributeOf(place, colocation.nodeAttribute);
 }
 
-/** Colocations in which the resource, or the resource around it, is the dependent; in the order of their weight. */
+/** Returns the colocations in which the resource or one of its parents is the dependent, most important first. */
 export function colocationsOf(cluster: Cluster, resource: Resource): readonly Colocation[] {
   const found = new Set<Colocation>();
   collectAsDependent(cluster, resource, resource, found);
@@ -26,8 +27,8 @@ export function colocationsOf(cluster: Cluster, resource: Resource): readonly Co
 
 function collectAsDependent(cluster: Cluster, resource: Resource, original: Resource, found: Set<Colocation>): void {
   if (resource.kind === 'group' && resource !== original && original !== resource.children[0]) {
-    // A later member is where the first one is, and need not look at the group's colocations itself. But where an unmanaged member
-    // before it keeps its node, whatever the group must be with, the later member may still go to the right one.
+    // Later group members follow the first member, so they normally skip the group's colocations. But an earlier
+    // unmanaged member stays on its node regardless of them, so a member after it must apply the mandatory ones itself.
     if (hasUnmanagedBefore(resource, original)) {
       for (let outer: Resource | null = resource; outer; outer = outer.parent) {
         for (const each of outer.colocationsAsDependent) if (each.score >= INFINITY) found.add(each);
@@ -41,16 +42,19 @@ function collectAsDependent(cluster: Cluster, resource: Resource, original: Reso
   if (resource.parent) collectAsDependent(cluster, resource.parent, original, found);
 }
 
-/** Whether a member before `member` is unmanaged, and so stays where it is. */
+/** True if a member before `member` is unmanaged and therefore cannot move. */
 function hasUnmanagedBefore(group: Resource, member: Resource): boolean {
   return group.children.slice(0, group.children.indexOf(member)).some((each) => !each.managed);
 }
 
-/** Colocations in which the resource, or the resource around it, is the primary, and may be moved for the dependent. */
+/**
+ * Returns the colocations in which the resource or one of its parents is the primary, and whose dependent may influence
+ * its placement.
+ */
 export const dependentsOf = (resource: Resource): readonly Colocation[] =>
   allDependentsOf(resource).filter((each) => hasInfluence(each, resource));
 
-/** As {@link dependentsOf}, with the colocations whose dependent has no influence on the resource. */
+/** Like {@link dependentsOf}, but includes colocations whose dependent has no influence. */
 function allDependentsOf(resource: Resource): readonly Colocation[] {
   const found = new Set<Colocation>();
   collectAsPrimary(resource, resource, found);
@@ -64,7 +68,10 @@ function collectAsPrimary(resource: Resource, original: Resource, found: Set<Col
   if (resource.parent) collectAsPrimary(resource.parent, original, found);
 }
 
-/** A bundle's own colocations act on its containers, and on the instances inside once roles are chosen. */
+/**
+ * True if a bundle's colocations apply to `original`. They apply to the containers, and to the bundled instances when
+ * roles are chosen.
+ */
 function concernsBundle(bundle: Resource, original: Resource): boolean {
   const inner = bundle.bundle?.inner;
   if (bundle === original || bundle.bundle?.replicas.some((replica) => replica.container === original)) return true;
@@ -73,15 +80,15 @@ function concernsBundle(bundle: Resource, original: Resource): boolean {
   return topOf(original) === inner && !original.provisional;
 }
 
-/** A colocation of a resource with the resource at its other end. */
+/** A colocation together with the resource at its other end. */
 export interface Neighbour {
   readonly colocation: Colocation;
   readonly other: Resource;
 }
 
 /**
- * The colocation's dependent, whose scores count for the primary; the whole group where a member takes its group along, because
- * the primary has to be where all members may be.
+ * Returns the dependent whose scores are added to the primary's. If that is a group member that the whole group must
+ * follow, returns the group, because the primary needs a node where all members can run.
  */
 export function dependentNeighbour({ placementRules }: Cluster, colocation: Colocation): Neighbour {
   const { dependent } = colocation;
@@ -91,7 +98,10 @@ export function dependentNeighbour({ placementRules }: Cluster, colocation: Colo
   return { colocation, other: takesGroup ? group : dependent };
 }
 
-/** The resources whose scores count for the resource: its primaries (`towardsPrimaries`), or its dependents. */
+/**
+ * Returns the colocated resources whose scores are added to the resource's: its primaries if `towardsPrimaries` is set,
+ * otherwise its dependents.
+ */
 export function neighboursOf(cluster: Cluster, resource: Resource, towardsPrimaries: boolean): readonly Neighbour[] {
   const neighbours = towardsPrimaries
     ? colocationsOf(cluster, resource).map((colocation) => ({ colocation, other: colocation.primary }))
@@ -105,8 +115,8 @@ export function neighboursOf(cluster: Cluster, resource: Resource, towardsPrimar
 }
 
 /**
- * All resources that must be on the node of `resource` by colocations with an infinite score, directly or through others. A dependent
- * without influence is among them: it does not choose the node, but needs capacity there.
+ * Returns all resources that must run with `resource` because of direct or indirect mandatory colocations. Dependents
+ * without influence are included: they do not affect the choice of node, but need capacity there.
  */
 export function colocatedResources(cluster: Cluster, resource: Resource): readonly Resource[] {
   const found = new Set([resource]);

@@ -1,4 +1,4 @@
-/** The order in which instances of a clone are assigned. */
+/** Tests the order in which clone instances are assigned. */
 import { expect, it } from 'vitest';
 import { did, NOW_SECONDS, STARTED, smallCib } from '../../test/small-cib.ts';
 import { readCib } from '../cib/read-cib.ts';

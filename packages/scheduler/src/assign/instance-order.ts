@@ -1,5 +1,6 @@
 /**
- * Decides in which order instances of a clone are assigned: those that run well where they may stay go first.
+ * Decides the order in which clone instances are assigned. Healthy instances that can stay on their current node go
+ * first.
  */
 import { hasInfluence } from '../constraints/colocation.ts';
 import { INFINITY } from '../model/score.ts';
@@ -17,7 +18,9 @@ import { activeNodes, currentNode } from '../state/place.ts';
 import { withNeighbour } from './colocated-scores.ts';
 import { colocationsOf, dependentNeighbour, dependentsOf } from './colocations.ts';
 
-/** The node's score for the clone or bundle of the instance, which also counts the instances on that node. */
+/**
+ * Returns the node's score entry for the instance's clone or bundle. That entry also counts the instances on the node.
+ */
 export const parentScore = (instance: Resource, node: Node): NodeScore | undefined =>
   (instance.parent ?? instance).scores.get(node);
 
@@ -25,9 +28,9 @@ export const sortInstances = (cluster: Cluster, instances: readonly Resource[]):
   sortByHalves(instances, instanceOrder(cluster));
 
 /**
- * Sorts each half, then merges the two. Instances can precede each other in a circle: one that is active twice comes after one that is
- * active once, that one after a stopped one if it may not stay, and the stopped one after the one that is active twice. Then the way
- * of sorting decides, and this is Pacemaker's.
+ * A top-down merge sort. The comparison of instances is not transitive: a multiple-active instance sorts after one that
+ * is active on a single node, which sorts after a stopped one if it must leave its node, which sorts after the
+ * multiple-active one. The result thus depends on the sort algorithm, and this one gives the same order as Pacemaker.
  */
 export function sortByHalves<T>(items: readonly T[], compare: (left: T, right: T) => number): T[] {
   if (items.length < 2) return [...items];
@@ -42,7 +45,7 @@ export function sortByHalves<T>(items: readonly T[], compare: (left: T, right: T
   return [...merged, ...others.slice(taken)];
 }
 
-/** Compares ids by their instance numbers. */
+/** Compares resources by instance number, then by ID. */
 export function compareNumbers(left: Resource, right: Resource): number {
   const number = (id: string): number => Number(/:(\d+)$/.exec(id)?.[1] ?? /-(\d+)$/.exec(id)?.[1] ?? -1);
   const difference = number(left.id) - number(right.id);
@@ -57,10 +60,10 @@ function allowedNode(instance: Resource, node: Node | null): Node | null {
 
 const hasFailed = (resource: Resource): boolean => resource.failed || resource.children.some(hasFailed);
 
-/** -1 where the first of two facts is the better one, 1 where the second is, 0 where they do not differ. */
+/** Returns -1 if only `left` is true, 1 if only `right` is true, and 0 if they are equal. */
 const prefer = (left: boolean, right: boolean): number => (left === right ? 0 : left ? -1 : 1);
 
-/** The comparison of instances for one sort, in which nothing of them changes: each one's score is gathered once. */
+/** Returns a comparator for clone instances. It caches each instance's score, so use it for one sort only. */
 export function instanceOrder(cluster: Cluster): (left: Resource, right: Resource) => number {
   const scores = new Map<Resource, number>();
   const scoreOf = (instance: Resource): number => {
@@ -95,7 +98,7 @@ function compareInstances(left: Resource, right: Resource, scoreOf: ScoreOf): nu
   return compareActive(left, nodeLeft, right, nodeRight, scoreOf);
 }
 
-/** Whether the node is neither lost nor shut down. A remote node stays where only its connection ends. */
+/** True if the node is online and not shutting down. A remote node counts as staying if only its connection stops. */
 const staysOnline = (node: Node): boolean => node.online && (!node.shutdown || isRemoteOrGuest(node));
 
 function compareActive(left: Resource, nodeLeft: Node, right: Resource, nodeRight: Node, scoreOf: ScoreOf): number {
@@ -114,7 +117,7 @@ function compareActive(left: Resource, nodeLeft: Node, right: Resource, nodeRigh
   return scoreOf(right) - scoreOf(left) || compareNumbers(left, right);
 }
 
-/** The score of an instance's current node with the scores of all resources that are colocated with the clone. */
+/** Returns the sum of the scores that all resources colocated with the clone give to the instance's current node. */
 function colocatedScore(cluster: Cluster, instance: Resource): number {
   const node = currentNode(instance);
   const clone = instance.parent;

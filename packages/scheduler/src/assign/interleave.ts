@@ -1,6 +1,4 @@
-/**
- * Decides which instances of two clones or bundles belong together: those on the same node.
- */
+/** Pairs the instances of two interleaved clones or bundles by the node that they run on. */
 import { type Cluster, type Node, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
 import { currentRoleOf, locationOf, nextRoleOf } from '../state/place.ts';
 import { sortNodes } from './node-order.ts';
@@ -9,10 +7,13 @@ import { sortNodes } from './node-order.ts';
 export const instancesOf = (collective: Resource): readonly Resource[] =>
   collective.bundle ? collective.bundle.replicas.map((replica) => replica.container) : collective.children;
 
-/** Whether the resource, or any part of it, is blocked. */
+/** True if the resource or any of its descendants is blocked. */
 export const isBlocked = (resource: Resource): boolean => resource.blocked || resource.children.some(isBlocked);
 
-/** The node where the instance is (`current`) or will be, where it has that role and is not blocked. */
+/**
+ * Returns the instance's current node (if `current`) or assigned node, provided that it has the given role and is not
+ * blocked.
+ */
 function placeInRole(instance: Resource, role: RoleRank, current: boolean): Node | null {
   const place = locationOf(instance, current);
   if (!place || isBlocked(instance)) return null;
@@ -21,8 +22,8 @@ function placeInRole(instance: Resource, role: RoleRank, current: boolean): Node
 }
 
 /**
- * The instance of `collective` on the node where `resource` is (`current`) or will be. While `resource` has no node, the instance on
- * the best of its nodes that has one.
+ * Returns the instance of `collective` on the current node (if `current`) or assigned node of `resource`. If `resource`
+ * has no node yet, uses its best-scoring node that has an instance.
  */
 export function findCompatibleInstance(
   cluster: Cluster,

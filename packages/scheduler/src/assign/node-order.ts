@@ -1,6 +1,4 @@
-/**
- * Decides the order in which nodes are preferred for a resource: by score, and among equal scores by the placement strategy.
- */
+/** Ranks the candidate nodes for a resource by score, and breaks ties according to the placement strategy. */
 import { INFINITY } from '../model/score.ts';
 import { isAvailable } from '../state/availability.ts';
 import type { Cluster, Node, NodeScore } from '../state/cluster.ts';
@@ -10,7 +8,10 @@ type Entry = readonly [Node, NodeScore];
 
 const effectiveScore = ([node, score]: Entry): number => (isAvailable(node) ? score.value : -INFINITY);
 
-/** Orders nodes from the most to the least preferred. With equal scores the node where the resource is `active` goes first. */
+/**
+ * Sorts nodes from most to least preferred. If scores and load are equal, the node where the resource is `active` goes
+ * first.
+ */
 export function sortNodes(cluster: Cluster, entries: Iterable<Entry>, active: Node | null): Entry[] {
   return [...entries].sort((left, right) => compareNodes(cluster, left, right, active));
 }
@@ -34,7 +35,7 @@ function compareNodes(cluster: Cluster, left: Entry, right: Entry, active: Node 
   return compareLetters(left[0].name, right[0].name);
 }
 
-/** Negative where the left node has more capacity left, counted over all kinds of capacity. */
+/** Returns a negative number if the left node has more free capacity for the majority of utilization attributes. */
 export function compareCapacity(left: Node, right: Node): number {
   let result = 0;
   const names = new Set([...left.utilization.keys(), ...right.utilization.keys()]);

@@ -1,8 +1,8 @@
 /**
  * Decides which instances of a promotable clone are promoted.
  *
- * The resource agent gives each node a promotion score (node attribute `master-RESOURCE`); locations for the promoted role and
- * colocations by role add to it.
+ * The resource agent sets a promotion score for each node (the node attribute `master-RESOURCE`). Location constraints
+ * and colocations for the promoted role add to that score.
  */
 import { setNextRole } from '../actions/action.ts';
 import { hasInfluence } from '../constraints/colocation.ts';
@@ -26,7 +26,10 @@ import { addNeighbourScores } from './colocated-scores.ts';
 import { colocationsOf, dependentNeighbour, dependentsOf } from './colocations.ts';
 import { instanceOrder, sortByHalves } from './instance-order.ts';
 
-/** Adds positive promotion scores to the instances' nodes, so that the best nodes to promote on get instances at all. */
+/**
+ * Adds positive promotion scores to the instances' node scores, so that the best nodes for promotion are sure to get an
+ * instance.
+ */
 export function addPromotionScores(clone: Resource): void {
   const state = clone.clone as CloneState;
   if (state.addedPromotion) return;
@@ -41,7 +44,7 @@ export function addPromotionScores(clone: Resource): void {
   }
 }
 
-/** The promotion score of an instance on a node; `null` where none is set. */
+/** Returns the promotion score of an instance on a node, or `null` if none is set. */
 function promotionScore(clone: Resource, instance: Resource, node: Node): number | null {
   if (instance.children.length > 0) {
     let sum: number | null = null;
@@ -60,7 +63,10 @@ function promotionScore(clone: Resource, instance: Resource, node: Node): number
   return null;
 }
 
-/** A container's attributes may be kept on its host instead of in the guest. */
+/**
+ * Reads a promotion score attribute. With `container-attribute-target=host`, it is stored on the container's host
+ * instead of the guest node.
+ */
 function promotionAttribute(instance: Resource, node: Node, name: string): string | undefined {
   const host = instance.meta['container-attribute-target'] === 'host' ? hostOf(node) : null;
   return (host ?? node).attributes.get(`master-${name}`);
@@ -156,7 +162,10 @@ function setPromotionPriority(cluster: Cluster, clone: Resource, instance: Resou
   }
 }
 
-/** What the promotion of an instance on its node was decided by, as named parts; `null` where it has no node. */
+/**
+ * Returns the instance's promotion score on its assigned node with the contributions to that score, or `null` if it is
+ * unassigned.
+ */
 export function promotionOf(clone: Resource, instance: Resource): Promotion | null {
   const place = clone.clone?.promotable ? locationOf(instance, false) : null;
   if (!place) return null;
@@ -173,8 +182,8 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
   state.promotionOrdered = true;
   for (const instance of clone.children) {
     instance.sortScore = instance.promotionPriority;
-    // Of instances on equally good nodes, the one with the higher promotion score of its own goes first.
-    // One that must stay promoted has not been given a score for that, and keeps the one by which it got its node.
+    // If nodes score equally, the instance with the higher promotion score goes first. An instance that must stay
+    // promoted was given no promotion priority, so it keeps the priority with which it was assigned.
     if (nextRoleOf(instance) !== ROLE.promoted) instance.priority = instance.promotionPriority;
     const place = locationOf(instance, false);
     const score = place && instance.sortScore >= 0 ? clone.scores.get(place) : undefined;
@@ -197,7 +206,7 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
   );
 }
 
-/** Adds the scores of resources that are colocated with the clone in its promoted role. */
+/** Adds the scores of the resources that are colocated with the clone's promoted role. */
 function addRoleColocations(cluster: Cluster, clone: Resource): void {
   for (const colocation of colocationsOf(cluster, clone)) {
     if (colocation.dependentRole !== ROLE.promoted || !cluster.placementRules.promotesByScores(colocation)) continue;
@@ -212,9 +221,10 @@ function addRoleColocations(cluster: Cluster, clone: Resource): void {
 }
 
 function placeToPromote(clone: Resource, instance: Resource): Node | null {
-  // A member of a group with a negative priority is not promoted. Of an instance itself the priority is its promotion score by now.
+  // A group member with a negative priority is not promoted. Instances are exempt because their priority now holds the
+  // promotion score.
   if (instance.parent !== clone && instance.priority < 0) return null;
-  // A group is promoted as a whole or not at all.
+  // A group is promoted only if all its members can be promoted.
   if (instance.children.some((member) => placeToPromote(clone, member) === null)) return null;
   const place = locationOf(instance, false);
   if (!place) return null;

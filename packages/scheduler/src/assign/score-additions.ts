@@ -1,13 +1,16 @@
 /**
- * What a colocated resource adds to the scores of nodes for another, and what many such additions come to. Which resources add
- * theirs is decided in `colocated-scores.ts`.
+ * Computes how much a colocated resource adds to another resource's node scores, and combines many such additions.
+ * `colocated-scores.ts` decides which resources contribute.
  */
 import { INFINITY } from '../model/score.ts';
 import { isAvailable } from '../state/availability.ts';
 import type { Cluster, Colocation, Node, Resource } from '../state/cluster.ts';
 import { placeOf } from './colocations.ts';
 
-/** The best score of the resource for each place, of the places with a node that can run resources. */
+/**
+ * Returns the resource's best score for each location (node name or node attribute value), considering only available
+ * nodes.
+ */
 function bestScores(
   resource: Resource,
   placeIn: (node: Node) => string | null,
@@ -22,9 +25,9 @@ function bestScores(
 }
 
 /**
- * The function that tells what `source` adds to the score of a node over a colocation of that strength (1 is an infinite
- * score, -0.5 one of minus 500,000). However weak the colocation is, a score of the source adds at least 1 for or against the node,
- * unless it is that of an avoided node and the colocation is negative.
+ * Returns a function that gives the amount that `source` adds to a node's score through a colocation of the given
+ * strength (1 for a score of INFINITY, -0.5 for -500,000). However weak the colocation, a nonzero source score adds at
+ * least 1 or -1, unless both the source score and the colocation are negative.
  */
 export function additionOf(
   cluster: Cluster,
@@ -47,23 +50,26 @@ export function additionOf(
 }
 
 /**
- * A row of additions to the score of each of some nodes, which are known by their index. Tells what any score becomes by the whole row
- * without adding its members one by one again.
+ * A sequence of score additions for each node, with nodes identified by index. Computes the result of the whole
+ * sequence for any initial score without replaying each addition.
  */
 export class ScoreAdditions {
   readonly #sums: Float64Array;
-  /** How far each sum goes down and up on the way: a score that reaches an infinity there stays at it. */
+  /**
+   * The lowest and highest partial sum for each node. They are needed because a score that reaches an infinity midway
+   * saturates.
+   */
   readonly #lowest: Float64Array;
   readonly #highest: Float64Array;
 
-  /** Begins with one addition for each node. */
+  /** Starts a sequence with one addition per node. */
   constructor(additions: readonly number[]) {
     this.#sums = Float64Array.from(additions);
     this.#lowest = this.#sums.map((addition) => (addition <= -INFINITY ? -Infinity : Math.min(0, addition)));
     this.#highest = this.#sums.map((addition) => (addition >= INFINITY ? Infinity : Math.max(0, addition)));
   }
 
-  /** Lets the additions of `next` follow. */
+  /** Appends the additions of `next` to this sequence. */
   append(next: ScoreAdditions): void {
     const sums = this.#sums;
     for (let index = 0; index < sums.length; index += 1) {
@@ -76,15 +82,15 @@ export class ScoreAdditions {
     }
   }
 
-  /** Whether the score stays at zero or above after each single addition. */
+  /** True if the score stays at or above zero after every addition in the sequence. */
   isNeverNegative(index: number, score: number): boolean {
     return score + (this.#lowest[index] as number) >= 0;
   }
 
-  /** What the score becomes; `null` where that depends on which infinity it reaches first. */
+  /** Returns the score after all additions, or `null` if the result depends on which infinity is reached first. */
   resultFor(index: number, score: number): number | null {
     const lowest = this.#lowest[index] as number;
-    // Minus infinity stays, whatever is added to it.
+    // -INFINITY overrides every other addition.
     if (lowest === -Infinity) return -INFINITY;
     const isLow = score + lowest <= -INFINITY;
     const isHigh = score + (this.#highest[index] as number) >= INFINITY;

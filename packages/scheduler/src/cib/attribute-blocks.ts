@@ -1,6 +1,6 @@
 /**
- * Reads blocks of name-value pairs (`instance_attributes`, `meta_attributes`, ...), decides which of several sets a
- * name, and which hold only where their rule does.
+ * Reads blocks of name-value pairs (`instance_attributes`, `meta_attributes`, ...), and resolves their precedence and
+ * rules.
  */
 import type { Condition } from '../model/rule.ts';
 import { dependsOnNode, dependsOnTime, holds, type RuleContext } from '../rules/evaluate.ts';
@@ -8,7 +8,7 @@ import { addMissing, type CibDocument, readScore, resolveReference } from './doc
 import { readRule } from './read-rules.ts';
 import { childrenOf, type XmlElement } from './xml-tree.ts';
 
-/** One block of name-value pairs with what it is bound to. */
+/** A block of name-value pairs, with the rule that controls when it applies. */
 export interface AttributeBlock {
   readonly values: Readonly<Record<string, string>>;
   readonly condition: Condition | null;
@@ -23,14 +23,17 @@ function readPairs(document: CibDocument, set: XmlElement): Record<string, strin
     if (child.name !== 'nvpair') continue;
     const pair = resolveReference(document, child);
     const name = child.attributes.name ?? pair.attributes.name;
-    // `#default` means the value that would hold without this pair.
+    // The value `#default` means that this pair is ignored.
     if (name === undefined || pair.attributes.value === undefined || pair.attributes.value === '#default') continue;
     addMissing(values, [[name, pair.attributes.value]]);
   }
   return values;
 }
 
-/** The blocks called `setName` below `parents`, strongest first: by score, then the later one; `firstId` before all. */
+/**
+ * Returns the blocks named `setName` under `parents` in order of precedence: `firstId` first, then by score, then later
+ * blocks before earlier ones.
+ */
 export function attributeBlocks(
   document: CibDocument,
   parents: readonly (XmlElement | undefined)[],
@@ -52,14 +55,14 @@ export function attributeBlocks(
       });
     }
   }
-  // Of equal ones the one that was written last is the strongest.
+  // Among blocks with equal scores, the last one in the document takes precedence.
   return blocks
     .reverse()
     .sort((left, right) => right.score - left.score || 0)
     .map(({ block }) => block);
 }
 
-/** Adds to `into` what the blocks that hold set and `into` has not. */
+/** Adds the values of the blocks whose rules match to `into`, without overwriting existing values. */
 export function mergeBlocks(
   into: Record<string, string>,
   blocks: readonly AttributeBlock[],
@@ -71,13 +74,16 @@ export function mergeBlocks(
   }
 }
 
-/** A block that holds now and then. */
+/** A block whose rule depends on the time. */
 export interface TimedBlock {
   readonly values: Readonly<Record<string, string>>;
   readonly condition: Condition;
 }
 
-/** Splits blocks into those whose condition changes with the time and the rest. A stronger one of the rest hides what the former say. */
+/**
+ * Separates the blocks with time-based rules from the rest. Drops a time-based value if a block of higher precedence
+ * always overrides it.
+ */
 export function splitByTime(
   blocks: readonly AttributeBlock[],
   context: RuleContext,
@@ -98,7 +104,7 @@ export function splitByTime(
   return { lasting, timed };
 }
 
-/** Splits blocks into those whose condition differs from node to node and the rest. */
+/** Separates the blocks whose rules depend on the node from the rest. */
 export function splitByNode(blocks: readonly AttributeBlock[]): {
   readonly everywhere: readonly AttributeBlock[];
   readonly byNode: readonly { readonly parameters: Readonly<Record<string, string>>; readonly condition: Condition }[];

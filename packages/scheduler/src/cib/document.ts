@@ -1,6 +1,4 @@
-/**
- * A CIB document at hand: its elements by id, its clock, and how single attributes, references, scores and booleans are read.
- */
+/** An indexed CIB document, and functions to read attributes, references, scores and booleans from it. */
 import { parseScore } from '../model/score.ts';
 import { parseIntervalMs } from '../rules/calendar.ts';
 import { errorAt, type XmlElement } from './xml-tree.ts';
@@ -9,16 +7,16 @@ export interface CibDocument {
   readonly root: XmlElement;
   readonly nowMs: number;
   readonly byId: ReadonlyMap<string, XmlElement>;
-  /** Members of tags, by tag id. */
+  /** The members of each tag, by tag ID. */
   readonly tags: ReadonlyMap<string, readonly string[]>;
-  /** Primitives made from a template, by template id, in document order. */
+  /** The primitives that use each template, by template ID, in document order. */
   readonly templateUsers: ReadonlyMap<string, readonly string[]>;
 }
 
 const TRUE_WORDS = new Set(['true', 'on', 'yes', 'y', '1']);
 const FALSE_WORDS = new Set(['false', 'off', 'no', 'n', '0']);
 
-/** The boolean that `text` writes, `fallback` where it is absent or writes none. */
+/** Parses a boolean. Returns `fallback` if the text is missing or invalid. */
 export function readBoolean(text: string | undefined, fallback: boolean): boolean {
   const word = text?.trim().toLowerCase();
   if (word === undefined) return fallback;
@@ -29,7 +27,7 @@ export function readBoolean(text: string | undefined, fallback: boolean): boolea
 export const readInterval = (text: string | undefined): number =>
   text === undefined ? 0 : (parseIntervalMs(text) ?? 0);
 
-/** Adds the values whose names are not set yet. A name like `constructor`, which every object inherits, counts as not set. */
+/** Adds the values whose names are not set yet. Inherited property names such as `constructor` count as not set. */
 export function addMissing(into: Record<string, string>, values: Iterable<readonly [string, string]>): void {
   for (const [name, value] of values) if (!Object.hasOwn(into, name)) into[name] = value;
 }
@@ -47,7 +45,7 @@ export function readScore(element: XmlElement, text: string | undefined, fallbac
   return score;
 }
 
-/** The element itself, or the one that its `id-ref` names. */
+/** Returns the element that `id-ref` refers to, or the element itself if it has no `id-ref`. */
 export function resolveReference(document: CibDocument, element: XmlElement): XmlElement {
   let current = element;
   for (let hops = 0; current.attributes['id-ref'] !== undefined; hops += 1) {

@@ -1,4 +1,7 @@
-/** That a document which asks for too much, or which is damaged, is an error that says where, or a plan: never a crash. */
+/**
+ * Tests that an oversized or corrupt CIB produces either a plan or an error that locates the problem, and never a
+ * crash.
+ */
 import { isNyxError } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,8 +1,8 @@
 /**
- * Reads XML text into a tree.
+ * Parses XML text into a tree.
  *
- * Documents may come from anywhere: a document type (and with it every entity) is refused, depth and size are
- * bounded, and each error names line and column.
+ * The input is untrusted: a DOCTYPE declaration (and thus any custom entity) is rejected, depth and size are limited,
+ * and every error gives the line and column.
  */
 import { NyxError } from '@nyx/foundation';
 import { SaxesParser } from 'saxes';
@@ -11,18 +11,19 @@ import type { XmlElement } from './xml-tree.ts';
 
 const BOUNDS = { depthMax: 100, elementsMax: 5_000_000 };
 
-/** The root of the document. Throws `NYX_SCHEDULER_INVALID_CIB` where it is not well-formed. */
+/** Returns the root element. Throws `NYX_SCHEDULER_INVALID_CIB` if the XML is not well-formed. */
 export function parseXml(text: string): XmlElement {
   return parsePlainXml(text, BOUNDS) ?? parseStrictly(text);
 }
 
-/** As `parseXml`, by the strict parser alone. */
+/** Like `parseXml`, but always uses the strict parser. */
 export function parseStrictly(text: string): XmlElement {
   const parser = new SaxesParser({ xmlns: false, position: true });
   const open: XmlElement[] = [];
   let root: XmlElement | null = null;
   let count = 0;
-  // Gathered one by one, attributes become plain objects of one layout; the parser's own tables are slow to copy and to keep.
+  // Collect attributes one by one into plain objects of a uniform shape. The parser's own attribute tables are slow to
+  // copy and to retain.
   let attributes: Record<string, string> = {};
   const fail = (message: string): never => {
     throw new NyxError('NYX_SCHEDULER_INVALID_CIB', `line ${parser.line}, column ${parser.column}: ${message}`, {

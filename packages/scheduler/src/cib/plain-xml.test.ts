@@ -1,4 +1,4 @@
-/** That the fast reader and the strict parser never disagree: what the first reads is what the second would. */
+/** Tests that whenever the fast XML parser accepts a document, its result equals that of the strict parser. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { did, STARTED, smallCib } from '../../test/small-cib.ts';
@@ -12,7 +12,7 @@ const document = `<?xml version="1.0" encoding="UTF-8"?>
 ${smallCib({ nodes: ['n1', 'n2'], resources: DUMMY, history: { n1: did('a', [STARTED]) } })}
 `;
 
-/** What turns plain text into text that is not, or only nearly. */
+/** Fragments that make a document invalid or unusual when they are inserted into it. */
 const PIECES = ['<', '>', '/', '"', "'", '=', ' ', '\n', '\t', '\r', '-', '!', '?', 'é', '\u0001', '\ud800', '😀', ':']
   .concat(['&amp;', '&x;', '<x/>', '</x>', '<x>', '<!-- x -->', '<!---->', '<!-- - -- -->', ']]>', '<?x y?>'])
   .concat([

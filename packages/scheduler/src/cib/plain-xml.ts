@@ -1,30 +1,32 @@
 /**
- * Reads the plain part of XML fast: elements, attributes in double quotes without entities, white space, comments. This
- * is what clusters write. It decides nothing about any other document: those, and every error, are the strict
- * parser's (`parse-xml.ts`).
+ * A fast parser for the XML subset that clusters write: elements, double-quoted attributes without entities, white
+ * space and comments. All other documents, and all error reporting, are left to the strict parser (`parse-xml.ts`).
  */
 import type { XmlElement } from './xml-tree.ts';
 
-/** Characters that need more than to be copied: line ends other than `\n`, what XML forbids, pairs of surrogates. */
+/**
+ * Matches the characters that need special handling: line endings other than `\n`, characters that XML forbids, and
+ * surrogates.
+ */
 const UNUSUAL = /[^\t\n\x20-\ud7ff\ue000-\ufffd]/;
 const DECLARATION = /^<\?xml version="1\.0"(?: encoding="[A-Za-z][A-Za-z0-9._-]*")?(?: standalone="(?:yes|no)")?\?>/;
 const NAME = /^[A-Za-z_][A-Za-z0-9_.-]*$/;
-/** What ends the name in a start tag. */
+/** Matches the character that ends the name in a start tag. */
 const NAME_END = /[\n\t />]/g;
 const [TAB, LINE_FEED, SPACE, SLASH, GREATER] = [9, 10, 32, 47, 62];
 
-/** Bounds on what is read; beyond them the strict parser refuses the document. */
+/** Size limits for a document. The strict parser rejects a document that exceeds them. */
 export interface XmlBounds {
   readonly depthMax: number;
   readonly elementsMax: number;
 }
 
-/** The root of the document, or `null` where the document is not plain or has an error. */
+/** Returns the root element, or `null` if the document is invalid or outside the supported subset. */
 export function parsePlainXml(text: string, bounds: XmlBounds): XmlElement | null {
   return UNUSUAL.test(text) ? null : new PlainReader(text, bounds).read();
 }
 
-/** Tells whether a character is within a part of the text; the parts come in the order of the text. */
+/** Checks whether a character occurs in a range of the text. Ranges must be queried in increasing order. */
 class Ahead {
   readonly #text: string;
   readonly #character: string;
@@ -48,7 +50,7 @@ class PlainReader {
   readonly #text: string;
   readonly #bounds: XmlBounds;
   readonly #open: XmlElement[] = [];
-  /** Names that have been found to be names. */
+  /** Element and attribute names that have already been validated. */
   readonly #names = new Set<string>();
   readonly #unfit: readonly Ahead[];
   #root: XmlElement | null = null;
@@ -122,7 +124,7 @@ class PlainReader {
     return true;
   }
 
-  /** The attributes of a tag, or `null` where they are not plain. */
+  /** Reads the attributes of a tag. Returns `null` if they are outside the supported subset. */
   #readAttributes(): Readonly<Record<string, string>> | null {
     const attributes: Record<string, string> = {};
     while (this.#skipSpace()) {
@@ -131,7 +133,8 @@ class PlainReader {
       const name = this.#readName(this.#text.indexOf('="', this.#at));
       const from = this.#at + 2;
       const end = this.#text.indexOf('"', from);
-      // A name that every object inherits looks like a repeated attribute: the strict parser tells the two apart.
+      // An inherited property name such as `constructor` looks like a duplicate attribute here. The strict parser
+      // handles both cases.
       if (name === null || end === -1 || attributes[name] !== undefined) return null;
       for (const unfit of this.#unfit) if (unfit.isWithin(from, end)) return null;
       attributes[name] = this.#text.slice(from, end);
@@ -140,7 +143,7 @@ class PlainReader {
     return attributes;
   }
 
-  /** The name from here to `end`, or `null` where that is none. */
+  /** Reads the name from the current position to `end`. Returns `null` if it is not a valid name. */
   #readName(end: number): string | null {
     const name = this.#text.slice(this.#at, Math.max(this.#at, end));
     if (!this.#names.has(name)) {
@@ -151,7 +154,7 @@ class PlainReader {
     return name;
   }
 
-  /** Goes on to what is no white space; false where there was none. */
+  /** Skips white space. Returns false if there was none. */
   #skipSpace(): boolean {
     const from = this.#at;
     for (let code = this.#text.charCodeAt(from); code === SPACE || code === LINE_FEED || code === TAB; ) {

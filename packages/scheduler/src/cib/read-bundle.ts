@@ -1,6 +1,4 @@
-/**
- * Reads bundles: container, network, storage and the primitive inside.
- */
+/** Reads bundles from a CIB: the container, network, storage and bundled primitive. */
 import type { BundleModel } from '../model/resource.ts';
 import { readBoolean, requiredAttribute } from './document.ts';
 import { completeMeta, type ResourceContext, readConditionalMeta, readOwnMeta } from './read-meta.ts';
@@ -15,7 +13,7 @@ const positive = (text: string | undefined, fallback: number): number => {
 const written = <Key extends string>(key: Key, value: string | undefined): { [K in Key]?: string } =>
   value === undefined ? {} : ({ [key]: value } as { [K in Key]: string });
 
-/** The bundle, or `null` where it has no container of a technology that is still known. */
+/** Returns the bundle, or `null` if it has no Docker or Podman container. */
 export function readBundle(context: ResourceContext, element: XmlElement): BundleModel | null {
   const container = element.children.find((child) => child.name === 'docker' || child.name === 'podman');
   if (!container) return null;

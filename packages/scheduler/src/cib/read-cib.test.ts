@@ -1,6 +1,4 @@
-/**
- * Damaged and hostile documents get an error that names the place; none of them crashes the reader.
- */
+/** Tests the CIB reader. Corrupt and hostile documents must produce an error that gives the location, never a crash. */
 import { isNyxError } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,9 +1,10 @@
 /**
- * From the text of a CIB (Pacemaker's cluster document) to the cluster model. It does no IO and reads no clock.
+ * Converts a CIB (Pacemaker's XML configuration and status) to the cluster model. Performs no I/O and does not read the
+ * clock.
  *
- * Schemas 1.x to 4.0 are understood: old and new names of options, roles and meta attributes, templates, tags,
- * references. What a newer Pacemaker no longer knows (the resource classes nagios and upstart, rkt containers) is
- * left out with everything that refers to it.
+ * Supports schemas 1.x to 4.0, including old and new names of options, roles and meta attributes, as well as templates,
+ * tags and references. Features that current Pacemaker has dropped (the nagios and upstart resource classes, rkt
+ * containers) are omitted together with everything that refers to them.
  */
 import type { ClusterModel, FencingLevel } from '../model/cluster-model.ts';
 import type { ResourceModel } from '../model/resource.ts';
@@ -19,20 +20,22 @@ import { readFailCounts, readHistory, readTickets } from './read-status.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 export interface ReadCibOptions {
-  /** The present time, milliseconds since 1970. Rules with dates and the expiry of failures need it. */
+  /** The current time in milliseconds since the Unix epoch. Used for date rules and failure expiry. */
   readonly nowMs: number;
-  /** Whether the moment at which the cluster saved the document (`execution-date`) is the present time, where the document names it. */
+  /** If true, use the time at which the CIB was saved (`execution-date`), if present, as the current time. */
   readonly asSaved?: boolean;
 }
 
-/** The cluster model of a CIB. Throws `NYX_SCHEDULER_INVALID_CIB`, naming line and column, where it cannot be read. */
+/**
+ * Parses a CIB into a cluster model. Throws `NYX_SCHEDULER_INVALID_CIB`, with line and column, if the CIB is invalid.
+ */
 export function readCib(text: string, options: ReadCibOptions): ClusterModel {
   const root = parseXml(text);
   if (root.name !== 'cib') throw errorAt(root, `the root element is <${root.name}>, not <cib>`);
   return modelOf(root, (options.asSaved ? savedAtMs(root) : null) ?? options.nowMs);
 }
 
-/** When the cluster saved the document as the input of a plan, or `null`. */
+/** Returns the time at which the CIB was saved as scheduler input, or `null`. */
 function savedAtMs({ attributes }: XmlElement): number | null {
   const seconds = attributes['execution-date'];
   return seconds !== undefined && /^\d{1,12}$/.test(seconds) ? Number(seconds) * 1000 : null;
@@ -110,7 +113,7 @@ function indexDocument(root: XmlElement, nowMs: number): CibDocument {
     if (element.name === 'primitive' && template !== undefined && id !== undefined) {
       templateUsers.set(template, [...(templateUsers.get(template) ?? []), id]);
     }
-    // The status is large and nothing refers into it.
+    // Do not index the status section: it is large and nothing refers to its elements.
     if (element.name === 'status') continue;
     for (const child of element.children.toReversed()) pending.push(child);
   }

@@ -1,6 +1,4 @@
-/**
- * Reads constraints. References to templates and tags become sets of the resources that they stand for.
- */
+/** Reads constraints from a CIB. References to templates and tags are expanded to resource sets. */
 import type { UnknownReference } from '../model/cluster-model.ts';
 import type {
   ColocationConstraint,
@@ -22,7 +20,7 @@ import { readRole } from './read-operations.ts';
 import { readRule } from './read-rules.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
-/** Resource ids by which constraints may call them; top-level ones are what patterns match. */
+/** The resource IDs that constraints may refer to. `rsc-pattern` matches only the top-level IDs. */
 export interface KnownResources {
   readonly all: ReadonlySet<string>;
   readonly top: readonly string[];
@@ -67,7 +65,7 @@ const roleOf = (text: string | undefined): { role?: ConstraintRole } => {
   return role === undefined ? {} : { role };
 };
 
-/** What a reference stands for: one resource, or the members of a tag or the users of a template. */
+/** Expands a reference to resource IDs: a single resource, the members of a tag, or the users of a template. */
 function expand(document: CibDocument, known: KnownResources, id: string): readonly string[] {
   if (known.all.has(id)) return [id];
   const group = document.tags.get(id) ?? document.templateUsers.get(id);
@@ -76,7 +74,7 @@ function expand(document: CibDocument, known: KnownResources, id: string): reado
   );
 }
 
-/** What the constraints name that is no resource, no tag and no template. Such a constraint binds nothing. */
+/** Returns the names in constraints that are not a resource, tag or template. Such references have no effect. */
 export function unknownReferences(document: CibDocument, known: KnownResources): readonly UnknownReference[] {
   const constraints = childOf(childOf(document.root, 'configuration'), 'constraints')?.children ?? [];
   return constraints.flatMap((element) => {
@@ -163,8 +161,8 @@ function readLocation(
 }
 
 /**
- * Whether a group of the expression is repeated that itself can match in several ways: looking for such an expression may
- * take for ever.
+ * True if the regular expression repeats a group that can itself match in several ways, which can cause catastrophic
+ * backtracking.
  */
 function repeatsWhatVaries(pattern: string): boolean {
   const groups: boolean[] = [];
@@ -229,7 +227,7 @@ function readColocation(
       },
     ];
   }
-  // A colocation may name several resources at one end only; the format has sets for more.
+  // Only one side of a colocation may be a tag or template. Anything more requires resource sets.
   if (!isPlain(known, rsc) && !isPlain(known, withRsc)) return [];
   const asSet = (resource: string, role: ConstraintRole | undefined): ResourceSet => ({
     id: resource,

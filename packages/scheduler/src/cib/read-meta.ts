@@ -1,12 +1,10 @@
-/**
- * Reads meta attributes: what a resource sets itself, what it inherits, and the defaults that hold for it.
- */
+/** Reads a resource's meta attributes from a CIB: its own, the inherited ones, and the applicable defaults. */
 import type { ConditionalMeta, ResourceAgent } from '../model/resource.ts';
 import { type AttributeBlock, attributeBlocks, mergeBlocks, splitByTime, type TimedBlock } from './attribute-blocks.ts';
 import { addMissing, type CibDocument } from './document.ts';
 import type { XmlElement } from './xml-tree.ts';
 
-/** Meta attributes whose older names live on. */
+/** Maps deprecated meta attribute names to their current names. */
 const OLDER_META = new Map<string, string>(
   Object.entries({
     'master-max': 'promoted-max',
@@ -20,18 +18,20 @@ const OLDER_META = new Map<string, string>(
 /** Meta attributes by name. */
 export type Meta = Record<string, string>;
 
-/** What is read of every resource beside the document: defaults, options as written, what contains it. */
+/**
+ * The context for reading any resource: the document, the resource and operation defaults, and the raw cluster options.
+ */
 export interface ResourceContext {
   readonly document: CibDocument;
-  /** Blocks of defaults, of which some hold for certain agents only. */
+  /** The blocks of resource defaults. Some may apply only to certain agents. */
   readonly blocks: readonly AttributeBlock[];
-  /** Defaults that hold for every resource, those that the configuration implies included. */
+  /** The defaults that apply to every resource, including implicit resources. */
   readonly defaults: Meta;
   readonly operationDefaults: readonly AttributeBlock[];
   readonly writtenOptions: Readonly<Record<string, string>>;
 }
 
-/** The meta attributes that the resource itself sets at any time (its template's included), without any default. */
+/** Returns the meta attributes that the resource or its template sets independently of the time, without defaults. */
 export function readOwnMeta(
   context: ResourceContext,
   parents: readonly (XmlElement | undefined)[],
@@ -42,7 +42,7 @@ export function readOwnMeta(
   return modernNames(raw);
 }
 
-/** What the resource itself sets at some times alone, as a part of its model. */
+/** Returns the resource's own meta attributes that have time-based rules, as a fragment of its model. */
 export function readConditionalMeta(
   context: ResourceContext,
   parents: readonly (XmlElement | undefined)[],
@@ -80,7 +80,7 @@ function modernNames(raw: Readonly<Meta>): Meta {
   return meta;
 }
 
-/** What holds for the agent by default (for any without one). */
+/** Returns the default meta attributes for the agent, or those for all agents if `agent` is omitted. */
 export function defaultsOf(
   document: CibDocument,
   blocks: readonly AttributeBlock[],
@@ -98,8 +98,8 @@ export function defaultsOf(
 }
 
 /**
- * `own`, then the defaults that hold for the agent and not for every resource. What the container sets wins over those, and is not
- * repeated here: the resource inherits it.
+ * Returns `own` plus the defaults that are specific to the agent. A default is omitted if the parent resource sets that
+ * attribute, because the inherited value takes precedence.
  */
 export function completeMeta(context: ResourceContext, own: Meta, inherited: Meta, agent?: ResourceAgent): Meta {
   const meta: Meta = { ...own };

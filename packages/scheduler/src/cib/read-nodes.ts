@@ -1,6 +1,4 @@
-/**
- * Reads nodes: what `<nodes>` configures and what `<node_state>` tells of each one's presence.
- */
+/** Reads nodes from a CIB: their configuration from `<nodes>` and their membership from `<node_state>`. */
 import type { NodeKind, NodeModel, NodePresence } from '../model/node.ts';
 import type { ClusterOptions } from '../model/options.ts';
 import { parseScore } from '../model/score.ts';
@@ -10,7 +8,10 @@ import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 
-/** A membership attribute: absent is -1, a boolean 0 or 1, else the moment (seconds) since when. */
+/**
+ * Parses a membership attribute: -1 if absent, 0 or 1 for a boolean, otherwise the Unix time in seconds at which
+ * membership began.
+ */
 function readSince(text: string | undefined): number {
   if (text === undefined) return -1;
   if (/^\d+$/.test(text)) return Number(text);
@@ -148,7 +149,7 @@ function readNode(
   };
 }
 
-/** All nodes: configured ones first, then those of which the status alone knows. */
+/** Returns all nodes: the configured ones first, then those that appear only in the status section. */
 export function readNodes(document: CibDocument, options: ClusterOptions): readonly NodeModel[] {
   const configured = childrenOf(childOf(childOf(document.root, 'configuration'), 'nodes'), 'node');
   const states = new Map<string, XmlElement>();
@@ -171,7 +172,8 @@ export function readNodes(document: CibDocument, options: ClusterOptions): reado
     const name = state.attributes.uname ?? state.attributes.id ?? '';
     const id = state.attributes.id ?? name;
     if (seen.has(name) || nodes.some((node) => node.id === id)) continue;
-    // The status may outlive the configuration of a cluster node; of those only remote and guest nodes count.
+    // The status section may still list cluster nodes that were removed from the configuration. Keep only remote and
+    // guest nodes.
     if (!readBoolean(state.attributes.remote_node, false)) continue;
     seen.add(name);
     nodes.push(readNode(document, options, undefined, state));

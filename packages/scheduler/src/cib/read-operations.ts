@@ -1,5 +1,5 @@
 /**
- * Reads configured operations, with those of the template and the operation defaults that hold for the agent.
+ * Reads a resource's operations from a CIB, including those of its template and the operation defaults for its agent.
  */
 import { impliedMonitorMs } from '../model/implied-agents.ts';
 import type { ConditionalOnFail, OnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
@@ -40,7 +40,10 @@ export function readRole(text: string | undefined): Role | undefined {
   }
 }
 
-/** Own operations first; those of the template that no own one of the same name and role replaces follow. */
+/**
+ * Returns the resource's own operations, followed by the template's operations that are not overridden by one with the
+ * same name and role.
+ */
 export function readOperations(
   context: ResourceContext,
   element: XmlElement,
@@ -60,7 +63,10 @@ export function readOperations(
   return [...configured, ...impliedOperations(context, agent, configured)];
 }
 
-/** Adds the defaults, except for `on-fail`, which also holds for recorded operations that are not configured. */
+/**
+ * Adds the operation defaults except `on-fail`, which is handled separately because it also applies to recorded
+ * operations that are not configured.
+ */
 function mergeDefaults(into: Record<string, string>, defaults: readonly AttributeBlock[], rule: RuleContext): void {
   const settings: Record<string, string> = {};
   mergeBlocks(settings, defaults, rule);
@@ -72,7 +78,7 @@ function mergeDefaults(into: Record<string, string>, defaults: readonly Attribut
 
 const ONE_OFF = ['monitor', 'start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
 
-/** Operations that are not configured, where there are defaults for them that do not hold for every operation. */
+/** Returns entries for the unconfigured operations that have agent-specific or operation-specific defaults. */
 function impliedOperations(
   { document: { nowMs }, operationDefaults }: ResourceContext,
   agent: ResourceAgent,
@@ -82,7 +88,7 @@ function impliedOperations(
   const general: Record<string, string> = {};
   mergeBlocks(general, operationDefaults, { nowMs });
   return ONE_OFF.flatMap((name) => {
-    // A probe without settings of its own has those of a recurring monitor.
+    // A probe without its own settings uses those of a recurring monitor.
     if (configured.some((each) => each.name === name && (each.intervalMs === 0 || name === 'monitor'))) return [];
     const settings: Record<string, string> = {};
     mergeDefaults(settings, operationDefaults, { nowMs, agent, operation: { name, intervalMs: 0 } });
@@ -91,7 +97,7 @@ function impliedOperations(
   });
 }
 
-/** What the defaults say of the operations of a resource that the configuration implies; nothing where no default has a condition. */
+/** Returns the operations that the defaults define for an implicit resource. Empty if no default has a rule. */
 export function readOperationsOfImplied(context: ResourceContext, agent: ResourceAgent): readonly OperationModel[] {
   const { document, operationDefaults } = context;
   if (operationDefaults.every(({ condition }) => condition === null)) return [];
@@ -103,7 +109,7 @@ export function readOperationsOfImplied(context: ResourceContext, agent: Resourc
   return [monitor, ...impliedOperations(context, agent, [monitor])];
 }
 
-/** What failures lead to by default, strongest first; nothing where no default depends on the operation. */
+/** Returns the `on-fail` defaults in order of precedence. Empty if none of them has a rule. */
 export function readConditionalOnFail(defaults: readonly AttributeBlock[]): readonly ConditionalOnFail[] {
   const found = defaults.flatMap(({ values, condition }) => {
     const { onFail } = readSettings(values);
@@ -112,7 +118,7 @@ export function readConditionalOnFail(defaults: readonly AttributeBlock[]): read
   return found.some(({ condition }) => condition !== null) ? found : [];
 }
 
-/** The settings that are attributes of the operation itself, and never meta attributes or defaults. */
+/** Settings that count only as XML attributes of the operation itself, never as meta attributes or defaults. */
 const OWN_SETTINGS = ['role', 'enabled'] as const;
 
 function readOperation(context: ResourceContext, written: XmlElement, agent: ResourceAgent): OperationModel {
@@ -140,7 +146,7 @@ function readOperation(context: ResourceContext, written: XmlElement, agent: Res
   };
 }
 
-/** The typed settings of an operation out of what people write. */
+/** Converts the raw string settings of an operation to typed values. */
 export function readSettings(
   settings: Readonly<Record<string, string>>,
 ): Omit<OperationModel, 'name' | 'intervalMs' | 'id'> {

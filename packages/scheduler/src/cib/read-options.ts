@@ -1,13 +1,11 @@
-/**
- * Reads cluster options under their present and their older names.
- */
+/** Reads cluster options from a CIB, under both their current and their deprecated names. */
 import { type ClusterOptions, DEFAULT_OPTIONS, type NoQuorumPolicy } from '../model/options.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
 import { attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
 import { type CibDocument, readBoolean, readInterval } from './document.ts';
 import { childOf } from './xml-tree.ts';
 
-/** Older names, by the present one. */
+/** The deprecated names of each option, keyed by its current name. */
 const OLDER_NAMES: Readonly<Record<string, readonly string[]>> = {
   'fencing-enabled': ['stonith-enabled', 'stonith_enabled'],
   'fencing-action': ['stonith-action', 'stonith_action'],
@@ -25,7 +23,10 @@ const OLDER_NAMES: Readonly<Record<string, readonly string[]>> = {
   'default-resource-stickiness': ['default_resource_stickiness'],
 };
 
-/** The value written for an option, under whichever of its names. */
+/**
+ * Returns the raw values of the cluster options. A value set under a deprecated name also appears under the current
+ * name.
+ */
 export function readWrittenOptions(document: CibDocument): Readonly<Record<string, string>> {
   const written: Record<string, string> = {};
   const section = childOf(childOf(document.root, 'configuration'), 'crm_config');
@@ -48,7 +49,7 @@ function readNoQuorumPolicy(document: CibDocument, text: string | undefined, fen
       return text;
     case 'suicide':
     case 'fence': {
-      // A partition that never had quorum must not fence itself, or a cluster could never start.
+      // A partition that never had quorum must not fence itself, or the cluster could never start.
       const hadQuorum =
         readBoolean(document.root.attributes['have-quorum'], false) ||
         readBoolean(document.root.attributes['no-quorum-panic'], false);

@@ -1,5 +1,5 @@
 /**
- * Reads primitives, with what their template, their containers and the defaults give them.
+ * Reads primitives from a CIB, including the values that they get from their template, parent resources and defaults.
  */
 import type { PrimitiveModel, ResourceAgent } from '../model/resource.ts';
 import { attributeBlocks, mergeBlocks, splitByNode, splitByTime } from './attribute-blocks.ts';
@@ -27,8 +27,8 @@ function readAgent(element: XmlElement, template: XmlElement | undefined): Resou
 }
 
 /**
- * Which nodes exist is read before templates and references are followed: a guest node must be named in the primitive
- * itself.
+ * Drops `remote-node` unless the primitive sets it directly. Guest nodes are determined before templates and references
+ * are resolved.
  */
 function withOwnGuestOnly(element: XmlElement, meta: Meta): Meta {
   const pairs = childrenOf(element, 'meta_attributes').flatMap((set) => childrenOf(set, 'nvpair'));
@@ -49,7 +49,7 @@ export function readPrimitive(
   const agent = readAgent(element, template);
   if (REMOVED_CLASSES.has(agent.class)) return null;
   const sources = [element, template];
-  // Parameters of what contains a primitive hold for it too, where it does not set them itself.
+  // A primitive inherits the parameters of its group or clone unless it sets them itself.
   const parameterBlocks = [...sources, ...containers].flatMap((source) =>
     attributeBlocks(document, [source], 'instance_attributes'),
   );

@@ -1,6 +1,4 @@
-/**
- * Reads resources of every kind: primitives, groups, clones, bundles.
- */
+/** Reads primitives, groups, clones and bundles from a CIB. */
 import type { AgentDefaults } from '../model/cluster-model.ts';
 import { IMPLIED_AGENTS } from '../model/implied-agents.ts';
 import type { CloneModel, ConditionalMeta, GroupModel, MetaAttributes, ResourceModel } from '../model/resource.ts';
@@ -20,11 +18,11 @@ import { readOperationsOfImplied } from './read-operations.ts';
 import { readPrimitive } from './read-primitive.ts';
 import { childOf, childrenOf, errorAt, type XmlElement } from './xml-tree.ts';
 
-/** The configured resources, and the meta attributes that any resource has which does not set them itself. */
+/** The configured resources and the default meta attributes. */
 export interface ResourcesRead {
   readonly resources: readonly ResourceModel[];
   readonly defaults: MetaAttributes;
-  /** What they are at some times alone. */
+  /** The default meta attributes that have time-based rules. */
   readonly conditionalDefaults: readonly ConditionalMeta[];
   readonly agentDefaults: readonly AgentDefaults[];
 }

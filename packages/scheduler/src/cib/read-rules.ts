@@ -1,6 +1,4 @@
-/**
- * Reads rules: what `<rule>`, `<expression>`, `<date_expression>`, `<rsc_expression>` and `<op_expression>` ask.
- */
+/** Reads rules from a CIB: `<rule>`, `<expression>`, `<date_expression>`, `<rsc_expression>` and `<op_expression>`. */
 import {
   type AttributeComparison,
   CALENDAR_FIELDS,
@@ -25,7 +23,7 @@ const COMPARISONS = new Map<string, AttributeComparison>(
   }),
 );
 
-/** The rule's element (references resolved) and what it asks. */
+/** Returns the rule's element, with references resolved, and its condition. */
 export function readRule(document: CibDocument, written: XmlElement): RuleRead {
   return readNested(document, written, { depth: 0, parts: { count: 0 } });
 }
@@ -35,10 +33,13 @@ interface RuleRead {
   readonly condition: Condition;
 }
 
-/** Where in a rule its reader is. References can make a rule of any size out of few words. */
+/**
+ * Tracks the depth and size of the rule being read. Both are limited because references can expand a short document
+ * into a huge rule.
+ */
 interface Within {
   readonly depth: number;
-  /** Parts read so far, in the whole rule. */
+  /** The number of expressions and nested rules read so far in the whole rule. */
   readonly parts: { count: number };
 }
 

@@ -1,6 +1,4 @@
-/**
- * Reads the status: operation history, fail counts, tickets.
- */
+/** Reads the status section of a CIB: operation history, fail counts and tickets. */
 import type { TicketModel } from '../model/constraint.ts';
 import type { FailCount, OperationRecord, ParameterDigests, RecordStatus, ResourceHistory } from '../model/history.ts';
 import type { NodeModel } from '../model/node.ts';
@@ -21,7 +19,7 @@ const STATUS = new Map<string, RecordStatus>(
     '7': 'not-installed',
     '8': 'not-connected',
     '9': 'invalid',
-    // No fence device, no secrets: nothing that another try on that node could mend.
+    // "No fence device" and "no secrets": retrying on the same node cannot fix either.
     '10': 'hard-error',
     '11': 'hard-error',
   }),
@@ -29,11 +27,11 @@ const STATUS = new Map<string, RecordStatus>(
 
 const words = (text: string | undefined): readonly string[] | undefined => text?.trim().split(/\s+/).filter(Boolean);
 
-/** Under construction. Histories are by far the largest part of a CIB, so that each record is built in place. */
+/** A mutable form of a type. History is by far the largest part of a CIB, so records are built in place for speed. */
 type Unfinished<Type> = { -readonly [Key in keyof Type]: Type[Key] };
 
 function readDigests({ attributes }: XmlElement): ParameterDigests {
-  // Without a digest the parameters cannot be shown to be the same, so they count as changed.
+  // Without a digest the parameters cannot be verified, so they count as changed.
   const digests: Unfinished<ParameterDigests> = { all: attributes['op-digest'] ?? '' };
   const { 'op-restart-digest': restart, 'op-secure-digest': secure } = attributes;
   const restartParameters = words(attributes['op-force-restart']);
@@ -87,7 +85,7 @@ function readRecord(element: XmlElement): OperationRecord {
   return record;
 }
 
-/** History of every resource on every known node, in document order. */
+/** Returns the operation history of every resource on every known node, in document order. */
 export function readHistory(document: CibDocument, nodes: readonly NodeModel[]): readonly ResourceHistory[] {
   const history: ResourceHistory[] = [];
   const names = new Map(nodes.map((node) => [node.id, node.name]));
@@ -115,7 +113,7 @@ export function readHistory(document: CibDocument, nodes: readonly NodeModel[]):
 
 const COUNT = /^fail-count-(.+?)(?:#([a-z_-]+)_(\d+))?$/;
 
-/** Fail counts, which Pacemaker keeps as transient node attributes. */
+/** Returns the fail counts, which Pacemaker stores as transient node attributes. */
 export function readFailCounts(nodes: readonly NodeModel[]): readonly FailCount[] {
   return nodes.flatMap((node) => {
     const attributes = node.transientAttributes;
@@ -137,7 +135,7 @@ export function readFailCounts(nodes: readonly NodeModel[]): readonly FailCount[
   });
 }
 
-/** Tickets, from the present place and from the old one (attributes of the whole cluster's status). */
+/** Returns the ticket states from the `<tickets>` element of the status section. */
 export function readTickets(document: CibDocument): readonly TicketModel[] {
   return childrenOf(childOf(childOf(document.root, 'status'), 'tickets'), 'ticket_state').map(({ attributes }) => ({
     id: attributes.id ?? '',

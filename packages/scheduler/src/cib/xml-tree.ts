@@ -1,6 +1,4 @@
-/**
- * The tree of an XML document, whose elements remember where they stand, so that an error names the place.
- */
+/** An XML tree whose elements record their line and column for error messages. */
 import { NyxError } from '@nyx/foundation';
 
 export interface XmlElement {
@@ -11,7 +9,7 @@ export interface XmlElement {
   readonly column: number;
 }
 
-/** An error in the document at `element`. */
+/** Creates an invalid-CIB error that points to `element`. */
 export const errorAt = (element: XmlElement, message: string): NyxError =>
   new NyxError('NYX_SCHEDULER_INVALID_CIB', `line ${element.line}, column ${element.column}: ${message}`, {
     data: { line: element.line, column: element.column, element: element.name },

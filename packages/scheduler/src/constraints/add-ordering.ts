@@ -1,10 +1,7 @@
-/**
- * Records an order between two ends, each an action or the operation of a resource. What it entails is decided
- * elsewhere.
- */
+/** Records an ordering between two actions or resource operations. The code in `ordering/` applies it later. */
 import type { Action, Cluster, OrderedEnd, Resource } from '../state/cluster.ts';
 
-/** One end of an order: an action that exists, or the operation of a resource that is looked up later. */
+/** One side of an ordering: an existing action, or a resource operation whose actions are looked up later. */
 export interface OrderEnd {
   readonly resource?: Resource | null;
   readonly task?: string;
@@ -19,7 +16,7 @@ const orderedEnd = (end: OrderEnd, resource: Resource | null): OrderedEnd => ({
   action: end.action ?? null,
 });
 
-/** Adds the order to those that are applied once all actions exist. */
+/** Queues an ordering to be applied after all actions have been created. */
 export function addOrdering(cluster: Cluster, first: OrderEnd, then: OrderEnd, flags: number, id: string): void {
   cluster.orderings.push({
     id,

@@ -1,6 +1,6 @@
 /**
- * Decides which pairs colocation constraints bind, simple ones and sets. How a pair acts on scores is decided in
- * `assign/colocate.ts`.
+ * Expands colocation constraints, including those with resource sets, into pairs of dependent and primary.
+ * `assign/colocate.ts` applies each pair to the scores.
  */
 import type { ColocationConstraint, ColocationSetConstraint, ResourceSet } from '../model/constraint.ts';
 import { type Cluster, type Colocation, type Resource, ROLE, type RoleRank } from '../state/cluster.ts';
@@ -23,7 +23,7 @@ interface Pair {
   readonly influence?: boolean | undefined;
 }
 
-/** Binds a dependent to a primary. A score of zero binds nothing. */
+/** Adds a colocation between a dependent and a primary. A score of zero is ignored. */
 export function colocate(pair: Pair): void {
   if (pair.score === 0) return;
   const colocation: Colocation = {
@@ -41,11 +41,14 @@ export function colocate(pair: Pair): void {
   insertSorted(pair.primary.colocationsAsPrimary, colocation, (each) => each.dependent);
 }
 
-/** A resource with more instances, and then one with roles, is less free to go to another node. */
+/** Resource kinds ranked by how hard they are to move. A promotable clone ranks above a plain clone. */
 const RANK = { primitive: 0, group: 1, clone: 2, bundle: 4 } as const;
 const rankOfKind = (resource: Resource): number => RANK[resource.kind] + (resource.clone?.promotable ? 1 : 0);
 
-/** The order in which colocations act: by priority, kind and id of the resource at the `other` end, highest first. */
+/**
+ * Sorts colocations into the order in which they are applied: by the priority and kind of the resource at the `other`
+ * end, highest first, then by its ID.
+ */
 export function compareColocations(left: Colocation, right: Colocation, other: (each: Colocation) => Resource): number {
   const a = other(left);
   const b = other(right);
@@ -61,9 +64,12 @@ export function insertSorted(list: Colocation[], colocation: Colocation, other: 
   else list.splice(place, 0, colocation);
 }
 
-/** Whether the dependent may influence where the primary (or `resource`, a part of it) goes. */
+/**
+ * True if the dependent may influence the placement of the primary, or of `resource`, one of the primary's children.
+ */
 export function hasInfluence(colocation: Colocation, resource: Resource = colocation.primary): boolean {
-  // Moving a connection is cheap and moving its container is not, so a clean container is not moved for it.
+  // Moving a connection is cheap but moving its container is not, so a healthy container is never moved for its
+  // connection.
   if (isBundleConnection(colocation.dependent) && !resource.failed && resource.runningOn.length === 1) return false;
   return colocation.influence || resource.runningOn.length === 0;
 }

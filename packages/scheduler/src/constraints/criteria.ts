@@ -24,10 +24,10 @@ function applyStickiness(resource: Resource): void {
     for (const child of resource.children) applyStickiness(child);
     return;
   }
-  // A negative value does not drive a resource away: it asks for no stickiness.
+  // Negative stickiness is treated as zero. It does not push the resource off its node.
   if (!resource.managed || resource.stickiness <= 0 || resource.runningOn.length !== 1) return;
   const node = resource.runningOn[0] as Node;
-  // In an asymmetric cluster the resource may have lost its right to be there.
+  // In an opt-in cluster, the resource may no longer be allowed on its current node.
   if (!resource.scores.has(node)) return;
   scoreNode(resource, node, resource.stickiness, 'stickiness', 'resource-stickiness');
 }
@@ -43,7 +43,7 @@ function applyFailures(cluster: Cluster, resource: Resource, node: Node): void {
   if (banned) ban(banned, node, 'failures', `migration-threshold=${resource.migrationThreshold}`);
 }
 
-/** With exclusive discovery only nodes that a constraint names so are allowed. */
+/** With `resource-discovery=exclusive`, bans the resource from every node that no such constraint names. */
 function applyDiscovery(resource: Resource, node: Node): void {
   const top = topOf(resource);
   if (resource.exclusiveDiscovery || top.exclusiveDiscovery) {
@@ -54,8 +54,8 @@ function applyDiscovery(resource: Resource, node: Node): void {
 }
 
 /**
- * A resource that was active on a node when it was shut down cleanly stays bound to it for the configured time. Instances of clones and
- * bundles never are.
+ * Applies `shutdown-lock`: a resource that was active on a node during a graceful shutdown stays locked to that node
+ * for the configured time. Clone and bundle instances are never locked.
  */
 function applyShutdownLock(cluster: Cluster, resource: Resource): void {
   if (resource.kind === 'group') {

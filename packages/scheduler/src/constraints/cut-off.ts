@@ -1,14 +1,15 @@
-/**
- * Decides what a node may not run while it is cut off by a fence device that has left it running.
- */
+/** Restricts which resources may run on a node that is fabric-fenced but still running. */
 import type { Cluster, Node, Resource } from '../state/cluster.ts';
 import { ban } from '../state/node-scores.ts';
 
-/** A group runs on one node as a whole: what keeps a member off keeps all of it off. */
+/**
+ * True if the resource or any of its children requires unfencing. A group runs on one node, so one such member bans the
+ * whole group.
+ */
 const needsUnfencing = (resource: Resource): boolean =>
   resource.needsUnfencing || resource.children.some(needsUnfencing);
 
-/** Keeps off the node what requires that it was unfenced. */
+/** Bans the resources that require unfencing from a fabric-fenced node. */
 export function applyCutOff(cluster: Cluster, node: Node): void {
   const reason = node.model?.cutOff;
   if (reason === undefined) return;

@@ -1,12 +1,10 @@
-/**
- * Decides what a node's health attributes (`#health...`) mean for the resources that may run there.
- */
+/** Converts node health attributes (`#health...`) into node scores. */
 import { addScores, INFINITY, parseScore } from '../model/score.ts';
 import type { Cluster, Node } from '../state/cluster.ts';
 import { metaFlag } from '../state/meta.ts';
 import { scoreNode } from '../state/node-scores.ts';
 
-/** The score that each resource gets from a node's health attributes. */
+/** Adds the node's health score to every resource's score for that node. */
 export function applyHealth(cluster: Cluster, node: Node): void {
   const { options } = cluster.model;
   const strategy = options.nodeHealthStrategy;
@@ -26,13 +24,13 @@ export function applyHealth(cluster: Cluster, node: Node): void {
   }
   if (score === 0) return;
   for (const resource of cluster.resources) {
-    // A resource that may run on unhealthy nodes (`allow-unhealthy-nodes`) still prefers healthy ones.
+    // A resource with `allow-unhealthy-nodes` ignores a negative health score but still receives a positive one.
     const counts = score > 0 || !metaFlag(resource.meta, 'allow-unhealthy-nodes', false);
     if (counts) scoreNode(resource, node, score, 'health', strategy);
   }
 }
 
-/** The worst value among a node's health attributes; `green` for a node without any. */
+/** Returns the worst value among the node's health attributes, or `green` if it has none. */
 export function healthOf(cluster: Cluster, node: Node): 'green' | 'yellow' | 'red' {
   const values = [...node.attributes].filter(([name]) => name.startsWith('#health')).map(([, value]) => value);
   if (cluster.model.options.nodeHealthStrategy === 'none') return 'green';

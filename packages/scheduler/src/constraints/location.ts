@@ -1,6 +1,4 @@
-/**
- * Decides what location constraints mean: which nodes they name, with which score, and how groups pass them on.
- */
+/** Converts location constraints into node scores, and passes them on to the children of groups, clones and bundles. */
 import { parametersOn } from '../actions/digests.ts';
 import type { LocationConstraint } from '../model/constraint.ts';
 import { INFINITY, parseScore } from '../model/score.ts';
@@ -18,7 +16,7 @@ import { metaFlag, rankOf } from '../state/meta.ts';
 import { addToScore, newScore } from '../state/node-scores.ts';
 import { namedResource } from './named-resource.ts';
 
-/** The value of a node attribute; for `#uname` the name of the node. */
+/** Returns the value of a node attribute, or the node name for `#uname`. */
 export const attributeOf = (node: Node, name: string): string | null => node.attributes.get(name) ?? null;
 
 export function readLocations(cluster: Cluster): readonly Location[] {
@@ -28,7 +26,10 @@ export function readLocations(cluster: Cluster): readonly Location[] {
   });
 }
 
-/** The role to which a location is limited. `Unpromoted` means any role, because every promoted resource was unpromoted before. */
+/**
+ * Returns the role that a location constraint is limited to. `Unpromoted` means any role, because an instance must run
+ * unpromoted before it can be promoted.
+ */
 const roleOf = (role: string | undefined): RoleRank | null => {
   const rank = rankOf(role);
   return rank === ROLE.unknown || rank === ROLE.started || rank === ROLE.unpromoted ? null : rank;
@@ -55,7 +56,7 @@ function unfold(cluster: Cluster, constraint: LocationConstraint, resource: Reso
         meta: resource.meta,
       };
       if (!holds(rule.condition, context)) continue;
-      // A rule with `boolean-op="or"` never brings a resource onto a node that a bundle makes.
+      // A rule with `boolean-op="or"` never allows a resource on a bundle node.
       if (node.ofBundle && rule.condition.kind === 'or') scores.set(node, -INFINITY);
       else if (rule.scoreAttribute === undefined) scores.set(node, rule.score);
       else scores.set(node, parseScore(attributeOf(node, rule.scoreAttribute) ?? '') ?? -INFINITY);
@@ -76,11 +77,14 @@ const parametersOf = (cluster: Cluster, resource: Resource, node: Node): Readonl
 
 const DISCOVERY_RANK = { always: 0, never: 1, exclusive: 2 } as const;
 
-/** Whether the resource is a group whose members are all where the first one is. */
+/** True if the resource is a group whose members all run on the same node. */
 const isTogether = (resource: Resource): boolean =>
   resource.kind === 'group' && metaFlag(resource.meta, 'collocated', true);
 
-/** Adds the scores to the resource. Only the first member of a group gets them, where the others follow by colocation. */
+/**
+ * Adds a location constraint's scores to the resource. In a group only the first member gets the scores if the others
+ * follow it by colocation.
+ */
 export function applyLocation(location: Location, resource: Resource = location.resource, factor = 1): void {
   if (location.role !== null && location.role !== resource.nextRole) return;
   for (const [node, part] of location.scores) {
@@ -103,7 +107,10 @@ export function applyLocation(location: Location, resource: Resource = location.
   });
 }
 
-/** Keeps every location for the role it is bound to, so that promotion can ask for it, and applies the others. */
+/**
+ * Applies the location constraints to the node scores, and stores each on its resources so that role-specific ones can
+ * be used for promotion.
+ */
 export function applyLocations(cluster: Cluster): void {
   for (const location of readLocations(cluster)) {
     attach(location, location.resource);

@@ -1,10 +1,10 @@
 /**
- * Decides which resource a constraint means by an id. The id of a primitive or group that is cloned means the whole clone, since no
- * constraint can tell one anonymous instance from another.
+ * Resolves a resource ID in a constraint. The ID of a cloned primitive or group refers to the whole clone, because a
+ * constraint cannot distinguish anonymous instances.
  */
 import { type Cluster, isBundled, type Resource, topOf } from '../state/cluster.ts';
 
-/** The resource of that id, or `null` where there is none. */
+/** Returns the resource with the given ID, or `null` if there is none. */
 export function namedResource(cluster: Cluster, id: string): Resource | null {
   const named = cluster.byId.get(id);
   if (named) return named;

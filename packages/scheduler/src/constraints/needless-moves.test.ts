@@ -1,4 +1,7 @@
-/** Where a resource stays: no stickiness drives it away, and no rule on all nodes puts a container into itself. */
+/**
+ * Tests that negative stickiness does not move a resource, and that a rule matching all nodes does not place a
+ * container on its own bundle node.
+ */
 import { expect, it } from 'vitest';
 import { dummy, member, runningOn, stoppedOn, twoNodes } from '../../test/models.ts';
 import type { BundleModel } from '../model/resource.ts';

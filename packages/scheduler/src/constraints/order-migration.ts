@@ -1,6 +1,4 @@
-/**
- * Decides how an order between two resources applies when either moves by live migration instead of stop and start.
- */
+/** Extends an ordering between two resources to their live migration actions, which replace a stop and a start. */
 import { ORDER } from '../actions/flags.ts';
 import type { Cluster, Resource } from '../state/cluster.ts';
 import { addOrdering } from './add-ordering.ts';

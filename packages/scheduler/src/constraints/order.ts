@@ -1,7 +1,8 @@
 /**
- * Decides which orders follow from configured order constraints, simple ones and sets.
+ * Expands configured ordering constraints, including those with resource sets, into orderings between operations.
  *
- * The internal orders of a resource are in `actions/`; what an order entails is decided in `ordering/propagate.ts`.
+ * The implicit orderings of a resource are created in `actions/`. `ordering/propagate.ts` applies the effects of each
+ * ordering.
  */
 
 import { setFlag } from '../actions/action.ts';
@@ -31,7 +32,7 @@ const INVERSE: Readonly<Record<OrderedOperation, OrderedOperation>> = {
 
 const invert = (operation: OrderedOperation): OrderedOperation => INVERSE[operation];
 
-/** Adds an order between two ends, and what it entails where either moves by live migration. */
+/** Adds an ordering, plus the equivalent orderings for the case that either resource is live-migrated. */
 export function order(cluster: Cluster, first: OrderEnd, then: OrderEnd, flags: number, id = 'internal'): void {
   if (flags === ORDER.none) return;
   addOrdering(cluster, first, then, flags, id);
@@ -44,7 +45,7 @@ export function order(cluster: Cluster, first: OrderEnd, then: OrderEnd, flags: 
   }
 }
 
-/** Adds an order between one operation of a resource and one of another. */
+/** Adds an ordering between an operation of one resource and an operation of another. */
 export function orderOperations(
   cluster: Cluster,
   first: Resource,
@@ -57,14 +58,15 @@ export function orderOperations(
   order(cluster, { resource: first, task: firstTask }, { resource: then, task: thenTask }, flags, id);
 }
 
-/** What a configured order of that kind entails for the operation that is first. */
+/** Returns the ordering flags for a constraint's kind, first action and symmetry. */
 function flagsOf(kind: OrderKind, firstAction: OrderedOperation, symmetry: Symmetry): number {
   let flags: number = ORDER.ordered;
   if (kind === 'serialize') return flags | ORDER.serialize;
   if (kind === 'optional') return flags;
   if (symmetry === 'asymmetric') flags |= ORDER.asymmetric;
   if (symmetry === 'inverse') {
-    // Whichever operations the inverse order names: while `then` does not migrate live, `first` cannot either.
+    // For any pair of operations in an inverse ordering: if `then` is not a live migration, `first` cannot be one
+    // either.
     flags |= ORDER.thenImpliesFirst;
   } else if (symmetry === 'symmetric') {
     flags |= ORDER.firstImpliesThen;
@@ -74,9 +76,9 @@ function flagsOf(kind: OrderKind, firstAction: OrderedOperation, symmetry: Symme
 }
 
 /**
- * The inverse of an order after some instances of a clone (`clone-min`): where one instance stops, the resource ordered after the clone
- * need not. If that resource leaves its node, too, it stops first instead of migrating live: the instance that stops may be the one on
- * its new node.
+ * Returns the flags for the inverse of an ordering that needs only some clone instances (`clone-min`). Stopping one
+ * instance does not force the dependent resource to stop. If the dependent is moving anyway, it stops first instead of
+ * live-migrating, because the stopping instance may be the one on its new node.
  */
 const flagsDown = (kind: OrderKind): number =>
   kind === 'mandatory' ? ORDER.ordered | ORDER.thenForbidsMigration : ORDER.ordered;
@@ -107,7 +109,10 @@ function addSimple(cluster: Cluster, constraint: OrderConstraint): void {
   orderOperations(cluster, then, invert(thenAction), first, inverseFirst, inverse, id);
 }
 
-/** How many started instances of a clone are enough for the resource ordered after it; 0 where it waits for all that start. */
+/**
+ * Returns how many instances of a clone must be started before the dependent resource can start. 0 means that it waits
+ * for all starting instances.
+ */
 function minimumInstances(first: Resource, constraint: OrderConstraint): number {
   if (!first.clone) return 0;
   if (first.clone.min > 0) return first.clone.min;
@@ -206,13 +211,13 @@ function addBetweenSets(
   }
 }
 
-/** The operations with which a resource leaves and takes a role. */
+/** The operations by which a resource leaves (`LEAVES`) and enters (`TAKES`) each role. */
 const LEAVES = { promoted: ['demote'], unpromoted: ['stop', 'promote'], any: ['stop'] } as const;
 const TAKES = { promoted: ['promote'], unpromoted: ['start', 'demote'], any: ['start'] } as const;
 const roleWord = (role: number): keyof typeof LEAVES =>
   role === ROLE.promoted ? 'promoted' : role === ROLE.unpromoted ? 'unpromoted' : 'any';
 
-/** Of resources that must not be together, one leaves a node before the other comes to it. */
+/** Orders resources with a mandatory anti-colocation so that one leaves a node before the other starts there. */
 export function orderAntiColocated(cluster: Cluster): void {
   const seen = new Set<Colocation>();
   const add = (first: Resource, firstRole: number, then: Resource, thenRole: number): void => {

@@ -1,6 +1,4 @@
-/**
- * Decides what a resource may do while a ticket that it needs is not granted, or is in standby.
- */
+/** Applies ticket constraints to the resources whose ticket is not granted or is in standby. */
 import type { TicketConstraint } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
 import { type Cluster, type Resource, ROLE, type TicketNeed } from '../state/cluster.ts';
@@ -37,7 +35,7 @@ function banEverywhere(cluster: Cluster, resource: Resource, { ticket }: TicketN
   for (const node of cluster.nodes) scoreNode(resource, node, -INFINITY, 'ticket', ticket.id);
 }
 
-/** A resource that is started may be promoted besides. */
+/** True if the ticket constraint applies to the resource's current role. `Started` also matches a promoted resource. */
 const matchesRole = (resource: Resource, { role }: TicketNeed): boolean =>
   role === ROLE.unknown || role === ROLE.started || role === resource.role;
 
@@ -61,6 +59,6 @@ function loseTicket(cluster: Cluster, resource: Resource, need: TicketNeed): voi
   }
 }
 
-/** Whether a ticket keeps the clone's instances from being promoted. */
+/** True if a revoked or standby ticket prevents the promotion of the clone's instances. */
 export const ticketForbidsPromotion = (clone: Resource): boolean =>
   clone.tickets.some(({ ticket, role }) => role === ROLE.promoted && (!ticket.granted || ticket.standby));

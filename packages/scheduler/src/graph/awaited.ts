@@ -1,16 +1,16 @@
 /**
- * Decides what waits for operations in flight although the marker between them is not in the plan.
+ * Finds the in-flight operations that an action must wait for when the pseudo-action between them is not in the graph.
  *
- * What comes after a group or clone comes after its marker (`group_running_0`), and the marker after each member. Where all
- * members run but for one that is being started, nothing of the group is left to plan, so the marker is left out
- * and with it the way from that start to what must wait for it.
+ * An action ordered after a group or clone waits for its pseudo-action (`group_running_0`), which waits for each
+ * member. If all members are running except one whose start is in flight, the group needs no further actions. The
+ * pseudo-action is then omitted, which would lose the dependency on that start.
  */
 
 import { has } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
 import type { Action } from '../state/cluster.ts';
 
-/** The operations in flight that come before `then` by markers that are not in the graph. */
+/** Returns the in-flight operations that precede `then` through pseudo-actions that are not in the graph. */
 export function awaitedThroughMarkers(then: Action): readonly Action[] {
   const found = new Set<Action>();
   const seen = new Set<Action>();

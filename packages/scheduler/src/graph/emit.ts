@@ -1,6 +1,4 @@
-/**
- * Gives the transition graph: the actions that are to be carried out, and what each waits for.
- */
+/** Builds the transition graph: the actions to execute and the dependencies between them. */
 
 import { has } from '../actions/action.ts';
 import { digestsFor, parametersOn } from '../actions/digests.ts';
@@ -16,7 +14,7 @@ import type { Pair } from './pair.ts';
 import { relayOf } from './relay.ts';
 import { isInForce, isInGraph, waitsForMigrated } from './select.ts';
 
-/** The order in which actions are looked at: resource by resource, then what belongs to none. */
+/** Returns all actions, resource by resource, followed by the cluster-level actions. */
 function inOrder(cluster: Cluster): readonly Action[] {
   const found: Action[] = [];
   const visit = (resource: Resource): void => {
@@ -28,7 +26,7 @@ function inOrder(cluster: Cluster): readonly Action[] {
   return found;
 }
 
-/** Joins relations to one and the same action. */
+/** Merges an action's orderings that have the same predecessor. */
 function mergeRelations(action: Action): void {
   if (action.before.length < 2) return;
   const merged = new Map<Action, Relation>();
@@ -40,7 +38,7 @@ function mergeRelations(action: Action): void {
   action.before = [...merged.values()].sort((left, right) => left.action.index - right.action.index);
 }
 
-/** Brings the markers of collective resources up to date, and makes their notifications. */
+/** Updates the flags of clone and bundle pseudo-actions, and creates their notify operations. */
 function settle(cluster: Cluster, resource: Resource): void {
   if (resource.kind === 'clone' || resource.kind === 'bundle') {
     for (const action of resource.actions) flagsOf(action, null);
@@ -67,11 +65,11 @@ export function emitGraph(cluster: Cluster): TransitionGraph {
   };
 }
 
-/** Whether the order only keeps a node from being filled before it is emptied. */
+/** True if the ordering only makes an action wait for capacity to be freed on a node. */
 const waitsForRoom = ({ flags, action }: Relation): boolean =>
   flags === ORDER.ifOnSameNodeOrTarget && action.resource === null;
 
-/** The id of each action, by its place. An action with the same id as an earlier one gets a number: `web_start_0@n1#1`. */
+/** Returns a unique ID for each action, by index. A duplicate ID gets a numeric suffix, such as `web_start_0@n1#1`. */
 function uniqueIds(actions: readonly Action[]): readonly string[] {
   const used = new Map<string, number>();
   return actions.map((action) => {
@@ -82,17 +80,20 @@ function uniqueIds(actions: readonly Action[]): readonly string[] {
   });
 }
 
-/** Whether the order keeps a resource from being active twice: it stops before it starts, and is fenced before it is recovered. */
+/**
+ * True if the ordering prevents a resource from becoming multiple-active: stop before start, or fencing before
+ * recovery.
+ */
 const isVital = (first: Action, then: Action): boolean =>
   (first.resource !== null && first.resource === then.resource) || first.task === 'stonith';
 
-/** The orders that count among the chosen actions, by their places. */
+/** Returns the effective orderings among the selected actions, as pairs of indexes. */
 function ordersAmong(actions: readonly Action[]): readonly Pair[] {
   const places = new Map(actions.map((action, place) => [action, place] as const));
   const hasInFlight = actions.some((action) => action.inFlight);
   const pairs: Pair[] = [];
   actions.forEach((action, then) => {
-    // An action in flight waits for nothing any more.
+    // An in-flight action has already started, so it has no prerequisites.
     if (action.inFlight) return;
     for (const relation of action.before) {
       const first = places.get(relation.action);
@@ -153,7 +154,10 @@ function timeoutOf(cluster: Cluster, action: Action): number {
   return settings?.timeoutMs ?? operationDefaults?.timeoutMs ?? options.defaultOperationTimeoutMs;
 }
 
-/** The name on record where there is one, else the one without an instance number. */
+/**
+ * Returns the name under which the node's history records the resource or, if there is none, the ID without an instance
+ * number.
+ */
 function recordedName(cluster: Cluster, resource: Resource, node: Node | null): string {
   if (resource.unique || resource.kind !== 'primitive') return resource.id;
   const onRecord = node ? cluster.history.get(node.name) : undefined;

@@ -1,15 +1,14 @@
 /**
- * Keeps the graph acyclic: which orders are left out where orders form a loop.
+ * Breaks cycles in the transition graph by dropping orderings.
  *
- * Resources that leave their nodes for each other's, in a circle, cannot all wait until there is room: an order that
- * yields is left out first, the latest one first. Orders that contradict each other otherwise (a configuration that
- * asks for A before B and B before A) lose the one that closes the loop, or
- * another where that one is vital.
+ * Resources that swap nodes cannot all wait for free capacity, so orderings marked `yields` are dropped first, starting
+ * with the last one. For any other cycle, such as a configuration with both "A before B" and "B before A", the ordering
+ * that closes the cycle is dropped, or another one if that ordering is `vital`.
  */
 import type { Pair } from './pair.ts';
 import { withoutHarmlessOnes } from './turns.ts';
 
-/** The pairs without those that would close a loop among `count` items; all of them where there is none. */
+/** Returns the orderings among `count` actions, without those that must be dropped to break cycles. */
 export function breakLoops(count: number, pairs: readonly Pair[]): readonly Pair[] {
   if (isAcyclic(count, pairs)) return pairs;
   const leftOut = new Set<Pair>();
@@ -40,7 +39,7 @@ function isAcyclic(count: number, pairs: readonly Pair[]): boolean {
   }
   const ready: number[] = [];
   for (let item = 0; item < count; item += 1) if (waiting[item] === 0) ready.push(item);
-  // Grows while it is read: an item is ready once everything before it has been read.
+  // The array grows during the iteration: an item is appended once all its predecessors have been visited.
   for (const item of ready) {
     for (const then of after.get(item) ?? []) {
       const left = (waiting[then] as number) - 1;
@@ -58,7 +57,7 @@ function reaches(count: number, pairs: readonly Pair[], from: number, to: number
   return seen.has(to);
 }
 
-/** The pairs that lead back to where a walk along the pairs came from; without them there is no loop. */
+/** Returns the back edges of a depth-first search. Removing them makes the graph acyclic. */
 function closingPairs(count: number, pairs: readonly Pair[]): ReadonlySet<Pair> {
   const after = successors(count, pairs);
   const closing = new Set<Pair>();

@@ -1,13 +1,14 @@
-/**
- * The form in which orders of the graph are searched for loops (`loops.ts`, `turns.ts`).
- */
+/** The edge type used to detect and break cycles in the transition graph. */
 
-/** An order between two actions, each given by its index in the list of all actions. */
+/** An ordering between two actions, each identified by its index in the list of all actions. */
 export interface Pair {
   readonly first: number;
   readonly then: number;
-  /** Whether this order is left out of a loop before others. */
+  /** True if this ordering is dropped first when it is part of a cycle. */
   readonly yields?: boolean;
-  /** Whether a plan without this order could do harm, as a start before the stop elsewhere: another order of the loop is left out. */
+  /**
+   * True if dropping this ordering is unsafe, for example because a start could precede the stop on another node.
+   * Another ordering in the cycle is dropped instead.
+   */
   readonly vital?: boolean;
 }

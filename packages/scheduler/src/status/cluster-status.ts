@@ -1,33 +1,37 @@
-/**
- * What a cluster's model tells of the present: how each node is, and what each resource is where. The shapes only.
- */
+/** Types that describe the current state of a cluster's nodes and resources. */
 
 export interface DescribedNode {
   readonly node: string;
   readonly kind: 'member' | 'remote' | 'guest';
-  /** As people know it: `online`, `offline`, `standby`, `pending`, `maintenance`, `unclean (offline)`, ... */
+  /**
+   * The node state in Pacemaker's terms: `online`, `offline`, `standby`, `pending`, `maintenance`, `unclean (offline)`,
+   * ...
+   */
   readonly state: string;
-  /** Whether nothing but its being there, or away, is to be said of it. */
+  /** True if the state is simply `online` or `offline`, with no qualifier. */
   readonly plain: boolean;
 }
 
-/** One primitive, or one instance of a clone that has something to say for itself. */
+/** The status of a primitive, or of a clone instance that is listed individually. */
 export interface PrimitiveStatus {
   readonly kind: 'primitive';
   readonly id: string;
-  /** `class:provider:type`. */
+  /** The resource agent as `class:provider:type`. */
   readonly agent: string;
   /** `Stopped`, `Started`, `Unpromoted` or `Promoted`. */
   readonly role: string;
   readonly failed: boolean;
-  /** No longer configured. */
+  /** True if the resource is no longer configured. */
   readonly removed: boolean;
   readonly flags: readonly string[];
-  /** Where it is active; more than one where it is active too often. For a locked one, the node that it waits for. */
+  /**
+   * The nodes where the resource is active; several if it is multiple-active. For a resource with a shutdown lock, the
+   * node that it is locked to.
+   */
   readonly nodes: readonly string[];
 }
 
-/** Instances of an anonymous clone about which there is nothing to say but where they are. */
+/** Instances of an anonymous clone that have the same role and are listed only by node. */
 export interface InstancesStatus {
   readonly role: string;
   readonly flags: readonly string[];
@@ -37,12 +41,14 @@ export interface InstancesStatus {
 export interface CollectiveStatus {
   readonly kind: 'group' | 'clone' | 'bundle';
   readonly id: string;
-  /** For a clone the id of what is copied where it has its own, for a bundle its image. */
+  /**
+   * For a clone, the ID of the cloned resource if it differs from the clone's ID. For a bundle, the container image.
+   */
   readonly of: string | null;
   readonly flags: readonly string[];
-  /** Members, replicas, and those instances that stand for themselves. */
+  /** Group members, bundle replicas, and the clone instances that are listed individually. */
   readonly parts: readonly DescribedResource[];
-  /** The other instances, by role. */
+  /** The remaining clone instances, grouped by role. */
   readonly instances: readonly InstancesStatus[];
 }
 
@@ -50,6 +56,6 @@ export type DescribedResource = PrimitiveStatus | CollectiveStatus;
 
 export interface ClusterStatus {
   readonly nodes: readonly DescribedNode[];
-  /** In configured order; what is not configured any more and still active comes last. */
+  /** In configuration order. Removed resources that are still active come last. */
   readonly resources: readonly DescribedResource[];
 }

@@ -1,5 +1,6 @@
 /**
- * Describes what a model says of the present, before any plan: nodes as they are judged, resources as history has them.
+ * Describes the current state of nodes and resources from the model's membership and operation history, without
+ * scheduling anything.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { buildCluster } from '../state/build-cluster.ts';
@@ -14,7 +15,7 @@ import type {
 } from './cluster-status.ts';
 import { describeNode, isForgotten, isUnclean } from './node-state.ts';
 
-/** The present state of `model`. Throws nothing: what cannot be told is left out. */
+/** Returns the current cluster status. Does not throw; anything that cannot be determined is omitted. */
 export function describeStatus(model: ClusterModel): ClusterStatus {
   const cluster = buildCluster(model);
   return {
@@ -25,11 +26,11 @@ export function describeStatus(model: ClusterModel): ClusterStatus {
 
 const isActive = (resource: Resource): boolean => resource.role > ROLE.stopped;
 
-/** What is configured no more matters only while it is active. */
+/** A resource that was removed from the configuration is shown only while it is active. */
 const isShown = (resource: Resource): boolean =>
   !isImplied(resource) && (!resource.removed || primitivesOf(resource).some(isActive));
 
-/** The connection of a guest is nobody's configuration: its container and its node speak for it. */
+/** True for the implicit connection resource of a guest node. The status shows its container and node instead. */
 const isImplied = (resource: Resource): boolean => resource.meta['internal-rsc'] === 'true';
 
 function describe(cluster: Cluster, resource: Resource): DescribedResource {
@@ -118,7 +119,7 @@ const managementFlags = (resource: Resource): readonly string[] =>
 const inMaintenance = (resource: Resource): boolean =>
   resource.maintenance || resource.runningOn.some((node) => node.maintenance);
 
-/** Whether a probe found that the resource's software is missing, on the node or on any. */
+/** True if a probe reported the resource as not installed on the given node, or on any node if `node` is `null`. */
 function probedAsMissing(cluster: Cluster, resource: Resource, node: Node | null): boolean {
   const names = new Set([resource.id, resource.baseId, resource.historyName]);
   return cluster.model.history.some(
@@ -163,7 +164,10 @@ const named = (role: string, flags: readonly string[], nodes: readonly Node[]): 
 const isPromoted = (instance: Resource): boolean =>
   primitivesOf(instance).some((primitive) => primitive.role === ROLE.promoted);
 
-/** Where an instance is listed: by its node, or in full where more is to be said of it, or not at all. */
+/**
+ * Decides how a clone instance is listed: by its node only, individually (`full`) if its state is unusual, or not at
+ * all (`inactive`).
+ */
 function placeOf(clone: Resource, instance: Resource): Node | 'full' | 'inactive' {
   const primitives = primitivesOf(instance);
   const active = primitives.filter(isActive);
@@ -177,7 +181,7 @@ function placeOf(clone: Resource, instance: Resource): Node | 'full' | 'inactive
   return node;
 }
 
-/** The nodes where an anonymous clone could run and does not. */
+/** Lists the nodes where an anonymous clone could run but is stopped. */
 function stoppedInstances(cluster: Cluster, clone: Resource): readonly InstancesStatus[] {
   const disabled = [clone, ...clone.children.slice(0, 1)].some((each) => targetRole(each) === ROLE.stopped);
   const flags = disabled ? ['disabled'] : [];

@@ -1,13 +1,11 @@
-/**
- * Says how a node is, in the words that people know. The first that applies counts.
- */
+/** Describes the state of a node in Pacemaker's terms. If several states apply, the first match wins. */
 import { healthOf } from '../constraints/health.ts';
 import { type Cluster, isGuest, isRemote, type Node } from '../state/cluster.ts';
 import type { DescribedNode } from './cluster-status.ts';
 
 /**
- * A node's status; none for a guest that is away, for which its container speaks, and for a remote node of which the
- * status alone still knows.
+ * Returns the status of a node. Returns nothing for an offline guest node, whose container is shown instead, or for a
+ * remote node that is no longer configured.
  */
 export function describeNode(cluster: Cluster, node: Node): readonly DescribedNode[] {
   const kind = isGuest(node) ? 'guest' : isRemote(node) ? 'remote' : 'member';
@@ -17,11 +15,14 @@ export function describeNode(cluster: Cluster, node: Node): readonly DescribedNo
   return [{ node: node.name, kind, state, plain: state === 'online' || state === 'offline' }];
 }
 
-/** Whether a remote node is no longer made by any connection, and only its old state is there. */
+/** True if a remote node no longer has a connection resource, so that only its old state remains. */
 export const isForgotten = (node: Node): boolean =>
   node.kind === 'remote' && node.remote === null && node.model?.remoteState?.seen === true;
 
-/** Whether it is not known if the node is dead. Without fencing nobody acts on that; it is as it is all the same. */
+/**
+ * True if the node is lost and not known to be down. With fencing disabled the scheduler does not act on this, but the
+ * status still shows it.
+ */
 export function isUnclean(cluster: Cluster, node: Node): boolean {
   if (cluster.model.options.fencingEnabled) return node.unclean;
   return node.unclean ? !node.unseen : node.model?.presence === 'lost';
@@ -31,7 +32,7 @@ function stateOf(cluster: Cluster, node: Node): string {
   if (isUnclean(cluster, node)) return `unclean (${node.online ? (node.pending ? 'pending' : 'online') : 'offline'})`;
   if (node.pending) return 'pending';
   if (node.standbyOnFail && node.online) return 'standby (on-fail)';
-  // Of a node that was never seen nothing else is known.
+  // For a node that was never seen, report plain `offline`, since nothing else is known about it.
   if (node.unseen && !node.online) return 'offline';
   if (node.standby) return node.online ? standby(node) : 'offline (standby)';
   if (node.maintenance) return node.online ? 'maintenance' : 'offline (maintenance)';

@@ -1,8 +1,9 @@
 /**
- * Where each resource is active, by what is on record: the one reader of operation records for whoever asks what runs.
+ * Derives where each resource is active from the operation history. All code that needs the current resource state
+ * should use this module.
  *
- * It reads them by the very code from which plans begin, so that the status of a live cluster, a simulation and a plan never
- * differ about the present. Only safety asks more strictly: `history/surely-stopped.ts`.
+ * It replays the history with the scheduler's own code, so that live status, simulations and plans always agree on the
+ * current state. Safety checks use the stricter `history/surely-stopped.ts`.
  */
 import { changesResource, judgeResult } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -14,30 +15,33 @@ import { type Cluster, type Node, primitivesOf, type Resource } from '../state/c
 import { historyOf, sortRecords } from '../state/history-index.ts';
 import { failureHandling, HANDLING } from '../state/operations.ts';
 
-/** A failure on which the present state of a resource rests: nothing has made it good since. */
+/** A failure that has not been recovered and still determines the resource's current state. */
 export interface PresentFailure {
   readonly node: string;
   readonly operation: OperationRecord;
-  /** The configuration says that it leads to nothing (`on-fail` is `ignore`). */
+  /** True if the operation has `on-fail=ignore`, so the failure causes no recovery. */
   readonly ignored: boolean;
 }
 
-/** One primitive, or one instance of a clone (`id:N`), at present. */
+/** The current state of one primitive or clone instance (`id:N`). */
 export interface ResourceActivity {
   readonly resource: string;
-  /** `Stopped` where it is active nowhere. */
+  /** `Stopped` if the resource is not active on any node. */
   readonly role: AssignedRole;
-  /** Where it is active, failed or not. A node that is lost counts until it is known to be off. */
+  /** The nodes where the resource is active, even if failed. A lost node is included until it is confirmed down. */
   readonly activeOn: readonly string[];
-  /** Where the result of some operation tells its state. On any other node it has to be probed. */
+  /** The nodes where an operation result has established the resource's state. All other nodes need a probe. */
   readonly knownOn: readonly string[];
   readonly failure: PresentFailure | null;
   readonly managed: boolean;
-  /** A failure holds it where it is until somebody cleans up. */
+  /** True if a failure blocks all actions on the resource until an operator cleans it up. */
   readonly blocked: boolean;
 }
 
-/** The activity of all resources, in configured order. Operations in flight change nothing before they have ended. */
+/**
+ * Returns the current state of all resources in configuration order. In-flight operations are ignored until they
+ * finish.
+ */
 export function resourceActivity(model: ClusterModel): readonly ResourceActivity[] {
   const cluster = buildCluster(model.inFlight.length === 0 ? model : { ...model, inFlight: [] });
   return cluster.resources.flatMap(primitivesOf).map((resource) => ({
@@ -64,7 +68,10 @@ function presentFailure(cluster: Cluster, resource: Resource): PresentFailure | 
   return { node: node.name, operation: record, ignored: handling === HANDLING.ignore };
 }
 
-/** Whether an ignored failure is over. Any later success overtakes what was run once; the latest result of a recurring monitor holds until the resource is changed. */
+/**
+ * True if an ignored failure is over. Any later success supersedes a failed one-time operation. A failed recurring
+ * monitor is superseded only by a successful operation that changes the resource's state.
+ */
 function isMadeGood(cluster: Cluster, resource: Resource, node: Node, failed: OperationRecord): boolean {
   const records = sortRecords(historyOf(cluster, node.name, resource.historyName ?? resource.id));
   return records
