@@ -1,9 +1,9 @@
 /**
- * Names of agents as the configuration writes them: `ocf:PROVIDER:TYPE`, `systemd:UNIT`, `lsb:SCRIPT`,
+ * Parses agent names as written in the configuration: `ocf:PROVIDER:TYPE`, `systemd:UNIT`, `lsb:SCRIPT`,
  * `service:NAME`, and `fence_NAME` for fence agents.
  *
- * Decides what is a name and of which class, and nothing about whether such an agent exists. A name never
- * leads out of the directories that agents are looked for in: it holds no slash and does not start with a dot.
+ * This checks only the syntax and class, not whether the agent is installed. A valid name contains no slash and does
+ * not start with a dot, so it cannot escape the agent directories.
  */
 import { NyxError } from './errors/nyx-error.ts';
 
@@ -15,7 +15,7 @@ export type AgentName =
 const PART = /^[A-Za-z0-9_][A-Za-z0-9_.@+\\-]*$/;
 const FENCE_AGENT = /^fence_[A-Za-z0-9_.-]+$/;
 
-/** The name, or the error that says why `text` is none. */
+/** Returns the parsed name, or an error (not thrown) if `text` is not a valid agent name. */
 export function parseAgentName(text: string): AgentName | NyxError {
   if (FENCE_AGENT.test(text)) return { class: 'fence', type: text };
   const [agentClass, ...parts] = text.split(':');
@@ -33,15 +33,16 @@ export function parseAgentName(text: string): AgentName | NyxError {
   });
 }
 
-/** The types of systemd's units that can be resources: those that start and stop something by themselves. */
+/** The systemd unit types that can be cluster resources, because they start and stop something themselves. */
 const UNIT = /^(?<name>.+)\.(?:service|socket|mount|timer|path)$/;
 
-/** The unit as systemd calls it: a name without a type means a service. */
+/** Returns the full systemd unit name, adding `.service` if the name has no unit type. */
 export const systemdUnit = (type: string): string => (UNIT.test(type) ? type : `${type}.service`);
 
 /**
- * The names under which a host may list the agent, the nearest first: a service stands there without its type, an instance
- * of a template (`systemd:getty@tty1`) as its template, and what `service` finds as a unit or a script.
+ * Returns the names under which an agent may appear in a host's list of installed agents, best match first. The list
+ * omits `.service`, shows a template instance (`systemd:getty@tty1`) as its template, and shows a `service:` agent as a
+ * systemd unit or an LSB script.
  */
 export function listedAgents(agent: string): readonly string[] {
   const name = parseAgentName(agent);

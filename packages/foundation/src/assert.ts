@@ -1,20 +1,25 @@
 /**
- * Assertions that stay on in production.
+ * Assertions that stay enabled in production.
  *
- * A failed assertion means that this process no longer knows what it is doing. It is thrown as an
- * {@link AssertionFailure}, which no layer catches to carry on: the process ends, and the cluster
- * treats that as any other crash of the node.
+ * After a failed assertion the process's state can no longer be trusted. No layer catches an {@link AssertionFailure}
+ * in order to continue: the process exits, and the cluster handles that like any other crash of the node.
  */
 export class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';
 }
 
-/** Throws {@link AssertionFailure} unless `condition` holds. `invariant` is a sentence that states what must hold. */
+/**
+ * Throws {@link AssertionFailure} if `condition` is falsy. `invariant` states what must be true and becomes the
+ * message.
+ */
 export function assert(condition: unknown, invariant: string): asserts condition {
   if (!condition) throw new AssertionFailure(invariant);
 }
 
-/** Makes a `switch` over a union exhaustive by type; reached at run time only where a value lied about its type. */
+/**
+ * Makes the compiler check that a `switch` over a union is exhaustive. Throws if a value outside the union occurs at
+ * run time.
+ */
 export function assertNever(value: never, invariant: string): never {
   throw new AssertionFailure(`${invariant}: ${JSON.stringify(value)}`);
 }

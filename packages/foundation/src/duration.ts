@@ -1,16 +1,16 @@
 /**
- * Durations as people write them: a number and a unit, `250ms`, `10s`, `5min`, `2h`, `1d`.
+ * Parses and formats durations, written as a number and a unit: `250ms`, `10s`, `5min`, `2h`, `1d`.
  *
- * A number without a unit is refused, because `timeout: 20` has been read as seconds, milliseconds
- * and minutes by different programs of this field.
+ * A number without a unit is rejected, because different cluster tools read `timeout: 20` as seconds, milliseconds or
+ * minutes.
  */
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 const DURATION = /^(\d+(?:\.\d+)?)(ms|s|min|h|d)$/;
 
-/** The units that {@link parseDurationMs} knows, in the order in which an error message lists them. */
+/** The units that {@link parseDurationMs} accepts, in the order in which error messages list them. */
 export const DURATION_UNITS: readonly string[] = Object.keys(UNIT_MS);
 
-/** Milliseconds of a written duration, or `null` where it is none. The result is a safe, whole number. */
+/** Returns the duration in milliseconds as a safe integer, or `null` if `text` is not a valid duration. */
 export function parseDurationMs(text: string): number | null {
   const match = DURATION.exec(text);
   if (!match) return null;
@@ -18,7 +18,7 @@ export function parseDurationMs(text: string): number | null {
   return Number.isSafeInteger(milliseconds) ? milliseconds : null;
 }
 
-/** The shortest way to write `milliseconds` in a single unit without losing any: 90000 is `90s`, 60000 `1min`. */
+/** Formats a duration in the largest unit that represents it exactly: 90000 is `90s`, and 60000 is `1min`. */
 export function formatDuration(milliseconds: number): string {
   for (const unit of ['d', 'h', 'min', 's'] as const) {
     const size = UNIT_MS[unit] as number;

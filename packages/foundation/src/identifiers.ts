@@ -1,8 +1,8 @@
 /**
- * Branded identifiers: values that look alike but must not be mixed up.
+ * Branded identifier types, which keep similar-looking values from being mixed up.
  *
- * The brand exists in the types alone. Values are made where they enter the program (a configuration
- * file, a decoded datagram), by the functions here, which check them.
+ * The brand exists only at compile time. The functions here validate and brand a value where it enters the program,
+ * such as in the configuration parser or the datagram decoder.
  */
 import { assert } from './assert.ts';
 
@@ -11,17 +11,17 @@ type Branded<Value, Name extends string> = Value & { readonly [brand]: Name };
 
 /** A node's number in the cluster: an integer from 1 to {@link NODE_ID_MAX}, the same on every node. */
 export type NodeId = Branded<number, 'NodeId'>;
-/** A node's name, as the configuration writes it. */
+/** A node's name, as written in the configuration. */
 export type NodeName = Branded<string, 'NodeName'>;
 /** The id of a resource (primitive, group, clone), unique in the configuration. */
 export type ResourceId = Branded<string, 'ResourceId'>;
 /**
- * One start of a ring process: drawn at random from 1 to 2^48 - 1 when it starts.
- * A fencing result holds for one incarnation only, so a node that has come back is never taken for dead.
+ * Identifies one run of a ring process: a random number from 1 to 2^48 - 1, chosen at startup. A fencing result applies
+ * to one incarnation only, so a node that has restarted is never treated as fenced.
  */
 export type Incarnation = Branded<number, 'Incarnation'>;
 
-/** The highest node id. It fits the two bytes that the wire format gives a sender. */
+/** The highest node id. The wire format has two bytes for the sender's id. */
 export const NODE_ID_MAX = 65_535;
 const INCARNATION_MAX = 2 ** 48 - 1;
 const IDENTIFIER = /^[A-Za-z_][A-Za-z0-9_.-]*$/;
@@ -35,7 +35,7 @@ export function nodeId(value: number): NodeId {
   return value;
 }
 
-/** Whether `value` is a host name of at most 64 characters. */
+/** True if `value` is a host name of at most 64 characters. */
 export const isNodeName = (value: string): value is NodeName => NODE_NAME.test(value);
 
 export function nodeName(value: string): NodeName {
@@ -43,7 +43,7 @@ export function nodeName(value: string): NodeName {
   return value;
 }
 
-/** Whether `value` starts with a letter or underscore and goes on with letters, digits, `_`, `.` and `-`. */
+/** True if `value` starts with a letter or underscore, followed by letters, digits, `_`, `.` and `-`. */
 export const isIdentifier = (value: string): boolean => IDENTIFIER.test(value);
 
 export function resourceId(value: string): ResourceId {

@@ -1,3 +1,3 @@
-/** `a`, `a and b`, `a, b and c`. */
+/** Joins words as an English list: `a`, `a and b`, `a, b and c`. */
 export const listed = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;

@@ -1,12 +1,12 @@
-/** Spelling help for people: the known word nearest to one that is not known. */
+/** "Did you mean" suggestions: finds the known word closest to an unknown one. */
 
-/** More slips than this nobody makes in one word; comparing words for more would only cost. */
+/** The largest edit distance that still counts as a typo. The limit also bounds the cost of a comparison. */
 const SLIPS_MAX = 5;
 
 /**
- * How many letters must be added, left out, replaced or exchanged with their neighbour to turn one word into the
- * other; `Infinity` where more than `max`. What lies further than that from the diagonal is not looked at, so the
- * cost grows with the length of the words and not with its square.
+ * Returns the number of insertions, deletions, substitutions and adjacent transpositions that turn one word into the
+ * other, or `Infinity` if that exceeds `max`. Only cells within `max` of the matrix diagonal are computed, so the cost
+ * is linear in the word length.
  */
 const editDistance = (left: string, right: string, max: number): number => {
   const far = Number.POSITIVE_INFINITY;
@@ -34,16 +34,16 @@ const editDistance = (left: string, right: string, max: number): number => {
 };
 
 /**
- * The word of `known` that `word` was most likely meant to be, or `null` where none is near: at most
- * a third of the letters may differ, five at most, and not all of them; case does not matter. Ties fall to the first of `known`. Else it is
- * the only one that `word` is a part of.
+ * Returns the word in `known` that `word` is most likely a typo of, ignoring case. At most a third of the letters may
+ * differ, no more than five, and never all of them. On a tie the first word wins. If no word is that close, returns the
+ * only known word that contains `word`, or else `null`.
  */
 export function nearestWord(word: string, known: Iterable<string>): string | null {
   const words = [...known];
   return misspelt(word, words) ?? abbreviated(word, words);
 }
 
-/** Fewer letters are a part of too much. */
+/** The minimum length of an abbreviation. Shorter strings match too many words. */
 const PART_MIN = 3;
 
 function abbreviated(word: string, known: readonly string[]): string | null {

@@ -1,16 +1,20 @@
 /**
- * The ports that every core is written against. Shells give the real ones, the simulator its own.
+ * Interfaces for time, randomness and logging. The daemon supplies real implementations, and the simulator
+ * deterministic ones.
  *
- * A core never reads a clock by itself: each input carries `nowMs`. The ports here serve the shells
- * and whatever has to be built with a source of time or of randomness.
+ * A core (a state machine without I/O) never reads a clock: each of its inputs carries `nowMs`. These interfaces are
+ * for the I/O code around the cores, and for objects that need a source of time or randomness.
  */
 
-/** A monotonic clock: milliseconds from an arbitrary start, never going back, not stopped by a stall. */
+/**
+ * A monotonic clock in milliseconds from an arbitrary origin. It never goes back, and keeps running while the process
+ * is stalled.
+ */
 export interface MonotonicClock {
   nowMs(): number;
 }
 
-/** Civil time, for what people read and for dates in rules. It may jump; nothing is timed by it. */
+/** Wall-clock time, for timestamps and for dates in rules. It may jump, so it must not be used for timeouts. */
 export interface WallClock {
   /** Milliseconds since 1970-01-01T00:00:00Z. */
   epochMs(): number;
@@ -18,22 +22,22 @@ export interface WallClock {
 
 /** A source of randomness. The real one is cryptographic; the simulator's is seeded. */
 export interface Random {
-  /** `count` random bytes. */
+  /** Returns `count` random bytes. */
   bytes(count: number): Uint8Array;
-  /** An integer from 0 to `bound - 1`, each as likely. `bound` is from 1 to 2^48. */
+  /** Returns a uniformly distributed integer from 0 to `bound - 1`. `bound` must be from 1 to 2^48. */
   below(bound: number): number;
 }
 
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 
-/** A structured log. `fields` hold no secrets; the message is one sentence without a final full stop. */
+/** A structured log. `fields` must not contain secrets. The message is one sentence without a final period. */
 export interface Log {
   log(level: LogLevel, message: string, fields?: Readonly<Record<string, unknown>>): void;
-  /** A log that adds `bindings` to each line. */
+  /** Returns a log that adds `bindings` to each line. */
   child(bindings: Readonly<Record<string, unknown>>): Log;
 }
 
-/** A log that keeps nothing. */
+/** A log that discards everything. */
 export const silentLog: Log = {
   log() {},
   child() {

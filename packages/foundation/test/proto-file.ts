@@ -1,6 +1,6 @@
 /**
- * Compares tables of messages with the `.proto` file that they stand for: whatever a message holds, `protobufjs`, which reads
- * the file, must encode it into the same bytes, and what it has encoded must be read back.
+ * Checks message tables against their `.proto` file. For random values, the table and `protobufjs` (which parses the
+ * file) must produce the same bytes, and the table must decode those bytes back to the value.
  */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -22,14 +22,14 @@ const SCALARS: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   bytes: fc.oneof(fc.uint8Array({ maxLength: 300 }), fc.constant(new Uint8Array(5000).fill(7))),
 };
 
-/** Values of a message as our table has them. */
+/** Generates random values of a message, in the shape that Nyx's tables use. */
 function valuesOf(type: protobuf.Type): fc.Arbitrary<Value> {
   const single = type.fieldsArray.filter((field) => !field.partOf || field.partOf.isProto3Optional);
   const fields = single.map((field) => [field.name, fieldValues(field)] as const);
   const choices = type.oneofsArray
     .filter((oneof) => !oneof.isProto3Optional)
     .map((oneof) => [oneof.name, fc.option(fc.oneof(...oneof.fieldsArray.map(alternativeValues)))] as const);
-  // A list beside alternatives stands in their place (links.proto).
+  // In links.proto, a repeated field next to a oneof acts as one more alternative, so it stays empty if one is chosen.
   const lists = choices.length === 0 ? [] : single.filter((field) => field.repeated).map(({ name }) => [name, []]);
   const isChosen = (value: Value): boolean => choices.some(([name]) => value[name] !== null);
   const values: fc.Arbitrary<Value> = fc.record(Object.fromEntries([...fields, ...choices]));
@@ -50,7 +50,7 @@ function fieldValues(field: protobuf.Field): fc.Arbitrary<unknown> {
   return scalar ?? fc.option(messageValues(field));
 }
 
-/** The value as `protobufjs` has it: alternatives are fields of their own. */
+/** Converts a value to the shape that `protobufjs` uses, where each oneof alternative is a separate field. */
 function reference(type: protobuf.Type, value: Value): Value {
   const converted: Record<string, unknown> = {};
   for (const field of type.fieldsArray) {
@@ -66,7 +66,7 @@ function reference(type: protobuf.Type, value: Value): Value {
   return converted;
 }
 
-/** For comparing: byte arrays of any class as plain ones. */
+/** Converts Buffers to plain Uint8Arrays, recursively, so that values can be compared. */
 const plain = (value: unknown): unknown => {
   if (value instanceof Uint8Array) return Uint8Array.from(value);
   if (Array.isArray(value)) return value.map(plain);
@@ -74,7 +74,7 @@ const plain = (value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, plain(each)]));
 };
 
-/** The names of a message and of all that it may hold. */
+/** Returns the names of a message type and of all message types nested in it. */
 const namesWithin = (type: protobuf.Type): readonly string[] => [
   type.name,
   ...type.fieldsArray.flatMap((field) =>
@@ -82,7 +82,10 @@ const namesWithin = (type: protobuf.Type): readonly string[] => [
   ),
 ];
 
-/** `messages` by their names in the file, which holds no others than these and what is in them. */
+/**
+ * Asserts that `messages`, keyed by name, match the `.proto` file, and that the file defines only these and their
+ * nested types.
+ */
 export function expectAsInFile(path: string, messages: Readonly<Record<string, Message<object>>>): void {
   const { root, package: packageName } = protobuf.parse(readFileSync(path, 'utf8'));
   root.resolveAll();

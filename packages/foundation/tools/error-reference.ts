@@ -1,7 +1,7 @@
-/** The error catalogue as the page `docs/reference/errors.md`. */
+/** Renders the error catalog as the page `docs/reference/errors.md`. */
 import { ERROR_CATALOGUE } from '../src/index.ts';
 
-/** The areas of the codes, in the order of the page, with what each is about. */
+/** The code prefix and heading of each section, in page order. */
 const AREAS: readonly (readonly [prefix: string, title: string])[] = [
   ['NYX_CONFIG_', 'The configuration'],
   ['NYX_RING_', 'The ring'],
@@ -25,7 +25,7 @@ the message has a more exact one where there is any.
 This page is generated: \`pnpm gen\`.
 `;
 
-/** The whole page. Throws where a code belongs to no area, because it would be left out. */
+/** Returns the page as Markdown. Throws if a code belongs to no section, because it would be omitted. */
 export function errorReference(): string {
   const codes = Object.entries(ERROR_CATALOGUE);
   const homeless = codes.filter(([code]) => !AREAS.some(([prefix]) => code.startsWith(prefix)));

@@ -1,4 +1,7 @@
-/** Writes `docs/reference/errors.md` from the error catalogue; with `--check` only compares, and fails where it differs. */
+/**
+ * Generates `docs/reference/errors.md` from the error catalog. With `--check`, writes nothing and fails if the file is
+ * out of date.
+ */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorReference } from './error-reference.ts';

@@ -1,6 +1,6 @@
 /**
- * `pnpm gen [--check]`: runs every generator of the workspace, each as a program of its own. With `--check`
- * nothing is written, and the status is 1 where a committed file is not what its generator makes.
+ * `pnpm gen [--check]`: runs every generator of the workspace, each in its own process. With `--check`, nothing is
+ * written, and the exit status is 1 if a generated file is out of date.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** Resource agents and fence agents. */
+/** Errors about resource agents and fence agents. */
 export const AGENT_ERRORS = {
   NYX_AGENT_NOT_INSTALLED: {
     meaning: 'The agent is not installed on this node.',

@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** Calls of the REST API and their clients. */
+/** Errors of the REST API and its clients, including `nyxctl`. */
 export const API_ERRORS = {
   NYX_API_UNREACHABLE: {
     meaning: 'The REST API does not answer.',

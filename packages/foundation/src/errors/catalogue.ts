@@ -1,6 +1,6 @@
 /**
- * Every error code of Nyx, by area. A code is part of the public interface: scripts and alerts match it,
- * so its meaning does not change and it is not reused.
+ * All error codes, by area. Codes are part of the public interface: scripts and alerts match on them, so a code never
+ * changes its meaning and is never reused.
  */
 import { AGENT_ERRORS } from './agent.ts';
 import { API_ERRORS } from './api.ts';

@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** What the resource manager refuses or fails to do. */
+/** Errors and warnings of the resource manager. */
 export const CLUSTER_ERRORS = {
   NYX_CLUSTER_NOT_QUORATE: {
     meaning: 'The change needs a quorate partition and this one is not.',

@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** Mistakes in the configuration file and in what it refers to. */
+/** Validation errors in the configuration file, and in the files and agents that it refers to. */
 export const CONFIG_ERRORS = {
   NYX_CONFIG_NOT_TEXT: {
     meaning: 'The configuration is not a text in UTF-8.',

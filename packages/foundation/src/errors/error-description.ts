@@ -1,8 +1,8 @@
-/** What the catalogue says of one error: the shape that every area's part of it has. */
+/** One entry of the error catalog. */
 
 export interface ErrorDescription {
-  /** What has happened, in one sentence. */
+  /** What the error means, in one sentence. */
   readonly meaning: string;
-  /** What to do about it, in one sentence. */
+  /** How to fix the error, in one sentence. */
   readonly remedy: string;
 }

@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** What the host lacks or refuses. */
+/** Errors in the local host's files and in the daemon's startup. */
 export const HOST_ERRORS = {
   NYX_HOST_CONFIGURATION_UNUSABLE: {
     meaning: 'The configuration file of this host cannot be read or has mistakes.',

@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** The lab: nodes made of namespaces on one machine. */
+/** Errors of the lab, a test cluster whose nodes are Linux namespaces on one machine. */
 export const LAB_ERRORS = {
   NYX_LAB_NOT_UP: {
     meaning: 'There is no lab to act on.',

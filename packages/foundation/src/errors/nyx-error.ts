@@ -1,20 +1,20 @@
 import { ERROR_CATALOGUE, type NyxErrorCode } from './catalogue.ts';
 
-/** What an error knows beside its sentence: plain values, never a secret. */
+/** Machine-readable details of an error. Must never contain a secret. */
 export type NyxErrorData = Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
 
 export interface NyxErrorOptions {
   readonly data?: NyxErrorData;
-  /** What to do about it, where that is more exact than the catalogue's remedy. */
+  /** A more specific fix, which replaces the catalog's general remedy. */
   readonly remedy?: string;
   readonly cause?: unknown;
 }
 
 /**
- * The one error that Nyx reports to people and programs.
+ * The error class for everything that Nyx reports to operators and programs.
  *
- * `message` says what is wrong and where, `remedy` what to do. REST answers and `nyxctl` show the same
- * `code`, and `docs/reference/errors.md` lists each code with its meaning.
+ * `message` states the problem and the affected object, and `remedy` the fix. The REST API and `nyxctl` show the same
+ * `code`; `docs/reference/errors.md` lists all codes.
  */
 export class NyxError extends Error {
   override readonly name = 'NyxError';

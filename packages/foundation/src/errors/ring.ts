@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** The ring: links, protection, membership, groups, and its socket. */
+/** Errors of the ring (the membership layer): links, encryption, membership, groups and the client socket. */
 export const RING_ERRORS = {
   NYX_RING_UNREACHABLE: {
     meaning: 'The ring process does not answer on its socket.',

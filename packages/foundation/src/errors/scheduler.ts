@@ -1,6 +1,6 @@
 import type { ErrorDescription } from './error-description.ts';
 
-/** Input that the scheduler cannot plan from. */
+/** Errors for invalid scheduler input. */
 export const SCHEDULER_ERRORS = {
   NYX_SCHEDULER_INVALID_MODEL: {
     meaning: 'The cluster model given to the scheduler contradicts itself.',

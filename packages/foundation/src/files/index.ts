@@ -1,2 +1,2 @@
-/** Files that are kept, for shells. */
+/** Durable file writes, for I/O code outside the deterministic cores. */
 export { replaceFile } from './replace-file.ts';

@@ -1,13 +1,15 @@
-/** Small files that must survive a power cut whole: written beside, synced, renamed, directory synced. */
+/**
+ * Writes small files so that they survive a power failure: write a temporary file, fsync, rename, fsync the directory.
+ */
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** Only its owner may read and write it. */
+/** File mode that allows only the owner to read and write. */
 const PRIVATE = 0o600;
 
 /**
- * Replaces the file at `path` in one act: whatever happens, the old text or the new one is there. Rejects with the error of the file
- * system; then the old one is.
+ * Atomically replaces the file at `path`: after a crash it has either the old or the new content. Rejects with the file
+ * system's error; a failed write leaves the old content in place.
  */
 export async function replaceFile(path: string, text: string, mode: number = PRIVATE): Promise<void> {
   const beside = `${path}.new`;
@@ -18,7 +20,7 @@ export async function replaceFile(path: string, text: string, mode: number = PRI
     await file.sync();
     await rename(beside, path);
   } catch (error) {
-    // On a full disk it would be in the way of whoever makes room.
+    // Remove the temporary file, so that it does not take up space on a full disk.
     await rm(beside, { force: true });
     throw error;
   } finally {

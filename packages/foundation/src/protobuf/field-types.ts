@@ -1,26 +1,29 @@
-/** The types of single fields, named as in a `.proto` file. The bytes themselves are the library's. */
+/** Protobuf field types, named as in a `.proto` file. The `protobufjs` library does the byte-level encoding. */
 import protobuf, { type Reader, type Writer } from 'protobufjs/minimal.js';
 
-// The library would otherwise read numbers of 64 bits as objects of the package `long`.
+// Without this, `protobufjs` decodes 64-bit numbers as objects of the `long` package.
 protobuf.util.Long = undefined as never;
 protobuf.configure();
 
 /** How a field's values are encoded. */
 export interface FieldType<Value> {
-  /** What follows the field's number: how long its content is. */
+  /** The protobuf wire type, which determines how the length of the field's content is found. */
   readonly wireType: number;
-  /** What a message holds that was sent without the field. */
+  /** The default value, used when a decoded message lacks the field. */
   readonly absent: Value;
-  /** Whether the field is left out with this value. */
+  /** True if the field is omitted from the encoding when it has this value. */
   isAbsent(value: Value): boolean;
   write(writer: Writer, tag: number, value: Value): void;
-  /** Reads what follows the tag. `before` is what the message holds already, where the field comes again. */
+  /**
+   * Reads the content after the tag. `before` is the value decoded so far, which matters if the field occurs more than
+   * once.
+   */
   read(reader: Reader, before: Value): Value;
 }
 
-/** A type whose values may also stand behind one another in a list. */
+/** A field type that can also be the element type of a repeated field. */
 export interface ElementType<Value> extends FieldType<Value> {
-  /** Writes what follows the tag. */
+  /** Writes the value without a tag. */
   writeContent(writer: Writer, value: Value): void;
 }
 
@@ -54,7 +57,7 @@ export const uint32 = scalar(
   (writer, value) => writer.uint32(value),
   (reader) => reader.uint32(),
 );
-/** Safe integers alone: a higher one is refused. */
+/** A 64-bit integer limited to JavaScript's safe range. Decoding a larger value throws. */
 export const uint64 = scalar(
   VARINT,
   0,
@@ -85,7 +88,7 @@ export const string = scalar(
   (writer, value) => writer.string(value),
   (reader) => reader.stringVerify(),
 );
-/** What is read shares memory with the message. */
+/** A byte string. The decoded array shares memory with the encoded message. */
 export const bytes: ElementType<Uint8Array> = {
   ...scalar<Uint8Array>(
     LENGTH_DELIMITED,
@@ -96,17 +99,19 @@ export const bytes: ElementType<Uint8Array> = {
   isAbsent: (value) => value.length === 0,
 };
 
-/** An `optional` field: it is sent with every value, also 0 or nothing. What was not sent is read like one of those. */
+/**
+ * An `optional` field, which is always encoded, even if it is 0 or empty. A missing field decodes as the default value.
+ */
 export const optional = <Value extends number | boolean | string | Uint8Array>(
   type: ElementType<Value>,
 ): FieldType<Value> => ({ ...type, isAbsent: () => false });
 
-/** A `repeated` field. Numbers are packed into one field, as proto3 does it; single ones are not understood. */
+/** A `repeated` field. Numbers use proto3's packed encoding; unpacked numbers are not supported. */
 export function list<Value>(element: ElementType<Value>): FieldType<readonly NonNullable<Value>[]> {
   type Values = readonly NonNullable<Value>[];
   const absent: Values = Object.freeze([]);
   const isPacked = element.wireType !== LENGTH_DELIMITED;
-  /** The list to go on with: the message is being read, so what it holds by now is nobody else's. */
+  /** Returns the array to append to. It can be mutated, because only the message being decoded refers to it. */
   const begun = (values: Values): NonNullable<Value>[] => (values === absent ? [] : (values as NonNullable<Value>[]));
   const next = (reader: Reader): NonNullable<Value> => element.read(reader, element.absent) as NonNullable<Value>;
   return {
@@ -130,7 +135,10 @@ export function list<Value>(element: ElementType<Value>): FieldType<readonly Non
   };
 }
 
-/** Reads a length, and that many bytes by `readNext`. Throws where it reads more or fewer. */
+/**
+ * Reads a length prefix, then calls `readNext` until that many bytes are consumed. Throws if the content has another
+ * length.
+ */
 export function readWithin(reader: Reader, readNext: () => void): void {
   const outerEnd = reader.len;
   const end = reader.uint32() + reader.pos;

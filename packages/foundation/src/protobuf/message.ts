@@ -1,24 +1,24 @@
 /**
- * Messages in protobuf's encoding, described by a table of their fields.
+ * Encodes and decodes protobuf messages, each described by a table of its fields.
  *
  *     const RingId = message({ seq: [1, uint64], representative: [2, uint32] });
  *     const bytes = RingId.encode({ seq: 7, representative: 1 });
  *
- * A table says what the `.proto` file of its protocol says, which is for people and for programs in other languages. A
- * message that was decoded has all its fields: what was not sent is 0, '', false, empty, or `null` where it is a message.
- * Fields that the table lacks are passed over.
+ * Each table mirrors a `.proto` file, which serves as documentation and for clients in other languages. A decoded
+ * message has all its fields: a missing one is 0, '', false, empty, or `null` for a nested message. Unknown fields are
+ * skipped.
  */
 import protobuf, { type Reader, type Writer } from 'protobufjs/minimal.js';
 import { type ElementType, type FieldType, LENGTH_DELIMITED, readWithin } from './field-types.ts';
 
-/** Writes the next message: its memory has grown to what messages need. There is none while one is written, or after one failed. */
+/** A writer that is reused to avoid reallocating its buffer. Null during an encode, and after a failed one. */
 let idleWriter: Writer | null = null;
-/** The memory that a longer message took is given back. */
+/** The writer is not reused after a larger message, so that its buffer is freed. */
 const KEPT_BYTES_MAX = 256 * 1024;
 
 type Alternative = { readonly type: string };
 
-/** By its name, the number and type of each field, in the order of their numbers. */
+/** Maps each field name to its number and type. Fields are listed in the order of their numbers. */
 type Fields = Readonly<Record<string, readonly [number, FieldType<unknown>] | OneOf<Alternative>>>;
 type FieldValue<Field> =
   Field extends OneOf<infer Value>
@@ -34,15 +34,18 @@ type AlternativeValue<Table> = {
     : never;
 }[keyof Table];
 
-/** What a message holds. */
+/** The TypeScript type of a decoded message. */
 export type ValueOf<Described> = Described extends Message<infer Value> ? Value : never;
 
-/** A message of these fields. */
+/** Defines a message with the given fields. */
 export const message = <const Table extends Fields>(
   fields: Table,
 ): Message<{ readonly [Name in keyof Table]: FieldValue<Table[Name]> }> => new Message(fields);
 
-/** A field that holds one of several messages, and says which by its `type`. Where several were sent, the last one counts. */
+/**
+ * Defines a `oneof` field, whose value names the chosen message in `type`. If several alternatives were encoded, the
+ * last one wins.
+ */
 export const oneOf = <const Table extends Messages>(
   messages: Table,
 ): OneOf<Extract<AlternativeValue<Table>, Alternative>> => new OneOf(messages);
@@ -63,14 +66,14 @@ export class Message<Value extends object> implements ElementType<Value | null> 
   readonly wireType = LENGTH_DELIMITED;
   readonly absent = null;
   readonly #table: Fields;
-  /** In the order of their numbers; a `oneof` is one. */
+  /** The fields in the order of their numbers. A `oneof` counts as one field. */
   readonly #fields: readonly Field[];
-  /** By tag, all that may be read. */
+  /** All decodable fields, indexed by tag. */
   readonly #byTag: Field[] = [];
-  /** The message without any field. */
+  /** The message with every field at its default value. */
   readonly #empty: Readonly<Record<string, unknown>>;
 
-  /** `alternative`: what the message is among several; its value begins with that. */
+  /** If the message is part of a `oneof`, `alternative` holds the `type` that its decoded values carry. */
   constructor(table: Fields, alternative: Alternative | null = null) {
     this.#table = table;
     this.#fields = Object.entries(table).map(([name, described]) => {
@@ -86,8 +89,8 @@ export class Message<Value extends object> implements ElementType<Value | null> 
   }
 
   /**
-   * The encoding, in memory that is not written to again. A number that is no integer of its field's type is sent as another one;
-   * what is not of the type at all may throw a TypeError.
+   * Returns the encoded message, in memory that later calls do not overwrite. A number outside its field's integer type
+   * is silently encoded as a different number. A value of the wrong type may throw a TypeError.
    */
   encode(value: Value): Uint8Array {
     const writer = idleWriter ?? protobuf.Writer.create();
@@ -98,7 +101,7 @@ export class Message<Value extends object> implements ElementType<Value | null> 
     return encoded;
   }
 
-  /** The message in `encoded`, with whose memory its bytes are shared. Throws an Error where there is none. */
+  /** Decodes a message. Its byte fields share memory with `encoded`. Throws an Error if the input is malformed. */
   decode(encoded: Uint8Array): Value {
     const reader = new protobuf.Reader(encoded);
     const contents = { ...this.#empty };
@@ -106,7 +109,7 @@ export class Message<Value extends object> implements ElementType<Value | null> 
     return contents as Value;
   }
 
-  /** The same message as one of several. */
+  /** Returns a copy of this definition for use as the `oneof` alternative named `type`. */
   as(type: string): Message<Value> {
     return new Message(this.#table, { type });
   }

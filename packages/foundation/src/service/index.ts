@@ -1,7 +1,7 @@
 /**
- * Asks a service again and again, as its clients do, and measures for how long it gave no answer.
+ * Polls a service as a client would, and measures its downtime.
  *
- * Each question has a connection of its own, and the next one does not wait for it: a connection to a host that has died hangs.
+ * Each request uses a new connection and does not wait for earlier requests, because a connection to a dead host hangs.
  */
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
@@ -9,10 +9,10 @@ import { connect } from 'node:net';
 
 const ANSWER_WITHIN_MS = 2000;
 
-/** The addresses that can be asked, in words that follow "must be". */
+/** The supported address forms, worded to follow "must be" in an error message. */
 export const SERVICE_ADDRESS_WORDS = 'http://…, https://… or tcp://ADDRESS:PORT';
 
-/** The address, or `null` where it is none that can be asked. */
+/** Parses a service address. Returns `null` if it is not an HTTP, HTTPS or TCP address that can be polled. */
 export function serviceAddress(text: string): URL | null {
   const url = URL.parse(text);
   if (url === null || url.hostname === '') return null;
@@ -20,7 +20,10 @@ export function serviceAddress(text: string): URL | null {
   return ['http:', 'https:'].includes(url.protocol) ? url : null;
 }
 
-/** `http://…` and `https://…` answer a GET with a status below 500; `tcp://ADDRESS:PORT` takes a connection. */
+/**
+ * True if the service responds: an HTTP(S) GET returns a status below 500, or `tcp://ADDRESS:PORT` accepts a
+ * connection.
+ */
 export function asks(url: URL): Promise<boolean> {
   return url.protocol === 'tcp:' ? takesConnection(url.hostname, Number(url.port)) : answersPage(url);
 }
@@ -40,7 +43,7 @@ const takesConnection = (host: string, port: number): Promise<boolean> =>
 const answersPage = (url: URL): Promise<boolean> =>
   new Promise((resolve) => {
     const signal = AbortSignal.timeout(ANSWER_WITHIN_MS);
-    // Whose certificate it is does not matter to whoever asks whether there is an answer.
+    // The certificate is not verified, because this only checks whether the service responds.
     const options = { agent: false, signal, rejectUnauthorized: false } as const;
     const asked = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, options, (answer) => {
       answer.resume();
@@ -51,15 +54,15 @@ const answersPage = (url: URL): Promise<boolean> =>
   });
 
 export interface ServiceWatch {
-  /** Settles with the next answer to a question that is asked from now on. */
+  /** Resolves when a request sent after this call succeeds. */
   nextAnswer(): Promise<void>;
-  /** Ends it. The longest time from one answer to the next, in milliseconds. */
+  /** Stops polling. Returns the longest time without a response, in milliseconds. */
   end(): number;
 }
 
 /**
- * Begins to ask, every `everyMs`. Whoever begins it ends it. `onSilence` is called with an answer that comes more than two questions after the
- * one before, and with the time between them, in milliseconds.
+ * Starts polling the service every `everyMs`. The caller must call `end`. When a response arrives more than two
+ * intervals after the previous one, `onSilence` is called with the gap in milliseconds.
  */
 export function watchService(url: URL, everyMs: number, onSilence: (ms: number) => void = () => {}): ServiceWatch {
   let lastMs = performance.now();
