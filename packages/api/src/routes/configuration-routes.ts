@@ -1,4 +1,4 @@
-/** `configuration`: the document in force, a dry run of another, and putting another in force. */
+/** Routes under `configuration`: get the current configuration and its history; check, preview or apply a new one. */
 import type { ClusterService, ConfigurationChange, FileAccess } from '@nyx/crm/contract';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
@@ -49,7 +49,10 @@ function showRoute(app: App, service: ClusterService): void {
 
 type Described = Partial<Pick<ConfigurationChange, 'origin' | 'base'>>;
 
-/** Where the body is the file itself, the rest is in the query. */
+/**
+ * Builds the change from a request. If the body is the YAML file itself, `origin` and `base` come from the query
+ * string.
+ */
 function changeOf(body: Described & { document: string }, query: Described): ConfigurationChange {
   const origin = body.origin ?? query.origin ?? ORIGIN_DEFAULT;
   const base = body.base ?? query.base;
@@ -82,7 +85,7 @@ function applyRoute(app: App, service: ClusterService): void {
   );
 }
 
-/** Which files the host has, how large and how well protected, is not the business of those who may only read. */
+/** Only admins get file checks, which would reveal the existence, size and permissions of any file on the host. */
 const sightOf = (request: FastifyRequest): FileAccess =>
   sessionOf(request).scope === 'admin' ? 'with-files' : 'without-files';
 
@@ -91,7 +94,7 @@ function checkRoute(app: App, service: ClusterService): void {
     '/configuration/check',
     {
       bodyLimit: CONFIGURATION_BYTES_MAX,
-      // It changes nothing, although a document this size has to travel in a body.
+      // Read scope is enough: this changes nothing, and is a POST only because the file needs a request body.
       config: { scope: 'read' },
       schema: {
         operationId: 'checkConfiguration',

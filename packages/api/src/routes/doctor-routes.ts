@@ -1,4 +1,4 @@
-/** `doctor`: having the hosts look at themselves and at each other. */
+/** `POST doctor`: runs diagnostic checks on all hosts. */
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -6,7 +6,7 @@ export const doctorRoutes: RoutePlugin = async (app, { doctor }) => {
   app.post(
     '/doctor',
     {
-      // It changes nothing, and is not for readers: who asked without a pause would keep fence devices from answering when it counts.
+      // Requires admin scope although it changes nothing: repeated calls could keep a fence device too busy to fence.
       schema: {
         operationId: 'examineHosts',
         summary: 'What would go wrong on the hosts of the cluster, and what to type',

@@ -1,11 +1,16 @@
-/** `agents`, `fence-devices`, `alerts`: what the cluster works with, and trying it before it is needed. */
+/**
+ * Routes under `agents`, `fence-devices` and `alerts`: list agents and alert recipients, and test devices and alerts.
+ */
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const params = Type.Object({ id: Type.String() });
 
-/** Questions about agents are answered one after the other. So many of one caller may be open, whether or not it still listens. */
+/**
+ * The maximum number of pending agent queries per caller. Queries run one at a time, and count even after the caller
+ * disconnects.
+ */
 const OPEN_MAX = 8;
 
 export const agentRoutes: RoutePlugin = async (app, { equipment }) => {

@@ -1,4 +1,4 @@
-/** `GET events`: the journal, as a stream that can be resumed or as a list. */
+/** `GET events`: the event log, as a resumable stream or as a list. */
 import type { ClusterService } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
@@ -13,7 +13,9 @@ function listAfter(service: ClusterService, after: number): EventList {
   return { oldest, missed: after > 0 && after + 1 < oldest, events };
 }
 
-/** Where a stream goes on: after the last id that the client saw, else after what the query says. */
+/**
+ * Returns the seq after which a stream resumes: the `Last-Event-ID` header if present, otherwise the query's `after`.
+ */
 function resumeAfter(request: FastifyRequest, after: number): number {
   const seen = request.headers['last-event-id'];
   if (seen === undefined || seen === '') return after;
@@ -21,14 +23,17 @@ function resumeAfter(request: FastifyRequest, after: number): number {
   throw new NyxError('NYX_API_INVALID_REQUEST', 'The header Last-Event-ID is not the id of an event.');
 }
 
-/** Entries that are written at once; a reader takes them before it gets more. */
+/** The number of events per write. The client must read one page before the next is sent. */
 const PAGE = 100;
 
-/** What is told after `after`, page by page: first that entries are missing, where they are no longer kept. */
+/**
+ * Returns a function that yields the next page of events after `after`, or null if there are none. A `missed` event
+ * comes first if some have already been dropped from the log.
+ */
 export function pagesAfter(service: ClusterService, after: number): () => string | null {
   let last = after;
   return () => {
-    // Many look on while nothing happens, and each asks often.
+    // Fast path for an idle cluster, where many open streams call this often.
     if (service.eventsAfter(last).length === 0) return null;
     const { oldest, missed, events } = listAfter(service, last);
     const page = events.slice(0, PAGE);

@@ -1,10 +1,13 @@
-/** `why`, `why-not`, `what-if`: the reasons of the scheduler. Whoever may ask may ask this: nothing is changed. */
+/**
+ * `why`, `why-not` and `what-if`: explanations of the scheduler's decisions. They change nothing, so read scope is
+ * enough.
+ */
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const ResourceParams = Type.Object({ id: Type.String() });
-/** More than a person would ever assume at once. */
+/** The maximum number of assumptions in one request, far more than an operator needs. */
 const ASSUMPTIONS_MAX = 100;
 
 export const explanationRoutes: RoutePlugin = async (app, { service }) => {

@@ -1,4 +1,4 @@
-/** `invitations` and `join`: how another host becomes a node. */
+/** `invitations` and `join`: adding a host to the cluster. */
 import { JoiningNode, type NodeFiles } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
@@ -6,12 +6,13 @@ import { formatInvitation } from '../invitation.ts';
 import { isHandedOn } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
-/** No document has this version. */
+/** A version number that never matches a real configuration. */
 const NO_VERSION = -1;
 
 /**
- * Takes the bearer of an invitation in. Whoever was given the files is given them again only while their document is in force: any later
- * one may have taken the host out, and it must not bring itself back.
+ * Adds the host that presents an invitation. The invitation can be reused only while the configuration returned by its
+ * first use is still current. A later configuration may have removed the host, which must not be able to add itself
+ * back.
  */
 async function admitInvited(
   { service, invitations }: Pick<RouteOptions, 'service' | 'invitations'>,

@@ -1,4 +1,4 @@
-/** What concerns the answering node itself: leaving the cluster, announcing a restart, and the certificate of its TLS listener. */
+/** Routes that act on the local node: leave the cluster, announce a restart, and get the TLS certificate. */
 import { RESTART_WITHIN_MAX_MS, RESTART_WITHIN_MIN_MS } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import {

@@ -1,4 +1,4 @@
-/** `maintenance`: what is left alone. */
+/** `POST maintenance`: turns maintenance mode on or off. */
 import { Type } from 'typebox';
 import {
   ChangeQuery,

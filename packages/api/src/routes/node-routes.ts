@@ -1,4 +1,4 @@
-/** `nodes`: who is there, and sending nodes to standby, back, or into the dark. */
+/** Routes under `nodes`: list nodes, put them in or out of standby, and fence them. */
 import type { ClusterService } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import {

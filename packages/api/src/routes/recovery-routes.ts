@@ -1,4 +1,4 @@
-/** `recovery`: what a person should know before saying that absent nodes are off, and saying it. */
+/** `recovery`: shows what is known about absent nodes, and lets an operator confirm that they are powered off. */
 import { Type } from 'typebox';
 import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

@@ -1,4 +1,4 @@
-/** Rehearsals of a failover: one begins, and whoever watched it says what came of it. */
+/** Failover tests: one route starts a test, and the client that observed it reports the result through the other. */
 import { FailoverTestReport } from '../schemas.ts';
 import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

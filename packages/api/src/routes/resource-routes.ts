@@ -1,4 +1,4 @@
-/** `resources`: what runs where, moving it, and forgetting its failures. */
+/** Routes under `resources`: list, move, stop, start, restart and clean up resources. */
 import type { ClusterService } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import {

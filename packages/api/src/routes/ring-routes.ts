@@ -1,4 +1,4 @@
-/** `ring`: the ring of the answering node, its status and what an operator may ask of it. */
+/** Routes under `ring`: the status of the local ring process (the membership layer), and operations on it. */
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 

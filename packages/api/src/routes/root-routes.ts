@@ -1,4 +1,4 @@
-/** What other programs look for at the root: health, metrics and the description of the API. */
+/** Routes at the well-known root paths: the health check, metrics and the OpenAPI document. */
 import { NodeState, ResourceState } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { EventCounts, formatMetrics } from '../server/metrics.ts';
@@ -55,7 +55,7 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
   let description: string | null = null;
   app.get('/openapi.json', { schema: { hide: true } }, async (_request, reply) => {
     reply.type('application/json; charset=utf-8');
-    // Made by the first who asks, and once: it is large.
+    // The document is large, so it is built on the first request and cached.
     description ??= JSON.stringify(app.swagger());
     return description;
   });

@@ -1,4 +1,4 @@
-/** `session`: signing in and out, who one is, and one's own password. */
+/** Routes under `session`: sign in, sign out, get the caller's identity, and change the caller's password. */
 import { NyxError } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
@@ -9,12 +9,12 @@ import { optionalBody } from '../server/command-route.ts';
 import { pathOf } from '../server/problem.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
-/** As whom a code signs in where nobody is named: the user whom `nyxctl passwd` makes. */
+/** The default user for a sign-in code. `nyxctl passwd` creates this user by default. */
 const USER_DEFAULT = 'hacluster';
 
 type App = Parameters<RoutePlugin>[0];
 
-/** The user who asks. Throws `NYX_API_NOT_SIGNED_IN` where it is nobody who has signed in. */
+/** Returns the name of the signed-in user. Throws `NYX_API_NOT_SIGNED_IN` if the caller has no user session. */
 function signedIn(request: FastifyRequest): string {
   const { name, expires } = sessionOf(request);
   if (expires !== null) return name;
@@ -22,8 +22,8 @@ function signedIn(request: FastifyRequest): string {
 }
 
 /**
- * Refuses a path that is written in another way than the route, such as with `%73` for `s`: the router takes both for the same, and the
- * proxy, which counts wrong passwords, does not.
+ * Rejects alternative spellings of the path, such as `%73` for `s`. The router would accept them, but the proxy would
+ * not recognize the path, so an attacker could bypass its limit on wrong passwords.
  */
 async function refuseDisguised({ url, routeOptions }: FastifyRequest): Promise<void> {
   if (pathOf(url) === routeOptions.url) return;
@@ -147,7 +147,7 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
     },
     async (request, reply) => {
       const before = sessions.user(signedIn(request));
-      // The session is good: whoever mistypes stays signed in.
+      // The session itself is valid, so a user who mistypes the old password stays signed in.
       if (!(await sessions.isPasswordOf(before, request.body.old)))
         throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
       const { name, scope, sessionSecret: replaces } = before;

@@ -1,9 +1,9 @@
-/** `simulate`, `plan`: what would happen if. Whoever may ask may ask this: nothing is changed. */
+/** `simulate` and `plan`: dry runs. They change nothing, so read scope is enough. */
 import { CommandPlan, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
-/** Hundreds of assumptions fit. */
+/** Large enough for hundreds of assumptions. */
 const REQUEST_BYTES_MAX = 256 * 1024;
 
 export const simulationRoutes: RoutePlugin = async (app, { service }) => {

@@ -1,16 +1,18 @@
-/** `GET status`: the whole status once, or as a stream of every change; and `GET live`, which has the journal too. */
+/**
+ * `GET status` returns the status once or streams each change. `GET live` streams the status together with the events.
+ */
 import { Type } from 'typebox';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import { type RouteOptions, type RoutePlugin, statusOf } from '../server/route-options.ts';
 import { pagesAfter } from './event-routes.ts';
 
-/** A stream of the status is for people's eyes: more often than this is noise. */
+/** The minimum time between streamed status updates. The stream is for display, so faster updates are useless. */
 const STATUS_INTERVAL_MS = 100;
 
-/** So often a stream for people says that this node still answers: a host without power closes no connection. */
+/** The interval of `alive` events. Clients need them to detect a host that lost power, which closes no connections. */
 const ALIVE_INTERVAL_MS = 1000;
 
-/** The status as an event, made once for all who look on: it may be large, and they may be many. */
+/** Serializes each status change once for all open streams, because the status can be large and the streams many. */
 class StatusFeed {
   readonly #options: RouteOptions;
   readonly #readers = new Set<() => void>();
@@ -23,7 +25,7 @@ class StatusFeed {
     this.#options = options;
   }
 
-  /** The status as it was told last. Another text is another status. */
+  /** Returns the last published status as a server-sent event. Streams compare this text to detect a change. */
   text(): string {
     this.#text ??= eventText({ data: statusOf(this.#options) });
     return this.#text;
@@ -55,7 +57,7 @@ class StatusFeed {
   }
 }
 
-/** The signs of life, given to all who look on at once: so the node wakes once a second, however many they are. */
+/** One heartbeat timer shared by all open streams, so the process wakes once a second however many there are. */
 class Signs {
   readonly #readers = new Set<() => void>();
   #timer: NodeJS.Timeout | null = null;
@@ -76,7 +78,7 @@ class Signs {
   }
 }
 
-/** What there is to tell of the status, once for each change. */
+/** Returns a function that yields the status once per change, and null while it is unchanged. */
 function changesOf(feed: StatusFeed): () => string | null {
   let told: string | null = null;
   return () => {

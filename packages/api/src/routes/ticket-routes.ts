@@ -1,4 +1,4 @@
-/** `tickets`: what one of several sites has, and what runs only where it is granted. */
+/** `tickets`: in a multi-site cluster, a ticket allows the resources that depend on it to run at one site. */
 import { TicketState } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand } from '../server/command-route.ts';

@@ -1,4 +1,4 @@
-/** `tokens`: who may use the API of this node from elsewhere. */
+/** Routes under `tokens`: manage the tokens for remote access to this node's API. */
 import { Type } from 'typebox';
 import { TokenName, TokenScope } from '../schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

@@ -1,4 +1,4 @@
-/** `status/trends` and `ring/trends`: the last hour, from the start of the API on. */
+/** `status/trends` and `ring/trends`: samples from the last hour, kept in memory since the API started. */
 import { Type } from 'typebox';
 import type { ClusterSample } from '../schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

@@ -1,4 +1,4 @@
-/** `users`: who may sign in at every node. */
+/** Routes under `users`: manage the users who can sign in on any node. */
 import type { ClusterCommand } from '@nyx/crm/contract';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
@@ -46,7 +46,7 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
 }
 
 export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
-  /** Answers once those whose sessions the command ends are let in no more. */
+  /** Runs the command, and responds only after the sessions that it revokes have stopped working. */
   const change: Change = async (command, query, reply) => {
     const answer = await carryOutCommand(service, command, query, reply);
     await sessions.followed();

@@ -1,6 +1,7 @@
 /**
- * `GET views`: what the other nodes say of the cluster, for people who wonder whom to believe. They are asked over every address that is known,
- * the network of the service included, so that a cut between the links hides nobody. `GET addresses`: which these are.
+ * `GET views` returns the status as each peer sees it, so that an operator can compare the sides of a partition. Peers
+ * are queried on every known address, including the service network, so they stay visible when the cluster links are
+ * down. `GET addresses` lists those addresses.
  */
 import type { NodeStatus } from '@nyx/crm/contract';
 import { Type } from 'typebox';
@@ -14,7 +15,7 @@ const ADDRESSES_VALID_MS = 60_000;
 
 const urlOf = (host: string, port: string): string => `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 
-/** The names and addresses that each other node has last told of itself. */
+/** The host names and addresses that each peer last reported, by node name. */
 type Told = Map<string, readonly string[]>;
 
 const hostsOf = ({ name, links }: NodeStatus, told: Told): string[] => [
@@ -23,7 +24,7 @@ const hostsOf = ({ name, links }: NodeStatus, told: Told): string[] => [
 
 async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions, told: Told): Promise<PeerView> {
   const { fingerprint, address, names: own = [] } = await certificate();
-  // A session holds at every node, and whoever may ask this one may ask the others.
+  // A user session is valid on every node, and a caller with read access here may also read the peers' status.
   const user = sessions.anybody();
   const nobody = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null) return nobody('this node cannot ask others');
@@ -40,7 +41,7 @@ async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions,
   const learned = Promise.any(asked).then(async ({ client, status }) => {
     view = { node: peer.name, status, reason: null };
     const { names = [] } = await client.certificate();
-    // What this host has too leads to no node in particular: the loopback, and the addresses that move.
+    // Drop names that this host also has (loopback and floating addresses), because they do not identify the peer.
     told.set(
       peer.name,
       names.filter((name) => !own.includes(name)),
@@ -50,7 +51,9 @@ async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions,
   return view;
 }
 
-/** Everybody who asks while the answer is sought, or within `validMs` after it, gets the same one. */
+/**
+ * Caches the result of `seek`: concurrent callers, and callers within `validMs` after it completes, share one result.
+ */
 function shared<Answer>(validMs: number, seek: () => Promise<Answer>): () => Promise<Answer> {
   let latest: Promise<Answer> | null = null;
   return () => {

@@ -1,7 +1,4 @@
-/**
- * The manager as its clients see it: commands and queries. The REST API is written against this and
- * nothing else of the resource manager.
- */
+/** The client interface of the resource manager: commands and queries. The REST API depends only on this interface. */
 import type {
   ClusterCommand,
   CommandAcceptance,
@@ -23,87 +20,93 @@ import type { Simulation, SimulationRequest } from './simulation.ts';
 import type { StatusView } from './status-view.ts';
 import type { UserDirectory } from './users.ts';
 
-/** Whether a check looks at the files that a document names, as it does by default. A document can name any file of the host. */
+/**
+ * Whether validation inspects the files that a configuration names (the default). A configuration can name any file on
+ * the host.
+ */
 export type FileAccess = 'with-files' | 'without-files';
 
 export interface ClusterQueries {
   status(): StatusView;
   monitoring(): MonitoringView;
-  /** Calls `listener` after each change of the status, at most once a turn of the event loop; returns how to stop. */
+  /**
+   * Calls `listener` after the status changes, at most once per event-loop tick. Returns a function that unsubscribes.
+   */
   onStatus(listener: (status: StatusView) => void): () => void;
-  /** Journal entries after `seq` that are still kept, oldest first. */
+  /** Returns the stored events after `seq`, oldest first. */
   eventsAfter(seq: number): readonly JournalEntry[];
-  /** The oldest entry still kept; a reader that asks for older ones has missed some. */
+  /** Returns the seq of the oldest stored event. A reader that needs older events has missed them. */
   oldestEvent(): number;
   onEvent(listener: (entry: JournalEntry) => void): () => void;
-  /** The configuration in force, as the document that people write. */
+  /** Returns the current configuration as YAML, with its version and digest. */
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string };
-  /** The documents that were in force and are still kept, the latest first. */
+  /** Returns the stored versions of the configuration, newest first. */
   configurationHistory(): readonly ConfigurationRevision[];
-  /** The document that was in force at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION` where it is not kept. */
+  /** Returns the configuration at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION` if that version is not stored. */
   configurationAt(version: number): RevisionWithDocument;
   /**
-   * What would be said of a configuration document if it were applied here: its form, its meaning, and this
-   * host's agents and files. Changes nothing and rejects for no mistake of the document.
+   * Validates a configuration: its syntax, its semantics, and the agents and files that it needs on this host. Changes
+   * nothing. Validation errors are returned in the result, not thrown.
    *
-   * This question and the following ones are answered apart from the thread that decides, within limits of time and memory.
-   * Callers take turns, and `caller` tells them apart. Each may reject with `NYX_CLUSTER_ADVISOR_BUSY` and
-   * `NYX_CLUSTER_ADVICE_TOO_COSTLY`.
+   * This query and the following ones run in the query worker, outside the controller's thread, with time and memory
+   * limits. Callers, identified by `caller`, are served in turn. Each query may reject with `NYX_CLUSTER_ADVISOR_BUSY`
+   * or `NYX_CLUSTER_ADVICE_TOO_COSTLY`.
    */
   checkConfiguration(document: string, origin: string, caller: string, sight?: FileAccess): Promise<ConfigurationCheck>;
   /**
-   * What would follow if the document were put in force now. Changes nothing. Rejects for no mistake of the document, and with
-   * `NYX_CLUSTER_NOT_READY` where this node does not know the cluster yet.
+   * Returns the actions that applying the configuration would cause. Changes nothing. Validation errors are returned in
+   * the result. Rejects with `NYX_CLUSTER_NOT_READY` if this node has no cluster state yet.
    */
   planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan>;
   /**
-   * What would follow from the command now. Changes nothing, and looks for nobody on the network. Rejects with what the members would
-   * refuse it for, and with `NYX_CLUSTER_NOT_READY` where this node cannot know.
+   * Returns the actions that the command would cause. Changes nothing, and does not check whether absent nodes respond.
+   * Rejects with the error that the real command would get, or with `NYX_CLUSTER_NOT_READY` if this node lacks the
+   * state to decide.
    */
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan>;
   /**
-   * What would happen to the cluster as this node knows it. Changes nothing.
-   * Rejects with `NYX_SCHEDULER_UNKNOWN_NAME` where the request names what the cluster has not, `NYX_CLUSTER_NOT_READY`
-   * where this node does not know the cluster yet.
+   * Runs a simulation on this node's view of the cluster. Changes nothing. Rejects with `NYX_SCHEDULER_UNKNOWN_NAME` if
+   * the request names an unknown object, or `NYX_CLUSTER_NOT_READY` if this node has no cluster state yet.
    */
   simulate(request: SimulationRequest, caller: string): Promise<Simulation>;
-  /** Why the resource is where it is. Rejects as {@link simulate}. */
+  /** Explains the placement of a resource. Rejects like {@link simulate}. */
   why(resource: string, caller: string): Promise<WhyAnswer>;
-  /** Why the resource is not to be on the node, with `role` in that role. Rejects as {@link simulate}. */
+  /** Explains why the resource is not assigned to the node, or not in `role` there. Rejects like {@link simulate}. */
   whyNot(resource: string, node: string, role: 'Promoted' | null, caller: string): Promise<WhyNotAnswer>;
   /**
-   * What would follow if the assumptions held, each in words. Rejects as {@link simulate}, and with
-   * `NYX_SCHEDULER_ASSUMPTION` for words that mean nothing.
+   * Predicts what the cluster would do under assumptions such as `node a down`. Rejects like {@link simulate}, and with
+   * `NYX_SCHEDULER_ASSUMPTION` if an assumption cannot be parsed.
    */
   whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer>;
   /**
-   * What to know before saying, by the command `recover`, that absent nodes are off. Looks for each of them on the network, which takes
-   * 3 s at most. Never rejects.
+   * Returns the facts that an operator needs before confirming with `recover` that absent nodes are powered off. Checks
+   * whether each absent node responds on the network, which takes at most 3 s. Never rejects.
    */
   recovery(): Promise<Recovery>;
 }
 
 export interface ClusterCommands {
   /**
-   * Resolves once the command is durable on every present member; rejects with a `NyxError` where it is refused.
-   * `asker` is by default this node itself. A configuration is checked first, as by {@link ClusterQueries.checkConfiguration} for whoever asks.
+   * Submits a command. Resolves once it is durable on every present member, and rejects with a `NyxError` if it is
+   * refused. The requester defaults to this node. A new configuration is first validated as by {@link
+   * ClusterQueries.checkConfiguration}, with the requester as the caller.
    */
   submit(command: ClusterCommand, asker?: Requester): Promise<CommandAcceptance>;
-  /** Resolves once what follows from the command is done or blocked, or `timeoutMs` have passed. */
+  /** Resolves once all actions caused by the command are done or blocked, or after `timeoutMs`. */
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
 }
 
 export interface ClusterMembers {
   /**
-   * Takes a new node in: puts a configuration in force that has it, and resolves with its files once this node's ring knows it. May be asked
-   * for again until the node was there. Rejects with `NYX_CLUSTER_NODE_EXISTS`, `NYX_CLUSTER_NO_COMMON_NETWORK` and whatever
-   * keeps the configuration from being changed.
+   * Adds a node: applies a configuration that includes it, and resolves with the files that it needs once the local
+   * ring has the new node list. May be repeated until the node has joined. Rejects with `NYX_CLUSTER_NODE_EXISTS`,
+   * `NYX_CLUSTER_NO_COMMON_NETWORK`, or any error of a configuration change.
    */
   admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles>;
 }
 
 export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {
-  /** The ring of this node. */
+  /** Operations on the local ring process. */
   readonly ring: RingOperations;
   readonly users: UserDirectory;
 }

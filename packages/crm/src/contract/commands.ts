@@ -1,19 +1,22 @@
 /**
- * What an operator or a program may ask of the cluster. Each command is carried out in the agreed
- * order of the cluster's history, by whichever member it was given to.
+ * The commands that an operator or program can send to the cluster. Any member accepts them, and they are applied in
+ * the order that all members agree on.
  *
- * A refusal is a `NyxError` and changes nothing. An acceptance means that the change is durable on
- * every present member; what follows from it (moves, fencing) goes on, and {@link ClusterCommands.settle}
- * waits for it.
+ * A rejected command results in a `NyxError` and changes nothing. An accepted command is durable on every present
+ * member, but the actions that it causes (moves, fencing) may still be running; {@link ClusterCommands.settle} waits
+ * for them.
  */
 import { type Static, Type } from 'typebox';
 import { EndSessions, PutUser, RemoveUser } from './users.ts';
 
-/** Within what a node may promise to be back, in milliseconds: for so long nobody takes over from it if it dies meanwhile. */
+/**
+ * The allowed range for an announced restart, in milliseconds. If the node dies meanwhile, failover is delayed by that
+ * time.
+ */
 export const RESTART_WITHIN_MIN_MS = 1000;
 export const RESTART_WITHIN_MAX_MS = 600_000;
 
-/** Who asks for something, and why. */
+/** The requester of a change, and the reason given. */
 export const Requester = Type.Object({
   by: Type.String({
     maxLength: 256,
@@ -23,7 +26,9 @@ export const Requester = Type.Object({
 });
 export type Requester = Static<typeof Requester>;
 
-/** What can be said of a ticket. In standby it is kept, and what it allows is stopped all the same. */
+/**
+ * The states that a ticket can be set to. A ticket in standby stays granted, but its dependent resources are stopped.
+ */
 export const TicketState = Type.Union([
   Type.Literal('granted'),
   Type.Literal('revoked'),
@@ -32,7 +37,7 @@ export const TicketState = Type.Union([
 ]);
 export type TicketState = Static<typeof TicketState>;
 
-/** For commands that empty nodes: they are refused where that would end a service, unless this is true. */
+/** Commands that move all resources off a node are refused if that would stop a service, unless this is true. */
 const StopServices = Type.Boolean({ description: 'Go on although a service would then run nowhere.' });
 
 export const ClusterCommand = Type.Union(
@@ -160,7 +165,7 @@ export type ClusterCommand = Static<typeof ClusterCommand>;
 
 const PLANNED = ['start', 'stop', 'restart', 'maintenance', 'recover'] as const;
 
-/** The commands of which it can be asked beforehand what they would lead to. */
+/** The commands that support a dry run. */
 export type PlannedCommand = Extract<ClusterCommand, { type: (typeof PLANNED)[number] }>;
 export const PlannedCommand = Type.Unsafe<PlannedCommand>(
   Type.Union(
@@ -170,7 +175,7 @@ export const PlannedCommand = Type.Unsafe<PlannedCommand>(
   ),
 );
 
-/** Another document for the cluster: see the command `configure`. */
+/** A request to replace the configuration: the fields of the `configure` command. */
 export type ConfigurationChange = Omit<Extract<ClusterCommand, { type: 'configure' }>, 'type'>;
 
 export const CommandAcceptance = Type.Object(

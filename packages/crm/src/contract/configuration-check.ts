@@ -1,4 +1,4 @@
-/** The answer to a dry run of a configuration document. */
+/** The result of validating a configuration. */
 import { type Static, Type } from 'typebox';
 
 export const ConfigurationProblem = Type.Object(

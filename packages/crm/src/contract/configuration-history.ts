@@ -1,4 +1,4 @@
-/** The documents that were in force, who brought them, when, and why. */
+/** The configuration history: each applied version with its author, time and reason. */
 import { type Static, Type } from 'typebox';
 import { Requester } from './commands.ts';
 

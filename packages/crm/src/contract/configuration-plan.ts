@@ -1,4 +1,4 @@
-/** What putting a document in force, or another command, would lead to. */
+/** The result of a dry run: the actions that a new configuration or another command would cause. */
 import type { Consequences } from '@nyx/scheduler';
 import { type Static, Type } from 'typebox';
 import type { ConfigurationCheck } from './configuration-check.ts';

@@ -1,4 +1,4 @@
-/** What the cluster works with: the agents of a host, fence devices and receivers of alerts, and how people try them before they are needed. */
+/** Types for listing a host's agents and the alert recipients, and for testing fence devices and alerts. */
 import { type Static, Type } from 'typebox';
 
 export const InstalledAgents = Type.Object(
@@ -47,25 +47,28 @@ export type TestReport = Static<typeof TestReport>;
 
 export interface Equipment {
   agents(): Promise<InstalledAgents>;
-  /** What an agent of this host says of itself. Rejects with `NYX_AGENT_NOT_INSTALLED`, or with why its metadata cannot be read. */
+  /**
+   * Returns the description and parameters of an agent on this host. Rejects with `NYX_AGENT_NOT_INSTALLED`, or with
+   * the error from reading its metadata.
+   */
   manualOf(agent: string): Promise<AgentManual>;
   /**
-   * Has every member ask the device for the power of the other nodes that it is for. Switches nothing, and takes half a minute at most. Rejects
-   * with `NYX_CLUSTER_UNKNOWN_DEVICE`.
+   * Makes every member query the device for the power status of its targets, other than that member itself. Powers
+   * nothing off, and takes at most 30 seconds. Rejects with `NYX_CLUSTER_UNKNOWN_DEVICE`.
    */
   testDevice(device: string): Promise<TestReport>;
   receivers(): AlertRecipientSummary[];
-  /** Sends one message from this node that says that it is a test, and who asked for it. Rejects with `NYX_CLUSTER_UNKNOWN_ALERT`. */
+  /** Sends one test message from this node, naming `by` as the requester. Rejects with `NYX_CLUSTER_UNKNOWN_ALERT`. */
   testAlert(alert: string, by: string): Promise<TestReport>;
 }
 
-/** What a test has shown of a fence device. Targets that nobody could ask about are in neither list. */
+/** The result of testing a fence device. A target that no node was able to test is in neither list. */
 export interface DeviceTest {
   readonly device: string;
-  /** The targets of which some node got no answer, or a false one. */
+  /** The targets for which at least one node got no status reply, or a wrong one. */
   readonly failedFor: string[];
-  /** The targets of which every node got an answer, and none that they are off. */
+  /** The targets for which every node got a status reply, and no reply said that the target is off. */
   readonly onFor: string[];
-  /** Of the first failure; empty where there was none. */
+  /** The reason for the first failure; empty if there was no failure. */
   readonly reason: string;
 }

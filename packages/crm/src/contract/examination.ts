@@ -1,4 +1,4 @@
-/** What was found when the hosts of the cluster looked at themselves and at each other: what would go wrong, and what to type. */
+/** The result of `nyxctl doctor`: the problems found on the cluster's hosts, and the commands that fix them. */
 import { type Static, Type } from 'typebox';
 
 export const HostFinding = Type.Object(
@@ -34,11 +34,11 @@ export interface Examination extends Omit<Static<typeof Examination>, 'findings'
   findings: HostFinding[];
 }
 
-/** Whoever can have the hosts looked at. */
+/** Runs the diagnostic checks of `nyxctl doctor`. */
 export interface Doctor {
   /**
-   * Has every member look at its host and at the others. Changes nothing; takes half a minute at most, and callers who ask meanwhile get the
-   * same answer. A node that does not answer is a finding. Never rejects.
+   * Makes every member check its own host and its connections to the others. Changes nothing and takes at most 30
+   * seconds; concurrent callers share one result. A node that does not respond is reported as a finding. Never rejects.
    */
   examine(): Promise<Examination>;
 }

@@ -1,6 +1,6 @@
 /**
- * Why a resource is where it is, why it is not elsewhere, and what would follow if something were different: the answers.
- * Sentences are in the configuration's own names and end without a full stop.
+ * Schemas of the responses to `why`, `why-not` and `what-if`. Their sentences use the names from the configuration and
+ * have no final period.
  */
 import { Type } from 'typebox';
 
@@ -14,7 +14,7 @@ const text = (description: string) => Type.String({ description });
 const texts = Type.Array(Type.String());
 const Role = words('Stopped', 'Started', 'Unpromoted', 'Promoted');
 
-/** What a decision rests on. */
+/** The sets of facts that cause a scheduler decision. */
 export const BecauseSchema = Type.Object(
   {
     sets: Type.Array(
@@ -45,7 +45,7 @@ export const BecauseSchema = Type.Object(
   { $id: 'Because', ...CLOSED },
 );
 
-/** How a node stands as a place for one primitive or instance, or for its promotion. */
+/** A node's score and verdict as a candidate for running or promoting one primitive or clone instance. */
 export const CandidateReasonsSchema = Type.Object(
   {
     node: Type.String(),

@@ -1,4 +1,7 @@
-/** What people want to be left alone or kept stopped, and what replication wants to be promoted on one node alone, until somebody says otherwise. */
+/**
+ * Overrides, which stay in effect until they are explicitly removed: maintenance mode and stopped resources (set by
+ * operators), and promotion restricted to one node (set by disk replication).
+ */
 import { type Static, Type } from 'typebox';
 import { Requester } from './commands.ts';
 

@@ -1,7 +1,7 @@
-/** How a host becomes a node of a running cluster: what it says of itself, and what it is given. */
+/** The request and response with which a host joins a running cluster. */
 import { type Static, Type } from 'typebox';
 
-/** No host has more networks that a link could take. */
+/** An upper bound on the number of addresses that a joining host may report. */
 const ADDRESSES_MAX = 64;
 const LINKS_MAX = 8;
 

@@ -1,10 +1,10 @@
 /**
- * The journal: the cluster's ordered events. Every entry names its cause, so that the story of a
- * failover can be read from its end to its beginning.
+ * The event log (called the journal in the code): the cluster's events in agreed order. Each event refers to its cause,
+ * so a failover can be traced back from its end to its trigger.
  */
 import { type Static, Type } from 'typebox';
 
-/** What an entry is about. Which of them people are told of, `controller/news/selection.ts` says. */
+/** The type of an event. The controller selects which events cause alerts. */
 export const JournalKind = Type.Union(
   [
     Type.Literal('node-joined', { description: 'A node became a caught-up member.' }),
@@ -69,11 +69,15 @@ export const JournalEntry = Type.Object(
   { $id: 'JournalEntry', additionalProperties: false },
 );
 /**
- * One event. Figures that programs rely on, all in `data`:
- * `node-lost` has `silentMs` (from the last answer to the new membership); `fencing-started`,
- * `fencing-succeeded` and `fencing-failed` have `agent`, `device`, `action`, `attempt` and, when over,
- * `durationMs` (delay included) and `delayMs`; operations have `operation`, `intervalMs`, `exitCode`,
- * `expectedExitCode` and `durationMs`, a probe that finds something twice `alsoOn`; `multiply-active` has `nodes`; `failover` has `from` and `to`; `settled` has `version`; `service-back` has `from`, `to` and
- * `awayMs` (from the last proof of the service to the next, null where nobody knows).
+ * One event. Programs can rely on these fields in `data`:
+ * - `node-lost`: `silentMs` (from the node's last response to the new membership).
+ * - `fencing-started`, `fencing-succeeded`, `fencing-failed`: `agent`, `device`, `action`, `attempt`; once finished,
+ *   also `durationMs` (including the delay) and `delayMs`.
+ * - Operations: `operation`, `intervalMs`, `exitCode`, `expectedExitCode`, `durationMs`; also `alsoOn` for a probe that
+ *   finds a resource that is active elsewhere too.
+ * - `multiply-active`: `nodes`.
+ * - `failover`: `from`, `to`.
+ * - `settled`: `version`.
+ * - `service-back`: `from`, `to`, `awayMs` (the time between two confirmations that the service ran; null if unknown).
  */
 export type JournalEntry = Static<typeof JournalEntry>;

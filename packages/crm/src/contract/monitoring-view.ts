@@ -1,38 +1,41 @@
-/** What programs that watch a cluster are told beside its status: facts by name, and no sentences. */
+/** Machine-readable cluster data that monitoring systems need in addition to the status. */
 
 export interface MonitoredNode {
   readonly name: string;
   readonly id: number;
-  /** What it counts in the quorum. */
+  /** The node's quorum votes. */
   readonly votes: number;
-  /** It is in the ring of the node that answers. */
+  /** True if the node is in the local node's ring membership. */
   readonly isMember: boolean;
-  /** It asked for leave, and what runs on it is moving away. */
+  /** True if the node is shutting down gracefully and its resources are moving away. */
   readonly isLeaving: boolean;
-  /** What people and agents have written down about it, by name. */
+  /** The node attributes set by operators and agents, by name. */
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-/** A constraint that gives one node a score for a resource. */
+/** A location constraint that gives a resource a score on one node. */
 export interface MonitoredLocation {
   readonly constraint: string;
   readonly resource: string;
   readonly node: string;
   readonly role: 'Promoted' | 'Unpromoted' | null;
-  /** Plus or minus 1,000,000 is `must`. */
+  /** A score of plus or minus 1,000,000 means `must` (INFINITY in Pacemaker). */
   readonly score: number;
 }
 
 export interface MonitoringView {
-  /** When the document in force came into force, in civil time; null before the founding. */
+  /** The wall-clock time at which the current configuration was applied; null before the cluster is created. */
   readonly configuredAt: string | null;
-  /** The ring of the node that answers, as `representative/sequence`; null until the ring has told. */
+  /** The local node's ring id as `representative/sequence`; null until the ring has reported a membership. */
   readonly ring: string | null;
   readonly nodes: readonly MonitoredNode[];
-  /** The top-level resources. `isAway`: it should be there for its users, and is known not to be. */
+  /** The top-level resources. `isAway` is true if the resource should be running and is known to be down. */
   readonly services: readonly { readonly id: string; readonly isAway: boolean }[];
-  /** After how many failures on a node each primitive moves; null: never. */
+  /** For each primitive, the number of failures on a node after which it moves away; null if there is no limit. */
   readonly thresholds: readonly { readonly resource: string; readonly failures: number | null }[];
-  /** Without those whose nodes or score follow from a condition: what they come to changes with time and attributes. */
+  /**
+   * The static location constraints. Rule-based ones are omitted, because their result changes with time and
+   * attributes.
+   */
   readonly locations: readonly MonitoredLocation[];
 }

@@ -1,12 +1,13 @@
 /**
- * What a person should know before saying that absent nodes are off: the evidence, and what is at stake if that is wrong.
+ * The information that an operator needs before confirming that absent nodes are powered off: the evidence, and the
+ * risk if the confirmation is wrong.
  */
 import { type Static, Type } from 'typebox';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);
 
-/** A node whose absence keeps something from going on, as the node that answers knows it. */
+/** An absent node that blocks the cluster, as seen by the local node. */
 export const UnconfirmedNode = Type.Object(
   {
     name: Type.String(),

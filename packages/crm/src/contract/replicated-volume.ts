@@ -1,10 +1,10 @@
-/** What this host's DRBD says of one volume, and of the copies on other hosts. States and counters have DRBD's own words. */
+/** The state of a DRBD volume and its peers, as reported by DRBD on this host. States and counters use DRBD's names. */
 
-/** By their names there, such as `al-writes`. Amounts of data are in KiB. */
+/** Counters by their DRBD names, such as `al-writes`. Data sizes are in KiB. */
 export type ReplicationCounters = Readonly<Record<string, number>>;
 
 export interface VolumeCopy {
-  /** DRBD's id of the host; empty where its version has none. */
+  /** The peer's DRBD node id; empty if this DRBD version has no node ids. */
   readonly nodeId: string;
   readonly role: string;
   readonly disk: string;
@@ -12,12 +12,12 @@ export interface VolumeCopy {
 }
 
 export interface ReplicatedVolume {
-  /** What DRBD calls the resource. */
+  /** The DRBD resource name. */
   readonly resource: string;
   readonly volume: string;
   readonly role: string;
   readonly disk: string;
-  /** Null where DRBD's version has no quorum. */
+  /** Null if this DRBD version does not support quorum. */
   readonly quorate: boolean | null;
   readonly counters: ReplicationCounters;
   readonly copies: readonly VolumeCopy[];

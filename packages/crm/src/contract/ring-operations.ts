@@ -1,20 +1,19 @@
 /**
- * What the manager passes on between whoever asks it and the ring of its node: the ring's status, and what an operator
- * may ask of it.
+ * Ring queries and operations that the resource manager forwards from its clients to the local ring process.
  *
- * The manager decides none of it. The ring does the same for whoever asks on its own socket, with no manager between.
+ * The resource manager makes no decisions here. Clients can send the same requests directly to the ring's socket.
  */
 import type { RingStatus } from '@nyx/membership/client';
 import { type Static, Type } from 'typebox';
 
-/** What was asked of the ring and done, told to people. */
+/** A human-readable report of a completed ring operation. */
 export const RingReport = Type.Object(
   { done: Type.Array(Type.String(), { description: 'What was done, in sentences; empty where nothing had to be.' }) },
   { $id: 'RingReport', additionalProperties: false },
 );
 export type RingReport = Static<typeof RingReport>;
 
-/** What has become of a wish for other expected votes. */
+/** The result of a request to change the expected votes. */
 export const ExpectedVotesReport = Type.Object(
   {
     votes: Type.Integer(),
@@ -26,13 +25,25 @@ export const ExpectedVotesReport = Type.Object(
 );
 export type ExpectedVotesReport = Static<typeof ExpectedVotesReport>;
 
-/** The ring of the node that is asked. Everything rejects with a `NyxError`; `NYX_RING_CONNECTION_LOST` where the ring is gone. */
+/**
+ * Operations on the local ring process. All reject with a `NyxError`, which is `NYX_RING_CONNECTION_LOST` if the
+ * process is gone.
+ */
 export interface RingOperations {
   status(): Promise<RingStatus>;
-  /** Replaces the shared key on all nodes; settles once all have forgotten the former one. Rejects with `NYX_RING_KEY_NOT_REPLACED`. */
+  /**
+   * Replaces the cluster key on all nodes, and resolves once all have discarded the old key. Rejects with
+   * `NYX_RING_KEY_NOT_REPLACED`.
+   */
   rotateKey(): Promise<RingReport>;
-  /** Takes changed keys, nodes, links and quorum of this node's files over. Rejects with `NYX_HOST_RESTART_NEEDED` where more has changed. */
+  /**
+   * Reloads keys, nodes, links and quorum from this node's files. Rejects with `NYX_HOST_RESTART_NEEDED` if other
+   * settings changed too.
+   */
   reload(): Promise<RingReport>;
-  /** Sets the expected votes and waits a while for them to be in force. Rejects with `NYX_RING_QUORUM_IMPOSSIBLE`. */
+  /**
+   * Sets the expected votes, and waits a limited time for the change to be committed. Rejects with
+   * `NYX_RING_QUORUM_IMPOSSIBLE`.
+   */
   expectVotes(votes: number): Promise<ExpectedVotesReport>;
 }

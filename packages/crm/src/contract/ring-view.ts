@@ -1,8 +1,4 @@
-/**
- * The ring's status as the API describes it: the schema of the ring's own `RingStatus`.
- *
- * Decides nothing; the ring's client library has the type and says what each value means.
- */
+/** The API schema of `RingStatus`. The ring's client library defines that type and documents its fields. */
 import { Type } from 'typebox';
 
 type Schema = Parameters<typeof Type.Union>[0][number];
@@ -76,7 +72,7 @@ const Timing = Type.Object(
   closed,
 );
 
-// Open: releases may count more.
+// An open record, because later releases may add counters.
 const Counters = Type.Record(Type.String(), Type.Integer());
 
 const Statistics = Type.Object(

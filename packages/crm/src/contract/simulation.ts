@@ -1,6 +1,4 @@
-/**
- * "What would happen if": the request for a simulation of the cluster, and its answer. Nothing is changed by it.
- */
+/** The request and response of a cluster simulation, which is similar to `crm_simulate` and changes nothing. */
 import type { SimulationInput } from '@nyx/scheduler';
 import { Type } from 'typebox';
 
@@ -85,7 +83,7 @@ const Nullable = (schema: ReturnType<typeof Type.String> | ReturnType<typeof Typ
 const names = Type.Array(Type.String());
 const optionalText = Nullable(Type.String());
 
-/** One resource in a simulated status: a primitive, or a collective one with its parts. */
+/** One resource in a simulated status: a primitive, or a group, clone or bundle with its members. */
 export const SimulatedResource = Type.Union(
   [
     Type.Object(

@@ -1,8 +1,8 @@
 /**
- * The status: everything that one screen must say about a cluster, as one node sees it.
+ * The cluster status as one node sees it.
  *
- * The same document is the answer of `GET /api/v1/status`, the input of `nyxctl status` and what
- * scripts read. Names are the configuration's own; absent values are `null`, never left out.
+ * This is the response of `GET /api/v1/status`, which `nyxctl status` and scripts read. Names are those of the
+ * configuration. Absent values are `null` rather than omitted.
  */
 import { type Static, Type } from 'typebox';
 import type { Override } from './holds.ts';
@@ -76,7 +76,7 @@ export const ResourceState = Type.Union(
 );
 export type ResourceState = Static<typeof ResourceState>;
 
-/** One instance of a clone that is active. */
+/** One active instance of a clone. */
 export const InstanceStatus = Type.Object(
   {
     id: Type.String({ description: 'The id of the clone, with `:N` where instances can be told apart.' }),
@@ -210,7 +210,7 @@ export const ReplicaStatus = Type.Object(
   { $id: 'ReplicaStatus', additionalProperties: false },
 );
 export type ReplicaStatus = Static<typeof ReplicaStatus>;
-/** What would run nowhere if a node died now. */
+/** The resources that could not fail over if a node died now. */
 export const TakeoverGap = Type.Object(
   {
     node: Type.String(),
@@ -221,7 +221,7 @@ export const TakeoverGap = Type.Object(
 );
 export type TakeoverGap = Static<typeof TakeoverGap>;
 
-/** What came of the latest rehearsal of a failover. */
+/** The result of the most recent failover test. */
 export const FailoverTestResult = Type.Object(
   {
     node: Type.String({ description: 'The node that was switched off.' }),

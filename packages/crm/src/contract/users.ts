@@ -1,6 +1,6 @@
 /**
- * Users of the cluster: people who sign in at any node with the same password. They are no users of the hosts, and no part of the
- * configuration document.
+ * Cluster users, who can sign in on any node with the same password. They are not operating system accounts, and are
+ * not part of the configuration file.
  */
 import { type Static, Type } from 'typebox';
 
@@ -20,12 +20,12 @@ export type User = Static<typeof User>;
 /** 32 random bytes in base64url. */
 const SessionSecret = Type.String({ pattern: '^[A-Za-z0-9_-]{43}$' });
 
-/** What the members of the cluster keep of a user. Nothing of it but name and scope is ever shown, logged or written to the journal. */
+/** The user record that every member stores. Only the name and scope ever appear in responses, logs or events. */
 export const UserCredentials = Type.Object({
   ...USER,
   /** The Argon2id digest of the password, as a PHC string. */
   passwordDigest: Type.String({ maxLength: 512 }),
-  /** The sessions of the user are signed with it: with another one, all earlier ones are over. */
+  /** The key that signs the user's session tokens. Replacing it revokes all existing sessions. */
   sessionSecret: SessionSecret,
 });
 export type UserCredentials = Static<typeof UserCredentials>;
@@ -50,9 +50,9 @@ export const EndSessions = Type.Object(
   { description: 'End the sessions of a user on all nodes. They may sign in again.' },
 );
 
-/** The users that this node knows. */
+/** The cluster users known to this node. */
 export interface UserDirectory {
   known(): readonly UserCredentials[];
-  /** Calls `listener` after each change, before whoever asked for it is answered. Returns how to stop. */
+  /** Calls `listener` after each change, before the requester gets a response. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
 }
