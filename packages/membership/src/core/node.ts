@@ -1,10 +1,9 @@
 /**
- * One node of a cluster as a single core: its links and its ring in one step.
+ * Combines a node's link layer and ring into one state machine.
  *
- * It passes what the links find to the ring and what the ring sends to the links, until neither owes the
- * other anything, and gives all the work together. It decides one thing of its own: a timer that fires
- * much too late is the sign of a stall of this node's loop, and the ring is told of it before any
- * timer that ran out meanwhile, so that silence which nobody listened to accuses nobody.
+ * Each step passes link events to the ring and ring frames to the links until both are idle, and returns the combined
+ * effects. It also detects event loop stalls from late timers. The ring learns of a stall before any timer that expired
+ * during it, so that a local stall is not mistaken for a peer failure.
  */
 import { assertNever, type Incarnation, type NodeId } from '@nyx/foundation';
 import type { PeerSilence } from '../contract.ts';
@@ -33,21 +32,24 @@ import type { MembershipStepper } from './ring/membership-core.ts';
 
 export type NodeTimer = 'links' | 'self-fencing' | RingTimer;
 
-/** Somebody knows by other means that this start of a node is dead: the ring goes on without it now, and not once it has been silent for long. */
+/**
+ * A client knows that this incarnation is dead. The ring removes it immediately instead of waiting for the suspicion
+ * timeout.
+ */
 export interface GivenUp {
   readonly type: 'give-up';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
-/** What a member's silence looks like before anybody suspects it. */
+/** An early warning that a member is silent, before it is suspected. */
 export type SilenceDelivery = { readonly type: 'silence' } & PeerSilence;
 
-/** What clients are told. */
+/** An event for the ring's clients. */
 export type NodeDelivery = RingDelivery | SilenceDelivery;
 
 export type NodeEvent =
-  /** The first input, exactly once. */
+  /** Must be the first input, and is sent exactly once. */
   | { readonly type: 'start' }
   | { readonly type: 'datagram'; readonly link: number; readonly sourceAddress: string; readonly bytes: Uint8Array }
   | { readonly type: 'timer'; readonly timer: NodeTimer }
@@ -66,16 +68,19 @@ export type NodeEvent =
   | NodesChanged
   | LeaveRequested;
 
-/** `nowMs` is a reading of the monotonic clock and never goes back. Datagrams that wait in the sockets are given before timers that ran out. */
+/**
+ * An event with its timestamp. `nowMs` comes from the monotonic clock. The caller must deliver queued datagrams before
+ * expired timers.
+ */
 export type NodeInput = NodeEvent & { readonly nowMs: number };
 
-/** Replaces the timer of that name, or cancels it where `atMs` is `null`. */
+/** Sets the named timer, or cancels it if `atMs` is `null`. */
 export interface NodeTimerChange {
   readonly timer: NodeTimer;
   readonly atMs: number | null;
 }
 
-/** Work owed after one step, to be begun in this order. See {@link RingEffects} for what each part means. */
+/** The effects of one step, to be started in this order. See {@link RingEffects} for each field. */
 export interface NodeEffects {
   readonly persist: readonly PersistRequest[];
   readonly send: readonly OutgoingDatagram[];
@@ -92,7 +97,7 @@ interface MutableNodeEffects {
   readonly trace: (LinksTrace | RingTrace)[];
 }
 
-/** What is due within this share of a heartbeat interval may be done with the heartbeats. */
+/** Work that is due within this fraction of a heartbeat interval may be done early, together with the heartbeats. */
 const SOON_SHARE = 1 / 2;
 
 export class NodeCore {
@@ -106,8 +111,8 @@ export class NodeCore {
   #effects: MutableNodeEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
 
   /**
-   * A timer that fires `stallMs`, the heartbeat interval, late or later tells of a stall. With `selfFencing` a lost peer counts as fenced once its
-   * own watchdog must have reset it.
+   * A timer that fires at least `stallMs` (the heartbeat interval) late indicates a stall. With `selfFencing`, a lost
+   * peer counts as fenced once its watchdog must have reset it.
    */
   constructor(links: LinksCore, ring: MembershipStepper, stallMs: number, selfFencing = false) {
     this.links = links;
@@ -116,7 +121,7 @@ export class NodeCore {
     this.#selfFencing = selfFencing ? new SelfFencing((node) => links.heardAtMs(node)) : null;
   }
 
-  /** Takes one input and returns all the work owed for it. Nothing that peers or clients send makes it throw. */
+  /** Processes one input and returns all of its effects. Never throws on data from peers or clients. */
   step(input: NodeInput): NodeEffects {
     const { nowMs } = input;
     switch (input.type) {
@@ -125,7 +130,8 @@ export class NodeCore {
         this.#stepRing(input, nowMs);
         break;
       case 'datagram':
-        // It may put the links' timer off, and with that the sign of the stall through which it waited.
+        // Check for a stall first. The datagram may postpone the link timer, whose lateness is the only evidence of the
+        // stall.
         this.#tellStall(nowMs - (this.#armedAtMs.get('links') ?? nowMs), nowMs);
         this.#take(this.links.step(input), nowMs);
         break;
@@ -159,7 +165,7 @@ export class NodeCore {
     return this.#takeEffects();
   }
 
-  /** Carries out work that the links owe outside a step, such as telling the peers of other keys. */
+  /** Processes link-layer effects that were produced outside `step`, for example by a key change. */
   adopt(effects: LinksEffects, nowMs: number): NodeEffects {
     this.#take(effects, nowMs);
     return this.#takeEffects();
@@ -169,7 +175,7 @@ export class NodeCore {
     const armedAtMs = this.#armedAtMs.get(timer);
     if (armedAtMs === undefined) return;
     this.#tellStall(nowMs - armedAtMs, nowMs);
-    // What the ring was told of the stall may have put this very timer off.
+    // Reporting the stall to the ring may have rescheduled this timer.
     if (this.#armedAtMs.get(timer) !== armedAtMs) return;
     this.#armedAtMs.delete(timer);
     if (timer === 'self-fencing') this.#lookForResets(nowMs);
@@ -196,7 +202,10 @@ export class NodeCore {
     if (effects.hasBeaten) this.#letTokenGo(nowMs);
   }
 
-  /** The token of an idle ring, where it is kept here and soon to go, goes with the heartbeats: everyone is awake. */
+  /**
+   * If this node holds the idle token and would release it soon, releases it now with the heartbeats, while all nodes
+   * are awake.
+   */
   #letTokenGo(nowMs: number): void {
     const atMs = this.#armedAtMs.get('token-hold');
     if (atMs === undefined || atMs - nowMs > this.#stallMs * SOON_SHARE) return;

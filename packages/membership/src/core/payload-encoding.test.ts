@@ -1,4 +1,4 @@
-/** The short way to encode and decode messages with a payload agrees with the codec on every message. */
+/** Tests that the fast path for payload messages agrees with the general codec. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeEntry, EntryDecoder, encodeEntry } from './groups/entries.ts';

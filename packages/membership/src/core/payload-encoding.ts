@@ -1,22 +1,21 @@
 /**
- * Messages that are a few fixed fields and a payload, to and from their bytes, without a codec in between.
+ * Fast path for encoding and decoding messages that consist of fixed fields and a payload.
  *
- * A group's messages are by far the most that passes through a ring, and all of one sender begin alike. So the bytes of those
- * fields are made once, by the codec, and from then on copied and compared, which takes a quarter of the time. What is written is
- * what the codec would write. What is read is taken only where it has that very shape; whatever else a peer or program may
- * have meant is for the codec to find out.
+ * Group messages are most of a ring's traffic, and all messages from one sender share a prefix. The codec encodes that
+ * prefix once, after which it is only copied and compared, in a quarter of the time. The output is identical to the
+ * codec's. Input that does not match this exact layout is left to the codec:
  *
- *     outer field, length, fixed fields, payload field, length, payload
+ * `outer tag, length, fixed fields, payload tag, length, payload`
  */
 
-/** How many bytes `value`, a safe integer, takes as a varint. */
+/** Returns the size of the safe integer `value` as a varint. */
 function varintLength(value: number): number {
   let length = 1;
   for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length += 1;
   return length;
 }
 
-/** Writes `value`, a safe integer, as a varint and gives the offset behind it. */
+/** Writes the safe integer `value` as a varint and returns the offset after it. */
 function writeVarint(into: Uint8Array, offset: number, value: number): number {
   let at = offset;
   let rest = value;
@@ -25,14 +24,14 @@ function writeVarint(into: Uint8Array, offset: number, value: number): number {
   return at;
 }
 
-/** The encoding of all messages that differ in their payload alone. Payloads are shorter than 256 MiB. */
+/** A precomputed encoding for messages that differ only in their payload, which must be smaller than 256 MiB. */
 export class PayloadEncoding {
   readonly #outerTag: number;
   readonly #fixed: Uint8Array;
   readonly #payloadTag: number;
   #cursor = 0;
 
-  /** `example`: such a message with an empty payload. */
+  /** `example` is one such message, encoded with an empty payload. */
   constructor(example: Uint8Array) {
     const payloadAt = example.length - 2;
     this.#outerTag = example[0] ?? 0;
@@ -42,20 +41,20 @@ export class PayloadEncoding {
     this.#fixed = example.slice(this.#cursor, payloadAt);
   }
 
-  /** The length of everything before a payload of that length. */
+  /** Returns the header size for a payload of the given length. */
   headLength(payloadLength: number): number {
     const inner = this.#innerLength(payloadLength);
     return 1 + varintLength(inner) + inner - payloadLength;
   }
 
-  /** Everything before a payload of that length. */
+  /** Returns the header for a payload of the given length. */
   head(payloadLength: number): Uint8Array {
     const head = new Uint8Array(this.headLength(payloadLength));
     this.writeHead(head, 0, payloadLength);
     return head;
   }
 
-  /** Writes everything before the payload and gives the offset behind it. */
+  /** Writes the header and returns the offset at which the payload starts. */
   writeHead(into: Uint8Array, offset: number, payloadLength: number): number {
     let at = offset;
     into[at++] = this.#outerTag;
@@ -66,7 +65,7 @@ export class PayloadEncoding {
     return writeVarint(into, at, payloadLength);
   }
 
-  /** The payload of `message`, sharing its memory, or `null` where it is not of this encoding. */
+  /** Returns the payload of `message` without copying, or `null` if the message does not match this encoding. */
   payloadOf(message: Uint8Array): Uint8Array | null {
     const fixed = this.#fixed;
     if (message[0] !== this.#outerTag) return null;
@@ -80,7 +79,7 @@ export class PayloadEncoding {
     return message.subarray(this.#cursor);
   }
 
-  /** Reads at the cursor and moves it on; NaN where no length is there that is used here. */
+  /** Reads a varint at the cursor and advances it. Returns NaN if the varint is truncated or longer than four bytes. */
   #readVarint(message: Uint8Array): number {
     let value = 0;
     for (let shift = 0; shift < 28; shift += 7) {

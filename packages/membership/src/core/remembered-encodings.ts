@@ -1,15 +1,16 @@
 /**
- * Remembers the encodings that messages came or went in of late, so that each is made once and not for every message.
+ * Caches the precomputed headers of recently sent and received messages, so that they are not rebuilt for every
+ * message.
  *
- * Both ways are bounded: what is forgotten is made again.
+ * Both caches are bounded. An evicted header is rebuilt on demand.
  */
 import type { PayloadEncoding } from './payload-encoding.ts';
 
 const REMEMBERED_MAX = 1024;
-/** An encoding is found by trying; with more senders than this the codec is as fast. */
+/** Received headers are matched by linear search. With more senders than this, the general codec is just as fast. */
 const TRIED_MAX = 8;
 
-/** The encodings of what is sent, by group and sender. Equal senders must be the same value. */
+/** Header cache for sent messages, keyed by group and sender. Senders are compared by identity. */
 export class SentEncodings<Sender> {
   readonly #make: (group: string, sender: Sender) => PayloadEncoding;
   readonly #known = new Map<string, Map<Sender, PayloadEncoding>>();
@@ -36,12 +37,15 @@ export class SentEncodings<Sender> {
   }
 }
 
-/** The encodings of what is received, with what their fixed fields say. */
+/** Header cache for received messages, with the decoded fixed fields of each header. */
 export class ReceivedEncodings<Fields> {
-  /** The one that served last is the first. */
+  /** Cached headers, most recently used first. */
   readonly #known: { readonly encoding: PayloadEncoding; readonly fields: Fields }[] = [];
 
-  /** What `message` says, or `null` where it is in none of the encodings remembered. The payload shares its memory. */
+  /**
+   * Decodes `message` with a cached header, or returns `null` if none matches. The payload shares memory with
+   * `message`.
+   */
   read(message: Uint8Array): { readonly fields: Fields; readonly payload: Uint8Array } | null {
     for (const [index, known] of this.#known.entries()) {
       const payload = known.encoding.payloadOf(message);

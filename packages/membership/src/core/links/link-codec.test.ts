@@ -50,7 +50,7 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
   }),
 );
 
-/** The message with byte arrays of one kind, so that equal bytes compare as equal. */
+/** Converts the message's byte arrays to plain arrays, so that equal bytes compare as equal. */
 function comparable(value: unknown): unknown {
   if (value instanceof Uint8Array) return [...value];
   if (Array.isArray(value)) return value.map(comparable);

@@ -1,8 +1,8 @@
 /**
- * The messages of the links, to and from their bytes (`proto/links.proto`).
+ * Encodes and decodes link-layer messages (`proto/links.proto`).
  *
- * Decoding takes whatever a peer may have sealed, a faulty one too: it gives a checked message or
- * `null`, never an exception. The protocol's own types do not leave this file.
+ * Decoding accepts any input from an authenticated but possibly faulty peer. It returns a validated message or `null`,
+ * and never throws. The wire types stay private to this file.
  */
 import { type Incarnation, isIncarnation } from '@nyx/foundation';
 import type { ValueOf } from '@nyx/foundation/protobuf';
@@ -12,7 +12,7 @@ import { bytesOfHexadecimal, hexadecimal } from '../protection/datagram-header.t
 import { KEY_ID_BYTES, SESSION_BYTES } from '../protection/keyring.ts';
 
 export const CHALLENGE_BYTES = 16;
-/** The most fragments of one frame, and with it the longest frame that is put together again. */
+/** Maximum number of fragments per frame, which also limits the frame size. */
 export const FRAGMENTS_MAX = 4096;
 const KEYS_MAX = 16;
 const SETTINGS_MAX = 1024;
@@ -21,9 +21,9 @@ export interface Hello {
   readonly type: 'hello';
   readonly incarnation: Incarnation;
   readonly challenge: Uint8Array;
-  /** The recipient's challenge, or empty. */
+  /** Echo of the recipient's challenge, or empty. */
   readonly echo: Uint8Array;
-  /** The recipient's session that the sender has accepted, or empty. */
+  /** ID of the recipient's session that the sender has accepted, or empty. */
   readonly acceptedSession: Uint8Array;
   readonly formats: readonly number[];
   readonly settingsDigest: Uint8Array;
@@ -35,12 +35,12 @@ export interface Heartbeat {
   readonly seq: number;
   readonly echoSeq: number;
   readonly echoHeldUs: number;
-  /** The recipient's session that the echo belongs to, as {@link sessionMark} has it. */
+  /** Identifies the recipient's session that the echo refers to. See {@link sessionMark}. */
   readonly echoSession: number;
   /** The number of padding bytes. */
   readonly paddingBytes: number;
   readonly longestArrived: number;
-  /** Whether the sender has missed proofs and wants an answer at once. */
+  /** True if the sender has missed heartbeat replies and requests an immediate one. */
   readonly asks: boolean;
 }
 
@@ -57,11 +57,11 @@ export interface SettingsReport {
   readonly echo: Uint8Array;
   readonly settings: ReadonlyMap<string, string>;
   readonly quorate: boolean;
-  /** The recipient is not in the sender's node list. */
+  /** True if the recipient is not in the sender's node list. */
   readonly denies: boolean;
 }
 
-/** Several frames in one datagram, none of them cut. */
+/** Several complete frames batched in one datagram. */
 export interface Fragments {
   readonly type: 'fragments';
   readonly fragments: readonly Fragment[];
@@ -72,13 +72,13 @@ export type LinkMessage = Hello | Heartbeat | Fragment | Fragments | SettingsRep
 type Wire = ValueOf<typeof protocol.LinkMessage>;
 type BodyOf<Type extends string> = Extract<Wire['body'], { readonly type: Type }>;
 
-/** The first four bytes of a session's name as a number. */
+/** Returns the first four bytes of a session ID as a number. */
 export const sessionMark = (session: Uint8Array): number =>
   (((session[0] ?? 0) << 24) | ((session[1] ?? 0) << 16) | ((session[2] ?? 0) << 8) | (session[3] ?? 0)) >>> 0;
 
 /**
- * The bytes of `message`, ready to be sealed, in one part or two: those of a fragment are by far the most, and are not copied.
- * The encodings of several fragments one behind the other are that of them all.
+ * Encodes `message` for encryption, as one or two buffers. A fragment's payload is returned as a separate buffer to
+ * avoid copying it. Concatenating the encodings of several fragments gives the encoding of the batch.
  */
 export function encodeLinkMessage(message: LinkMessage): readonly Uint8Array[] {
   if (message.type !== 'fragment') return [protocol.LinkMessage.encode(wireMessage(message))];
@@ -106,7 +106,7 @@ function wireMessage(message: LinkMessage): Wire {
   }
 }
 
-/** The message in `bytes`, or `null` where they are none. */
+/** Decodes a message, or returns `null` if it is invalid. */
 export function decodeLinkMessage(bytes: Uint8Array): LinkMessage | null {
   let message: Wire;
   try {

@@ -1,4 +1,4 @@
-/** When one link counts as working. */
+/** Tests when a link counts as up. */
 import { expect, test } from 'vitest';
 import type { Heartbeat } from './link-codec.ts';
 import { LinkDetector } from './link-detector.ts';
@@ -21,7 +21,7 @@ test('an answer to what left longer ago than a silence may last proves nothing',
   detector.nextHeartbeat(10);
   expect(detector.onHeartbeat(answer(1, 1), true, 10 + ANSWER_WITHIN_MS + 1)).toBe('nothing');
   expect(detector.state).toBe('down');
-  // It was alive, though, when that had arrived.
+  // The late reply still proves that the peer was alive after the heartbeat was sent.
   expect(detector.answeredSentAtMs).toBe(10);
 });
 

@@ -1,14 +1,16 @@
 /**
- * Decides whether one link to one peer works.
+ * Failure detector for one link to one peer.
  *
- * A link is proven by a heartbeat of the peer that echoes a newer heartbeat of ours than any before:
- * only then has our voice been heard and has the answer come back. A link that carries one way only is
- * therefore down on both sides, and an answer to what left longer ago than a silence may last proves nothing of now.
- * Time in which this node's own loop did not run is not held against the peer, up to a cap: see {@link LinkDetector.excuse}.
+ * A "proof" is a heartbeat from the peer that echoes a newer local heartbeat than any before, which shows that the link
+ * works in both directions. A one-way link is therefore down on both sides. An echo of a heartbeat older than the
+ * suspicion timeout is not a proof. Stalls of the local event loop do not count against the peer, up to a limit: see
+ * {@link LinkDetector.excuse}.
  */
 import type { Heartbeat } from './link-codec.ts';
 
-/** Proofs in a row that bring a link back which had failed. The first rise in a session takes one. */
+/**
+ * Consecutive heartbeat replies needed to bring a failed link back up. The first link-up in a session needs only one.
+ */
 export const PROOFS_TO_RISE = 3;
 const SENT_REMEMBERED = 256;
 const ROUND_TRIP_WEIGHT = 1 / 8;
@@ -21,11 +23,11 @@ export class LinkDetector {
   #heardSeq = 0;
   #heardAtMs = 0;
   #echoedSeq = 0;
-  /** When the last proof arrived. */
+  /** Arrival time of the last valid heartbeat reply. */
   #provenAtMs: number;
-  /** When the newest of our heartbeats that the peer has echoed was sent. */
+  /** Send time of the newest local heartbeat that the peer has echoed. */
   #answeredSentAtMs = Number.NEGATIVE_INFINITY;
-  /** From when on silence counts: the last proof, moved on by what this node itself slept through. */
+  /** Start of the suspicion timer: the last valid reply, moved forward by the duration of local stalls. */
   #silentSinceMs: number;
   #proofsInRow = 0;
   #hasRisen = false;
@@ -36,8 +38,8 @@ export class LinkDetector {
   readonly #answerWithinMs: number;
 
   /**
-   * An answer within `answerWithinMs` is a proof. `formerSeq` is the number of the last heartbeat sent where this detector
-   * takes the place of another one.
+   * Only replies within `answerWithinMs` count. If this detector replaces another one, `formerSeq` is the sequence
+   * number of the last heartbeat sent.
    */
   constructor(nowMs: number, answerWithinMs: number, formerSeq = 0) {
     this.#answerWithinMs = answerWithinMs;
@@ -48,11 +50,14 @@ export class LinkDetector {
     this.#changedAtMs = nowMs;
   }
 
-  /** The number of the last heartbeat sent. */
+  /** Sequence number of the last heartbeat sent. */
   get seq(): number {
     return this.#seq;
   }
-  /** When what the peer last answered was sent: its own silence cannot be older, however late the answer was read. */
+  /**
+   * Send time of the newest heartbeat that the peer has answered. The peer was alive after that time, however late the
+   * reply was read.
+   */
   get answeredSentAtMs(): number {
     return this.#answeredSentAtMs;
   }
@@ -69,7 +74,9 @@ export class LinkDetector {
     return this.#flaps;
   }
 
-  /** Begins anew with a new session of the peer: its heartbeats count from 1, and it has heard none of ours. */
+  /**
+   * Resets the detector for a new peer session, whose heartbeats start at 1 and which has received none from this node.
+   */
   restart(nowMs: number): void {
     this.#heardSeq = 0;
     this.#echoedSeq = this.#seq;
@@ -82,7 +89,7 @@ export class LinkDetector {
     if (this.#state === 'up') this.#fall(nowMs);
   }
 
-  /** The numbers of the next heartbeat, which the caller sends now. */
+  /** Returns the sequence and echo fields of the next heartbeat. The caller must send it immediately. */
   nextHeartbeat(nowMs: number): Pick<Heartbeat, 'seq' | 'echoSeq' | 'echoHeldUs'> {
     this.#seq += 1;
     this.#sentAtMs[this.#seq % SENT_REMEMBERED] = nowMs;
@@ -90,7 +97,10 @@ export class LinkDetector {
     return { seq: this.#seq, echoSeq: this.#heardSeq, echoHeldUs: Math.round(heldMs * 1000) };
   }
 
-  /** Takes a heartbeat of the peer's accepted session. `echoesUs` tells that its echo belongs to our present session. */
+  /**
+   * Processes a heartbeat from the peer's accepted session. `echoesUs` is true if its echo refers to this node's
+   * current session.
+   */
   onHeartbeat(heartbeat: Heartbeat, echoesUs: boolean, nowMs: number): 'proof' | 'rise' | 'nothing' {
     if (heartbeat.seq > this.#heardSeq) {
       this.#heardSeq = heartbeat.seq;
@@ -101,7 +111,7 @@ export class LinkDetector {
     this.#echoedSeq = echo;
     if (this.#seq - echo >= SENT_REMEMBERED) return 'nothing';
     this.#answeredSentAtMs = this.#sentAtMs[echo % SENT_REMEMBERED] ?? this.#answeredSentAtMs;
-    // The peer, or a network, has held it for as long as a dead link would be silent.
+    // The peer or the network delayed the reply beyond the suspicion timeout, so it says nothing about the link now.
     if (nowMs - this.#answeredSentAtMs > this.#answerWithinMs) return 'nothing';
     this.#measure(echo, heartbeat.echoHeldUs, nowMs);
     this.#provenAtMs = nowMs;
@@ -115,32 +125,34 @@ export class LinkDetector {
     return 'rise';
   }
 
-  /** For how long the link has been silent while this node ran. */
+  /** Returns the time since the last valid reply, excluding local stalls. */
   silentMs(nowMs: number): number {
     return nowMs - this.#silentSinceMs;
   }
 
-  /** For how long the link has been silent, own stalls and all. */
+  /** Returns the time since the last valid reply, including local stalls. */
   unprovenMs(nowMs: number): number {
     return nowMs - this.#provenAtMs;
   }
 
-  /** When the silence, if it goes on, will have lasted `timeoutMs`. */
+  /** Returns the time at which the link will have had no reply for `timeoutMs`. */
   silentAtMs(timeoutMs: number): number {
     return this.#silentSinceMs + timeoutMs;
   }
 
-  /** Does not hold the last `stalledMs` against the peer; after a long stall the whole window begins anew. */
+  /**
+   * Discounts a local stall of `stalledMs` from the suspicion timer. After a long stall, the timer restarts from zero.
+   */
   excuse(stalledMs: number, restartsWindow: boolean, nowMs: number): void {
     this.#silentSinceMs = restartsWindow ? nowMs : Math.min(nowMs, this.#silentSinceMs + stalledMs);
   }
 
-  /** Declares the link down; the caller has found the silence too long. */
+  /** Marks the link as down. The caller decides when it has timed out. */
   fail(nowMs: number): void {
     if (this.#state === 'up') this.#fall(nowMs);
   }
 
-  /** A gap between proofs breaks their row, so that a link that answers now and then does not rise. */
+  /** Resets the count of consecutive replies, so that an intermittent link does not come back up. */
   breakRow(): void {
     this.#proofsInRow = 0;
   }

@@ -1,8 +1,7 @@
 /**
- * Sends for the links: chooses the key, cuts, seals, and addresses.
+ * Send path of the link layer: selects the key, then fragments, encrypts and addresses each message.
  *
- * Whom to tell what is decided elsewhere; here it is bounded how often a peer is greeted, so that
- * nobody can make this node flood another one.
+ * Callers decide what to send. This class rate-limits hellos, so that an attacker cannot make this node flood a peer.
  */
 import { assert, type NodeId, type Random } from '@nyx/foundation';
 import type { FrameToSend } from '../boundary.ts';
@@ -14,24 +13,24 @@ import type { LinksConfiguration, OutgoingDatagram } from './links-io.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { fragmentsOf } from './reassembler.ts';
 
-/** The least time between two hellos to a peer that answers none. */
+/** Minimum interval between hellos to a peer that does not reply. */
 const HELLO_INTERVAL_MS = 100;
-/** Hellos in answer to something, to one peer in one heartbeat interval. */
+/** Maximum number of hello replies per peer and heartbeat interval. */
 const ANSWERS_MAX = 4;
 const REPORT_INTERVAL_MS = 1000;
 
-/** What one peer has been sent of late. */
+/** Rate-limit state for hellos and settings reports to one peer. */
 interface HelloAllowance {
   helloAtMs: number;
   answersLeft: number;
   reportAtMs: number;
 }
 
-/** A datagram to one peer that frames may still be added to. */
+/** An unsent datagram for one peer, to which more frames can be added. */
 interface OpenDatagram {
-  /** All links that it travels on. */
+  /** The links on which the datagram will be sent. */
   readonly links: readonly number[];
-  /** The fragments, in parts. */
+  /** The encoded fragments, as a list of buffers. */
   readonly text: Uint8Array[];
   room: number;
 }
@@ -43,7 +42,7 @@ function add(open: OpenDatagram, fragment: readonly Uint8Array[]): void {
   open.room -= lengthOf(fragment);
 }
 
-/** Where a node that is not listed was heard from, and under which key. */
+/** The link, address and key that an unlisted node used to contact this node. */
 export interface UnlistedNode {
   readonly node: NodeId;
   readonly link: number;
@@ -52,17 +51,17 @@ export interface UnlistedNode {
 }
 
 export class LinkSender {
-  /** Whether this node is in a quorate partition, as it tells those whom it refuses. */
+  /** True if this node is in a quorate partition. Reported to rejected peers. */
   quorate = false;
   readonly #ledger: DropLedger;
   readonly #sealer: Sealer;
   readonly #allowances = new Map<NodeId, HelloAllowance>();
-  /** By link: why this node cannot use its own address there; nothing where it can. */
+  /** For each link whose local address is unusable, the reason. */
   readonly #localProblems = new Map<number, string>();
   #configuration: LinksConfiguration;
   #keyring: Keyring;
   #frameSeq = 0;
-  /** By peer, in the order in which they are to be sent. */
+  /** The unsent datagram of each peer, in send order. */
   readonly #open = new Map<PeerLinks, OpenDatagram>();
   #datagrams: OutgoingDatagram[] = [];
 
@@ -73,7 +72,7 @@ export class LinkSender {
     this.#ledger = ledger;
   }
 
-  /** The name of this process's own session. */
+  /** The session ID of this process. */
   get session(): Uint8Array {
     return this.#sealer.session;
   }
@@ -95,20 +94,20 @@ export class LinkSender {
     this.#sealer.replaceKeyring(keyring);
   }
 
-  /** Takes note that the local address of `link` cannot be used, or can again (`null`). */
+  /** Records that the local address of `link` is unusable, or usable again if `problem` is `null`. */
   noteLocalAddress(link: number, problem: string | null): void {
     if (problem === null) this.#localProblems.delete(link);
     else this.#localProblems.set(link, problem);
   }
 
-  /** What is to be sent since the last call, in its order. */
+  /** Returns the datagrams queued since the last call, in order. */
   take(): readonly OutgoingDatagram[] {
     const datagrams = this.#datagrams;
     this.#datagrams = [];
     return datagrams;
   }
 
-  /** Begins a new heartbeat interval for `peer`: greets it where it must still be won, and sends its heartbeats. */
+  /** Starts a heartbeat interval for `peer`: sends a hello if the handshake is incomplete, and sends heartbeats. */
   greetOrBeat(peer: PeerLinks, nowMs: number): void {
     const allowance = this.#allowance(peer);
     allowance.answersLeft = ANSWERS_MAX;
@@ -123,7 +122,7 @@ export class LinkSender {
     for (let link = 0; link < peer.detectors.length; link += 1) this.#sendMessage(peer, link, hello);
   }
 
-  /** Answers with a hello on `link`, unless `peer` has had its share in this heartbeat interval. */
+  /** Replies with a hello on `link`, unless `peer` has reached its limit for this heartbeat interval. */
   answerWithHello(peer: PeerLinks, link: number, nowMs: number): void {
     const allowance = this.#allowance(peer);
     if (allowance.answersLeft === 0) return;
@@ -132,7 +131,7 @@ export class LinkSender {
     this.#sendMessage(peer, link, hello);
   }
 
-  /** Tells a peer with other settings what ours are, at most once in {@link REPORT_INTERVAL_MS}. */
+  /** Sends this node's settings to a peer whose settings differ, at most once per {@link REPORT_INTERVAL_MS}. */
   reportSettings(peer: PeerLinks, link: number, nowMs: number): void {
     const allowance = this.#allowance(peer);
     if (nowMs - allowance.reportAtMs < REPORT_INTERVAL_MS) return;
@@ -142,7 +141,10 @@ export class LinkSender {
     this.#sendMessage(peer, link, { type: 'settings-report', ...report });
   }
 
-  /** Sends `hello` and, where that echoes a challenge, tells the node that it is not listed. The caller bounds how often. */
+  /**
+   * Sends `hello` to an unlisted node. If it echoes a challenge, also reports that the node is not listed. The caller
+   * must rate-limit this.
+   */
   answerUnlisted({ node, link, address, keyId }: UnlistedNode, hello: Hello): void {
     const send = (message: LinkMessage): void => {
       const bytes = this.#sealer.seal({ recipient: node, link, keyId, text: encodeLinkMessage(message) });
@@ -153,7 +155,7 @@ export class LinkSender {
     send({ type: 'settings-report', echo: hello.echo, settings: new Map(), quorate: this.quorate, denies: true });
   }
 
-  /** Sends a heartbeat on each link in doubt, which asks for an answer. */
+  /** Sends a heartbeat that requests an immediate reply on each link that has missed a reply. */
   askWhereInDoubt(peer: PeerLinks, nowMs: number): void {
     for (let link = 0; link < peer.detectors.length; link += 1) {
       if (peer.isInDoubt(link, nowMs)) this.beatOn(peer, link, nowMs);
@@ -181,8 +183,8 @@ export class LinkSender {
   }
 
   /**
-   * Sends a frame to those of `peers` that can be reached, by the policy. What fits into one datagram with the frames
-   * after it waits for those: whoever has sent frames must call {@link flush}.
+   * Sends a frame to the reachable `peers` according to the link policy. Small frames are batched into one datagram, so
+   * the caller must call {@link flush} afterwards.
    */
   sendFrame({ frame }: FrameToSend, peers: readonly PeerLinks[], nowMs: number): void {
     this.#frameSeq += 1;
@@ -196,18 +198,19 @@ export class LinkSender {
         this.#begin(peer, frame, whole, nowMs);
       }
     }
-    // A frame for one peer alone is the token more often than not: it must not overtake what the others wait for.
+    // A unicast frame is usually the token. Send its datagram last, so that it does not overtake the messages to the
+    // other peers.
     const [only] = peers.length === 1 ? peers : [];
     const last = only && this.#open.get(only);
     if (only && last && this.#open.delete(only)) this.#open.set(only, last);
   }
 
-  /** Sends what waits for company. */
+  /** Sends all batched frames. */
   flush(): void {
     for (const [peer, open] of this.#open) this.#close(peer, open);
   }
 
-  /** Begins a datagram with `frame`, or sends it in fragments where it fits into none. */
+  /** Starts a new datagram with `frame`, or sends the frame in fragments if it is too large for one. */
   #begin(peer: PeerLinks, frame: Uint8Array, whole: readonly Uint8Array[], nowMs: number): void {
     const links = peer.chooseLinks(this.#configuration.policy, (link) => !this.#localProblems.has(link), nowMs);
     let textBytesMax = Number.POSITIVE_INFINITY;
@@ -244,7 +247,7 @@ export class LinkSender {
     this.#datagrams.push({ link, address, bytes });
   }
 
-  /** The first of our keys that the peer has said it holds. */
+  /** Returns the first local key that the peer has reported having. */
   #keyFor(peer: PeerLinks): string {
     const { keyIds } = this.#keyring;
     const preferred = keyIds[0];

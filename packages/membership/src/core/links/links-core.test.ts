@@ -97,7 +97,7 @@ describe('links', () => {
       .core.view(world.nowMs)
       .stalls.map(({ stallMs }) => stallMs);
     expect(stalls).toHaveLength(3);
-    // What a stall began with until the next heartbeat was due does not show.
+    // The part of a stall before the next heartbeat was due is not measured.
     for (const [index, stallMs] of [5000, 900, 200].entries()) {
       expect(stalls[index]).toBeLessThanOrEqual(stallMs);
       expect(stalls[index]).toBeGreaterThanOrEqual(stallMs - 1.2 * TIMING.heartbeatIntervalMs);

@@ -1,9 +1,10 @@
 /**
- * The links: from datagrams of several networks to frames of known peers, and back.
+ * The link layer, comparable to Corosync's knet: converts between datagrams on several networks and frames from known
+ * peers.
  *
- * Decides which datagrams are believed, which links work, which peers have fallen silent, and on which
- * links a frame travels. Does not decide who is a member: it tells the ring whom it reaches.
- * `docs/internals/membership/links.md` and `docs/internals/membership/protection.md` describe what it follows.
+ * It decides which datagrams to accept, which links are up, which peers are suspected, and which links carry each
+ * frame. It reports reachability to the ring, which decides membership. See `docs/internals/membership/links.md` and
+ * `docs/internals/membership/protection.md`.
  */
 import { assert, assertNever, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
 import type { FrameToSend } from '../boundary.ts';
@@ -28,13 +29,19 @@ import { PeerLinks } from './peer-links.ts';
 import { DENIAL, describeDifferences, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
-/** After a long stall this many intervals of running are evidence enough, once silence has reached the cap. */
+/**
+ * After a long local stall, this node must run for this many heartbeat intervals before it suspects a peer that has
+ * exceeded the maximum timeout.
+ */
 const INTERVALS_AFTER_STALL = 2;
-/** A heartbeat of a peer lets this node send its own, where they are due within this share of an interval. */
+/** A peer's heartbeat triggers this node's own heartbeats if they are due within this fraction of an interval. */
 const FOLLOWING_SHARE = 1 / 2;
-/** Who follows a peer's heartbeats waits for the next of them by this share of an interval longer. */
+/**
+ * After syncing to a peer's heartbeat, this node delays its own timer by this fraction of an interval, so that the
+ * peer's next heartbeat arrives first.
+ */
 const FOLLOWER_SLACK = 1 / 8;
-/** A link in doubt is asked this many times in one heartbeat interval, and not more often than the milliseconds below. */
+/** Number of extra heartbeats per interval on a link that has missed a reply, subject to `ASK_INTERVAL_MIN_MS`. */
 const ASKS_IN_INTERVAL = 4;
 const ASK_INTERVAL_MIN_MS = 10;
 
@@ -45,13 +52,13 @@ export class LinksCore {
   readonly #stallMeter: StallMeter;
   readonly #admission: DatagramAdmission;
   readonly #estrangement: Estrangement;
-  /** In ascending order of node id. */
+  /** The peers, sorted by node ID. */
   #peers: readonly PeerLinks[] = [];
   readonly #peerByAddress = new Map<string, PeerLinks>();
   readonly #random: Random;
   #configuration: LinksConfiguration;
   #heartbeatDueMs: number;
-  /** Not before then are links in doubt asked again. */
+  /** Earliest time for the next extra heartbeat on links that have missed a reply. */
   #askDueMs = Number.NEGATIVE_INFINITY;
   #timerAtMs: number;
   #stalledAtMs = Number.NEGATIVE_INFINITY;
@@ -76,13 +83,13 @@ export class LinksCore {
     this.#timerAtMs = nowMs;
   }
 
-  /** The first work: a timer that fires at once. */
+  /** Starts the link layer. Returns a timer that fires immediately. */
   start(nowMs: number): LinksEffects {
     this.#arm(nowMs);
     return this.#takeEffects();
   }
 
-  /** Takes one input and returns the work owed for it. Nothing that a peer sends makes it throw. */
+  /** Processes one input and returns its effects. Never throws on data from a peer. */
   step(input: LinksInput): LinksEffects {
     switch (input.type) {
       case 'datagram':
@@ -105,7 +112,10 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
-  /** Takes other shared keys into use; peers are told at once, and are sealed to with the first key that they hold. */
+  /**
+   * Switches to new cluster keys and announces them to all peers. Each peer's traffic is encrypted with the first key
+   * that the peer also has.
+   */
   replaceKeyring(keyring: Keyring, nowMs: number): LinksEffects {
     this.#sender.replaceKeyring(keyring);
     this.#admission.replaceKeyring(keyring);
@@ -114,8 +124,8 @@ export class LinksCore {
   }
 
   /**
-   * Adds, changes and removes nodes and links. A link whose two addresses remain keeps its state, sessions go on, and a peer
-   * that is gone, or whose last link that was up is, is suspected.
+   * Adds, changes and removes nodes and links. Sessions continue, and a link keeps its state if both of its addresses
+   * are unchanged. A peer is suspected if it is removed or loses its last working link.
    */
   reconfigure(nodes: readonly LinkedNode[], settings: LinksConfiguration['settings'], nowMs: number): LinksEffects {
     const former = selfAmong(this.#configuration);
@@ -138,7 +148,10 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
-  /** Somebody knows that this start of a node is dead, so it is suspected now. If it answers after all, its links rise again. */
+  /**
+   * Suspects this incarnation immediately, because a client knows that it is dead. If the node responds after all, its
+   * links come back up.
+   */
   giveUp(node: NodeId, incarnation: Incarnation, nowMs: number): LinksEffects {
     const peer = this.#peers.find(({ id }) => id === node);
     if (peer?.isReachable && peer.handshake.accepted?.incarnation === incarnation) {
@@ -150,7 +163,7 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
-  /** Takes note of the ring's vote, which peers that are refused are told. */
+  /** Records whether the ring is quorate. This is reported to rejected peers. */
   noteQuorum(quorate: boolean): void {
     this.#sender.quorate = quorate;
   }
@@ -167,32 +180,32 @@ export class LinksCore {
     };
   }
 
-  /** Datagrams and frames that were turned away so far, by reason. */
+  /** Returns the number of dropped datagrams and frames, by reason. */
   drops(): LinksView['drops'] {
     return this.#ledger.counters();
   }
 
-  /** For how long a peer may be silent now before it is suspected, in whole milliseconds. */
+  /** Returns the effective suspicion timeout, in whole milliseconds. */
   suspicionTimeoutMs(nowMs: number): number {
     return Math.round(this.#stallMeter.timeoutMs(nowMs));
   }
 
-  /** When `node` was last heard, or when this node began to listen to it. */
+  /** Returns when `node` was last heard from, or else when this node started listening for it. */
   heardAtMs(node: NodeId): number {
     return this.#peers.find((peer) => peer.id === node)?.heardAtMs ?? Number.POSITIVE_INFINITY;
   }
 
-  /** When what `node` has last answered was sent, or minus infinity. */
+  /** Returns the send time of the newest heartbeat that `node` has answered, or negative infinity. */
   answeredSentAtMs(node: NodeId): number {
     return this.#peers.find((peer) => peer.id === node)?.answeredSentAtMs ?? Number.NEGATIVE_INFINITY;
   }
 
-  /** The longest time after which a silent peer is suspected, however much this node's own loop suffers. */
+  /** Upper limit of the suspicion timeout, however much the local event loop stalls. */
   get suspicionCapMs(): number {
     return this.#stallMeter.capMs;
   }
 
-  /** Those that are known stay as they are. */
+  /** Rebuilds the peer list from the configuration, keeping the state of existing peers. */
   #listPeers(nowMs: number): void {
     const { self, nodes, settings } = this.#configuration;
     const handshakeOptions = {
@@ -283,7 +296,7 @@ export class LinksCore {
     }
   }
 
-  /** Believes the peer's new session: whatever held for its former one is over. */
+  /** Accepts a peer's new session and discards all state of its previous one. */
   #admit(peer: PeerLinks, nowMs: number): void {
     this.#ledger.absolve(peer.node.name);
     if (peer.isReachable) this.#suspect(peer);
@@ -308,26 +321,26 @@ export class LinksCore {
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
     if (finding !== 'nothing' && peer.isCalledSilent) this.#tellSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
-    // While a link is down each side answers at once what has proven nothing yet, so that it rises within
-    // round trips and not within heartbeat intervals.
+    // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips instead of a
+    // few heartbeat intervals.
     const wantsAnswer =
       heartbeat.asks || (detector.state === 'down' && (finding === 'proof' || heartbeat.echoSeq === 0));
     if (this.#mayFollow(nowMs)) this.#follow(nowMs);
     else {
       if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
-      // The timer was to tell of this peer's silence.
+      // The timer was set to report this peer as silent, which is no longer needed.
       if (finding === 'proof' && this.#timerAtMs < this.#heartbeatDueMs) this.#armNext(nowMs);
     }
   }
 
-  /** Whether this node's own heartbeats are due soon enough to go out with a peer's. */
+  /** True if this node's heartbeats are due soon enough to be sent now, in sync with a peer's. */
   #mayFollow(nowMs: number): boolean {
     return this.#heartbeatDueMs - nowMs <= this.#configuration.timing.heartbeatIntervalMs * FOLLOWING_SHARE;
   }
 
   /**
-   * Sends this node's heartbeats at the moment of a peer's, so that all nodes wake once in an interval, together. The
-   * timer that was to send them is put off; where it was late already, that counts as when it fires.
+   * Sends this node's heartbeats on receipt of a peer's, so that all nodes wake up together once per interval. The
+   * heartbeat timer is postponed. If it was already overdue, that lateness is recorded as if it had fired.
    */
   #follow(nowMs: number): void {
     this.#observeLateness(nowMs - this.#timerAtMs, nowMs);
@@ -347,7 +360,8 @@ export class LinksCore {
     const roundTripUs = peer.detectors[link]?.roundTripUs ?? null;
     this.#trace({ type: 'link-up', peer: peer.node.name, link, roundTripUs });
     this.#estrangement.forget(peer.id);
-    // What came from where it was before was under way while one side had changed its links already.
+    // Datagrams from the peer's old addresses were sent while only one side had been reconfigured, so clear those
+    // rejections.
     for (const address of peer.formerAddresses) this.#ledger.absolve(address);
     const session = peer.handshake.accepted;
     if (peer.isReachable || !session) return;
@@ -392,7 +406,7 @@ export class LinksCore {
     this.#armNext(nowMs);
   }
 
-  /** Asks peers whose proofs are missing, so that a few lost heartbeats in a row are made up for before they count. */
+  /** Sends extra heartbeats on links that have missed a reply, so that a few lost packets do not cause a timeout. */
   #ask(nowMs: number): void {
     for (const peer of this.#peers) this.#sender.askWhereInDoubt(peer, nowMs);
     this.#putOffAsking(nowMs);
@@ -452,7 +466,7 @@ export class LinksCore {
     this.#effects.events.push({ type: 'peer-suspected', node: peer.id });
   }
 
-  /** The earliest moment at which a link that is up may have to be called down, or a peer silent. */
+  /** Returns the earliest time at which a link could time out or a peer could be reported as silent. */
   #nextSuspicionMs(nowMs: number): number {
     const timeoutMs = this.#stallMeter.timeoutMs(nowMs);
     let earliestMs = Number.POSITIVE_INFINITY;
@@ -465,7 +479,10 @@ export class LinksCore {
     return Math.max(nowMs + 1, earliestMs);
   }
 
-  /** Doubt is looked for with each heartbeat; a timer of its own would wake this node for nothing as a rule. */
+  /**
+   * Returns when to send extra heartbeats. Missed replies are noticed on the heartbeat timer, because a dedicated timer
+   * would mostly wake this node for nothing.
+   */
   #nextAskMs(nowMs: number): number {
     const hasDoubt = this.#peers.some((peer) => peer.hasDoubt(nowMs));
     return hasDoubt ? Math.max(nowMs + 1, this.#askDueMs) : Number.POSITIVE_INFINITY;

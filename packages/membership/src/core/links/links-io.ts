@@ -1,17 +1,17 @@
 /**
- * What goes into the links' core and what it owes to the outside.
+ * Inputs and effects of the link layer's state machine.
  *
- * Links are numbered from 0 in the order of the configuration; link `n` of one node talks to link `n`
- * of every other. Addresses are texts without a port: each link has one port, the same on all nodes.
+ * Links are numbered from 0 in configuration order, and link `n` of one node talks to link `n` of every other node.
+ * Addresses have no port: each link uses one port that is the same on all nodes.
  */
 import { assert, type Incarnation, type NodeId, type NodeName } from '@nyx/foundation';
 import type { DropCounters, EstrangedPeer, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
 import type { FrameToSend, LinkEvent } from '../boundary.ts';
 
-/** The most links between two nodes. */
+/** Maximum number of links between two nodes. */
 export const LINKS_MAX = 8;
 
-/** A node of the cluster and its addresses: IPv4 or IPv6, one a link, the first link first. */
+/** A cluster node and its IPv4 or IPv6 addresses, one per link, in link order. */
 export interface LinkedNode {
   readonly id: NodeId;
   readonly name: NodeName;
@@ -19,8 +19,8 @@ export interface LinkedNode {
 }
 
 /**
- * How frames choose among the links of a pair: `passive` takes the first that is up, `active` all that are
- * up, `round-robin` each in turn. A link in doubt is never used alone.
+ * How links are chosen for a frame, as in knet: `passive` uses the first link that is up, `active` uses all of them,
+ * and `round-robin` alternates. A link that has missed a heartbeat reply is not used alone if another is up.
  */
 export type LinkPolicy = 'passive' | 'active' | 'round-robin';
 
@@ -30,13 +30,13 @@ export interface LinksConfiguration {
   readonly nodes: readonly LinkedNode[];
   readonly timing: Pick<TimingView, 'heartbeatIntervalMs' | 'suspicionTimeoutMs'>;
   readonly policy: LinkPolicy;
-  /** The bytes of unfinished frames that are kept of one peer; 16 MiB by default. */
+  /** Maximum bytes of incomplete frames buffered per peer. Defaults to 16 MiB. */
   readonly openBytesMax?: number;
-  /** Local settings that must be the same on all nodes, by name, in the words that a refusal shows. */
+  /** Local settings that must be identical on all nodes, with values formatted as shown in rejection messages. */
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** This node's own entry of the node list. */
+/** Returns this node's entry in the node list. */
 export function selfAmong({ self, nodes }: LinksConfiguration): LinkedNode {
   const node = nodes.find(({ id }) => id === self);
   assert(node, 'this node is in the node list');
@@ -46,10 +46,11 @@ export function selfAmong({ self, nodes }: LinksConfiguration): LinkedNode {
 export type LinksTimer = 'heartbeat';
 
 /**
- * - `datagram`: one datagram as it arrived. After a stall the shell hands over all that wait in the sockets before any timer.
- * - `timer`: an armed timer fired; `nowMs` tells how late.
- * - `send`: frames of the ring.
- * - `local-address`: a link's socket became usable, or ceased to be.
+ * Inputs of the link layer:
+ * - `datagram`: a received datagram. After a stall, the caller must deliver all queued datagrams before any timer.
+ * - `timer`: a timer fired. `nowMs` shows how late it is.
+ * - `send`: frames that the ring wants to send.
+ * - `local-address`: a link's socket became usable or unusable.
  */
 export type LinksInput =
   | {
@@ -70,13 +71,13 @@ export interface OutgoingDatagram {
   readonly bytes: Uint8Array;
 }
 
-/** Replaces the timer of that name; `atMs` is a moment of the clock that the inputs carry. */
+/** Sets the named timer, replacing any earlier deadline. `atMs` uses the same clock as the inputs' `nowMs`. */
 export interface LinksTimerRequest {
   readonly timer: LinksTimer;
   readonly atMs: number;
 }
 
-/** What happened, for the log and the black box; nothing is decided by it. */
+/** Diagnostic events for the log and the flight recorder. No decision depends on them. */
 export type LinksTrace =
   | { readonly type: 'link-up'; readonly peer: NodeName; readonly link: number; readonly roundTripUs: number | null }
   | { readonly type: 'link-down'; readonly peer: NodeName; readonly link: number; readonly silentMs: number }
@@ -85,19 +86,19 @@ export type LinksTrace =
   | { readonly type: 'stalled'; readonly stallMs: number }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null };
 
-/** Work owed after one step, to be done in this order: datagrams, timers, events; traces at any time. */
+/** The effects of one step. Apply them in this order: datagrams, timers, events. Traces can be handled at any time. */
 export interface LinksEffects {
   readonly datagrams: readonly OutgoingDatagram[];
   readonly timers: readonly LinksTimerRequest[];
   readonly events: readonly LinkEvent[];
-  /** For whoever wants to know before the ring does. */
+  /** Early warnings about silent peers, for clients that want to react before the ring does. */
   readonly silences: readonly PeerSilence[];
   readonly traces: readonly LinksTrace[];
-  /** This node and its peers are awake for their heartbeats: what is to be done soon is done now at less cost. */
+  /** True if heartbeats were just sent. All nodes are awake then, so work that is due soon is cheaper to do now. */
   readonly hasBeaten: boolean;
 }
 
-/** {@link LinksEffects} while a step gathers them; the sender keeps the datagrams. */
+/** Mutable {@link LinksEffects}, collected during a step. The datagrams are collected in the sender. */
 export interface GatheredEffects {
   readonly timers: LinksTimerRequest[];
   readonly events: LinkEvent[];
@@ -114,14 +115,14 @@ export const nothingGathered = (): GatheredEffects => ({
   hasBeaten: false,
 });
 
-/** What is known of the links at a moment. */
+/** A snapshot of the link layer's state. */
 export interface LinksView {
   readonly links: readonly LinkView[];
   readonly drops: DropCounters;
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
   readonly estrangedPeers: readonly EstrangedPeer[];
-  /** The last stalls, the newest first. */
+  /** Recent event loop stalls, newest first. */
   readonly stalls: readonly StallView[];
-  /** The suspicion timeout in force: the configured one, widened by what this node's own loop suffers. */
+  /** The effective suspicion timeout: the configured value, increased after local event loop stalls. */
   readonly suspicionTimeoutMs: number;
 }

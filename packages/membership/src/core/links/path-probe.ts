@@ -1,22 +1,22 @@
 /**
- * Learns how long a datagram may be on one link to one peer.
+ * Discovers the largest usable datagram size on one link to one peer.
  *
- * A datagram longer than the path's MTU travels as IP fragments; most paths carry them, some lose
- * every one. While long frames are being sent, padded heartbeats of the lengths of {@link DATAGRAM_LENGTHS}
- * go along, and each heartbeat of the peer reports the longest that arrived there of late. Only a length that is
- * so reported is used; {@link SAFE_DATAGRAM_BYTES} goes through any path that carries IPv6.
+ * A datagram larger than the path MTU is sent as IP fragments, which most paths carry but some drop. While large frames
+ * are being sent, heartbeats are padded to each size in {@link DATAGRAM_LENGTHS}, and the peer's heartbeats report the
+ * largest size received recently. Only a reported size is used. The fallback, {@link SAFE_DATAGRAM_BYTES}, fits any
+ * path that carries IPv6.
  */
 import { ENVELOPE_BYTES } from '../protection/datagram-header.ts';
 
-/** A datagram of this length passes wherever the minimum MTU of IPv6 does, with room for tunnels' headers. */
+/** A datagram size that fits the minimum IPv6 MTU, with room for tunnel headers. */
 export const SAFE_DATAGRAM_BYTES = 1200;
-/** An ordinary Ethernet frame, a jumbo frame, and the longest that UDP and IPv4 leave room for. */
+/** Sizes to probe: a standard Ethernet frame, a jumbo frame, and close to the UDP maximum. */
 export const DATAGRAM_LENGTHS: readonly number[] = [1452, 8900, 61_440];
-/** The messages' own framing around a fragment's bytes. */
+/** Encoding overhead of a fragment message. */
 const FRAGMENT_OVERHEAD_BYTES = 32;
 const HEARTBEAT_OVERHEAD_BYTES = 48;
 export const PROBE_INTERVAL_MS = 500;
-/** A probe that arrived is reported for this long: two of each length may be lost in a row. */
+/** How long a received probe is reported back. This tolerates two consecutive lost probes of each size. */
 const ARRIVAL_LIFETIME_MS = 1500;
 const ARRIVAL_LIFETIME_INTERVALS = 12;
 const DEMAND_LIFETIME_MS = 5000;
@@ -27,37 +27,39 @@ export class PathProbe {
   #probedAtMs = Number.NEGATIVE_INFINITY;
   #turn = 0;
   #reported = 0;
-  /** By index of {@link DATAGRAM_LENGTHS}: when a probe of the peer of at least that length last arrived here. */
+  /** For each size in {@link DATAGRAM_LENGTHS}, when a probe of at least that size last arrived from the peer. */
   readonly #arrivedAtMs: number[] = DATAGRAM_LENGTHS.map(() => Number.NEGATIVE_INFINITY);
 
   constructor(heartbeatIntervalMs: number) {
     this.#arrivalLifetimeMs = Math.max(ARRIVAL_LIFETIME_MS, heartbeatIntervalMs * ARRIVAL_LIFETIME_INTERVALS);
   }
 
-  /** Begins anew with a new session of the peer, or after the link has failed. */
+  /** Resets discovery after a link failure or a new peer session. */
   restart(): void {
     this.#reported = 0;
     this.#arrivedAtMs.fill(Number.NEGATIVE_INFINITY);
     this.#probedAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** The longest text of one datagram. A long frame makes longer datagrams wanted. */
+  /** Returns the maximum plaintext size of one datagram. A large `frameBytes` also starts probing for larger sizes. */
   textBytes(frameBytes: number, nowMs: number): number {
     if (frameBytes > SAFE_DATAGRAM_BYTES - ENVELOPE_BYTES - FRAGMENT_OVERHEAD_BYTES) this.#demandedAtMs = nowMs;
     return this.longestDatagram - ENVELOPE_BYTES;
   }
 
-  /** How many bytes of a frame fit into one datagram. */
+  /** Maximum number of frame bytes per fragment. */
   get fragmentBytes(): number {
     return this.longestDatagram - ENVELOPE_BYTES - FRAGMENT_OVERHEAD_BYTES;
   }
 
-  /** The longest datagram that is known to pass. */
+  /** The largest datagram size that is known to get through. */
   get longestDatagram(): number {
     return Math.max(SAFE_DATAGRAM_BYTES, this.#reported);
   }
 
-  /** The padding of the heartbeat that is about to be sent: 0, or what makes it a probe. Each length takes its turn. */
+  /**
+   * Returns the padding for the next heartbeat: 0, or enough to make it a probe. The probe sizes are used in rotation.
+   */
   padding(nowMs: number): number {
     if (nowMs - this.#demandedAtMs > DEMAND_LIFETIME_MS) return 0;
     if (this.#turn === 0) {
@@ -69,7 +71,7 @@ export class PathProbe {
     return length - ENVELOPE_BYTES - HEARTBEAT_OVERHEAD_BYTES;
   }
 
-  /** Takes a heartbeat of the peer: its own padding, and what it reports of ours. */
+  /** Processes a peer's heartbeat: its padding, and the largest probe that the peer reports receiving. */
   onHeartbeat(paddingBytes: number, longestArrived: number, nowMs: number): void {
     this.#reported = DATAGRAM_LENGTHS.includes(longestArrived) ? longestArrived : 0;
     if (paddingBytes === 0) return;
@@ -79,7 +81,7 @@ export class PathProbe {
     });
   }
 
-  /** What this node reports to the peer: the longest of its probes that arrived of late, or 0. */
+  /** Returns the size of the largest probe recently received from the peer, or 0. This is reported back to the peer. */
   longestArrived(nowMs: number): number {
     for (let index = DATAGRAM_LENGTHS.length - 1; index >= 0; index -= 1) {
       const arrivedAtMs = this.#arrivedAtMs[index] ?? Number.NEGATIVE_INFINITY;

@@ -32,7 +32,7 @@ describe('fragments', () => {
     const frame = new Uint8Array(60_000);
     for (let frameSeq = 1; frameSeq * frame.length < 3 * OPEN_BYTES_MAX; frameSeq += 1) {
       const fragments = fragmentsOf(frame, frameSeq, 20_000) ?? [];
-      // Of each tenth frame a part is lost.
+      // Every tenth frame loses a fragment.
       const arrived = frameSeq % 10 === 0 ? fragments.slice(1) : fragments;
       const whole = arrived.map((fragment) => reassembler.add(fragment, 0)).filter((each) => each !== null);
       expect(whole).toHaveLength(frameSeq % 10 === 0 ? 0 : 1);

@@ -1,22 +1,22 @@
 /**
- * Compares the local settings of two nodes and says in words how they differ.
+ * Compares the local settings of two nodes and describes the differences.
  *
- * Two nodes that run with different node lists or timings would each be right by their own file and
- * wrong together, so they refuse each other and both name what differs.
+ * Nodes with different node lists or timings cannot safely form a ring. They reject each other, and both report which
+ * settings differ.
  */
 
 const DIFFERENCES_SHOWN = 3;
 
-/** One text that is the same exactly where the settings are the same. */
+/** Returns a canonical serialization of the settings: equal settings give equal strings. */
 export function settingsText(settings: Readonly<Record<string, string>>): string {
   const entries = Object.entries(settings).sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify(entries);
 }
 
-/** Why a peer is refused that does not list this node. */
+/** Rejection reason for a peer that does not list this node. */
 export const DENIAL = 'it does not have this node in its node list';
 
-/** The differences in one sentence that names both values of each, or an empty text where there are none. */
+/** Returns one sentence with both values of each differing setting, or an empty string if none differs. */
 export function describeDifferences(
   own: Readonly<Record<string, string>>,
   other: ReadonlyMap<string, string>,

@@ -1,10 +1,10 @@
-/** What the links tell of a peer before anybody suspects it, and what they do with one that is said to be dead. */
+/** Tests early reports of silent peers, and immediate suspicion of a peer that a client declares dead. */
 import { describe, expect, it } from 'vitest';
 import { LinksWorld, seededRandom } from '../../../test/links-world.ts';
 import { TIMING_PROFILES } from '../../io/timing-profiles.ts';
 
 const { heartbeatIntervalMs, suspicionTimeoutMs } = TIMING_PROFILES.default;
-/** A proof every interval, and a quarter of one for the next to come. */
+/** Detection time: one heartbeat interval, plus a quarter for the next reply to arrive. */
 const NOTICED_MS = 1.25 * heartbeatIntervalMs + 5;
 
 function together(): LinksWorld {

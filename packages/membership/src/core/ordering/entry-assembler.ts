@@ -1,8 +1,8 @@
 /**
- * Puts entries together again that were cut over several frames of one sender.
+ * Reassembles entries that a sender split across several frames.
  *
- * Frames come in the agreed order, so every member puts the same entries together at the same place. A
- * part without its beginning is dropped: its sender starts the entry again in the ring that follows.
+ * Frames arrive in agreed order, so every member completes the same entries at the same position. A continuation
+ * without its first part is dropped, and the sender resends the whole entry in the next ring.
  */
 import type { NodeId } from '@nyx/foundation';
 import type { MessageFrame } from '../ring/frames.ts';
@@ -21,12 +21,12 @@ export class EntryAssembler {
     this.#bytesMax = bytesMax;
   }
 
-  /** The ring has changed: what was begun is begun again by its sender. */
+  /** Discards partial entries when the ring changes. Their senders resend them from the start. */
   forget(): void {
     this.#partials.clear();
   }
 
-  /** The entries that `message` completes, in order. */
+  /** Returns the entries that `message` completes, in order. */
   accept(message: MessageFrame): readonly Uint8Array[] {
     if (!message.continues && !message.continued && !this.#partials.has(message.sender)) return message.entries;
     const whole: Uint8Array[] = [];
@@ -66,7 +66,7 @@ function concatenate(partial: Partial): Uint8Array {
   return whole;
 }
 
-/** The whole entry where its parts lie next to each other in memory, as those do that this node has cut itself. */
+/** Returns the entry without copying if its parts are contiguous in memory, as they are for this node's own entries. */
 function adjoined({ parts, bytes }: Partial): Uint8Array | null {
   const [first] = parts;
   if (first === undefined) return null;

@@ -1,11 +1,10 @@
 /**
- * What is still to be delivered of a ring that ends, and in which configuration.
+ * Decides which remaining messages of an old ring are delivered, and in which configuration.
  *
- * Extended virtual synchrony: messages up to the first one that is missing, or that is safe without being
- * known to be held by all, belong to the old regular configuration. The rest belongs to the transitional
- * configuration, of the members that go on together from the old ring, all of whom hold the same by now.
- * Behind a missing message only those members' own messages are delivered, because a message of anybody
- * else may depend on the missing one.
+ * Following extended virtual synchrony, messages belong to the old regular configuration up to the first gap, or the
+ * first safe message that is not known to have reached all members. The rest belongs to the transitional configuration,
+ * whose members move to the new ring together and have the same messages by now. After a gap, only messages from
+ * transitional members are delivered, because any other message may depend on the missing one.
  */
 import type { NodeId } from '@nyx/foundation';
 import type { MessageFrame } from '../ring/frames.ts';
@@ -14,13 +13,13 @@ import type { RingInstance } from './ring-instance.ts';
 export interface FinalDelivery {
   readonly regular: readonly MessageFrame[];
   readonly transitional: readonly MessageFrame[];
-  /** Messages held here that are not delivered. */
+  /** Number of received messages that are not delivered. */
   readonly leftBehind: number;
 }
 
 /**
- * Takes everything undelivered out of `ring`. `safeUpTo` is the highest that any of the transitional members
- * knows to be held by all members of the old ring: one of them may have delivered up to there.
+ * Removes and returns the undelivered messages of `ring`. `safeUpTo` is the highest sequence number that any
+ * transitional member knows to have reached all old members, and may therefore have delivered.
  */
 export function takeFinalDelivery(
   ring: RingInstance,

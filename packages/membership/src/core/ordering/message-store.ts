@@ -1,8 +1,8 @@
 /**
- * The messages of one ring that this node holds and that someone may still ask for.
+ * Buffers the messages of one ring for delivery and retransmission.
  *
- * It knows which are missing, never what they say. Everything up to `aru` (all-received-up-to) was
- * received; what was discarded was received by all members before.
+ * It tracks gaps and never looks at message contents. All messages up to `aru` (Totem's "all received up to") have been
+ * received. A message is discarded only after all members have received it.
  */
 import type { MessageFrame, SeqRun } from '../ring/frames.ts';
 
@@ -12,12 +12,12 @@ export class MessageStore {
   #high = 0;
   #discarded = 0;
 
-  /** Every message up to this one was received. */
+  /** All messages up to this sequence number have been received. */
   get aru(): number {
     return this.#aru;
   }
 
-  /** The highest message received. */
+  /** The highest sequence number received. */
   get high(): number {
     return this.#high;
   }
@@ -31,12 +31,12 @@ export class MessageStore {
     return this.#messages.get(seq);
   }
 
-  /** Whether the message was received, be it held still or discarded. */
+  /** True if the message has been received, even if it has since been discarded. */
   has(seq: number): boolean {
     return seq <= this.#aru || this.#messages.has(seq);
   }
 
-  /** Takes a message in; false where it was there already. */
+  /** Stores a message. Returns false if it is a duplicate. */
   insert(message: MessageFrame): boolean {
     if (this.has(message.seq)) return false;
     this.#messages.set(message.seq, message);
@@ -45,7 +45,7 @@ export class MessageStore {
     return true;
   }
 
-  /** The lowest `countMax` messages up to `upTo` that were not received. */
+  /** Returns the first `countMax` missing sequence numbers up to `upTo`. */
   missing(upTo: number, countMax: number): number[] {
     const missing: number[] = [];
     for (let seq = this.#aru + 1; seq <= upTo && missing.length < countMax; seq++) {
@@ -54,7 +54,7 @@ export class MessageStore {
     return missing;
   }
 
-  /** What is missing between `aru` and `high`, as runs. */
+  /** Returns the missing sequence numbers between `aru` and `high`, as ranges. */
   missingRuns(): SeqRun[] {
     const runs: SeqRun[] = [];
     let first = 0;
@@ -68,7 +68,7 @@ export class MessageStore {
     return runs;
   }
 
-  /** Forgets messages up to `upTo`, which nobody can ask for any more. */
+  /** Discards the messages up to `upTo`, which no member can request any more. */
   discard(upTo: number): void {
     const last = Math.min(upTo, this.#aru);
     while (this.#discarded < last) this.#messages.delete(++this.#discarded);

@@ -1,6 +1,6 @@
 /**
- * Parts of the ordering: the store against a plain set, cutting and joining entries as inverses, and what of
- * an old ring is delivered in which configuration.
+ * Tests the message store against a plain set, entry splitting and reassembly, and the delivery of an old ring's
+ * remaining messages.
  */
 import { incarnation, nodeId } from '@nyx/foundation';
 import fc from 'fast-check';

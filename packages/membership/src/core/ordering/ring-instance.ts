@@ -1,4 +1,4 @@
-/** One ring as a member of it sees it: who is in it, what was received, and how far it was delivered. */
+/** A member's state for one ring: the membership, the received messages and the delivery position. */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { RingId } from '../../contract.ts';
 import type { MessageFrame } from '../ring/frames.ts';
@@ -11,13 +11,13 @@ export interface InstanceMember {
 
 export class RingInstance {
   readonly id: RingId;
-  /** In ascending order of node id, which is the order in which the token goes round. */
+  /** The members sorted by node ID, which is also the token order. */
   readonly members: readonly InstanceMember[];
   readonly nodes: readonly NodeId[];
   readonly store = new MessageStore();
-  /** Every message up to this one has been given to the layer above, or was of no concern to it. */
+  /** All messages up to this sequence number have been delivered to the layer above or skipped. */
   deliveredUpTo = 0;
-  /** Every member is known to hold all messages up to this one. */
+  /** All members are known to have received all messages up to this sequence number. */
   safeUpTo = 0;
 
   constructor(id: RingId, members: readonly InstanceMember[]) {
@@ -30,15 +30,15 @@ export class RingInstance {
     return this.nodes.includes(node);
   }
 
-  /** The member after `node` in the direction of the token. */
+  /** Returns the member that receives the token after `node`. */
   after(node: NodeId): NodeId {
     const next = this.nodes[this.nodes.indexOf(node) + 1];
     return next ?? (this.nodes[0] as NodeId);
   }
 
   /**
-   * The next message in order that may be delivered now, or `null`. A safe message waits until every
-   * member is known to hold it, and whatever follows waits behind it: there is one order.
+   * Returns the next deliverable message, or `null`. A safe message waits until all members are known to have it. It
+   * also blocks all later messages, to preserve the total order.
    */
   nextDeliverable(): MessageFrame | null {
     const message = this.store.get(this.deliveredUpTo + 1);
@@ -47,7 +47,7 @@ export class RingInstance {
     return message;
   }
 
-  /** Forgets what has been delivered here and is held by every member. */
+  /** Discards messages that have been delivered locally and received by all members. */
   discardSettled(): void {
     this.store.discard(Math.min(this.safeUpTo, this.deliveredUpTo));
   }

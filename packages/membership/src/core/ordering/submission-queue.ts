@@ -1,20 +1,20 @@
 /**
- * What this node has to say and has not sent yet, and how it is cut into frames.
+ * Queues this node's unsent entries and packs them into frames.
  *
- * Small entries are packed many to a frame; one larger than a frame is cut into consecutive frames. An
- * entry stays here until its last part has its place in the order: when the ring changes before that,
- * it starts again in the next ring, so that every entry lies in one ring as a whole.
+ * Small entries share a frame, and a large entry is split across consecutive frames. An entry stays queued until its
+ * last part has a sequence number. If the ring changes before that, the entry is resent from the start, so that no
+ * entry spans two rings.
  */
 
 export interface Submission {
   readonly bytes: Uint8Array;
-  /** All members must hold it before anyone is given it. */
+  /** If true, the entry is delivered only after all members have received it. */
   readonly safe: boolean;
-  /** The client whose backlog it counts for, or `null` for the node's own. */
+  /** The client whose backlog includes this entry, or `null` for the node's own entries. */
   readonly client: number | null;
 }
 
-/** What a frame is made of. */
+/** The content of one message frame. */
 export interface FrameContent {
   readonly entries: readonly Uint8Array[];
   readonly safe: boolean;
@@ -22,12 +22,12 @@ export interface FrameContent {
   readonly continued: boolean;
 }
 
-/** Bytes that the encoding adds to each entry, at most. */
+/** Maximum encoding overhead per entry. */
 const ENTRY_OVERHEAD_BYTES = 6;
-/** A part of an entry smaller than this is not worth a cut. */
+/** An entry is not split just to fill less remaining space than this. */
 const PART_BYTES_MIN = 512;
 
-/** A queue whose head is taken off without moving the rest. */
+/** A FIFO queue with amortized O(1) removal. */
 class Lane {
   #items: (Submission | undefined)[] = [];
   #head = 0;
@@ -58,21 +58,21 @@ export class SubmissionQueue {
   readonly #first = new Lane();
   readonly #others = new Lane();
   readonly #backlogBytes = new Map<number, number>();
-  /** How much of the head entry has its place already. */
+  /** Number of bytes of the first entry that have already been sent. */
   #offset = 0;
   #open = false;
 
-  /** `contentBytesMax`: what fits into one frame. */
+  /** `contentBytesMax` is the payload capacity of one frame. */
   constructor(contentBytesMax: number) {
     this.#contentBytesMax = contentBytesMax;
   }
 
-  /** The bytes that wait for one client. */
+  /** Returns the number of queued bytes from one client. */
   backlogBytes(client: number): number {
     return this.#backlogBytes.get(client) ?? 0;
   }
 
-  /** Clients with something waiting. */
+  /** Returns the clients that have queued entries. */
   waitingClients(): Iterable<number> {
     return this.#backlogBytes.keys();
   }
@@ -86,24 +86,27 @@ export class SubmissionQueue {
     this.#account(submission, submission.bytes.length);
   }
 
-  /** Goes before everything else, and is sent even while the queue is shut. */
+  /** Queues a priority entry. It precedes all normal entries and is sent even while the queue is closed. */
   pushFirst(submission: Submission): void {
     this.#first.push(submission);
   }
 
-  /** Lets what was pushed be sent. */
+  /** Allows normal entries to be sent. */
   open(): void {
     this.#open = true;
   }
 
-  /** The ring has changed: entries that were cut start again, and only first entries may be sent until {@link open}. */
+  /**
+   * Resets the queue for a new ring. A partly sent entry restarts, and only priority entries are sent until {@link
+   * open}.
+   */
   restart(): void {
     this.#first.clear();
     this.#offset = 0;
     this.#open = false;
   }
 
-  /** Takes the content of the next frame, or `null` where nothing may be sent. */
+  /** Removes and returns the content of the next frame, or `null` if nothing can be sent. */
   next(): FrameContent | null {
     const head = this.#head();
     if (head === undefined) return null;

@@ -1,4 +1,4 @@
-/** What a member does with the token, and where it stays in a ring of two: a member and its outbox, without the others. */
+/** Tests token handling with a single member and its outbox, including token holding in a two-node ring. */
 import { incarnation, nodeId } from '@nyx/foundation';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { RingEffects } from '../ring/effects.ts';
@@ -21,19 +21,19 @@ const TIMING: RingTiming = {
   consensusTimeoutMs: 1200,
   mergeIntervalMs: 200,
 };
-/** So many rotations without a member's reception are too many. */
+/** Token rotations after which a member counts as having failed to receive. */
 const ROTATIONS = 50;
 const PARTS = { safe: false, continues: false, continued: false };
 const content = (length: number): FrameContent => ({ ...PARTS, entries: [new Uint8Array(length)] });
 
-/** A member of a ring that is given tokens and messages by hand. */
+/** A ring member that the test feeds tokens and messages directly. */
 class Member {
   readonly queue: FrameContent[] = [];
   readonly instance: RingInstance;
   readonly ring: TokenRing;
   readonly #outbox = new Outbox();
   readonly #other: number;
-  /** The token as it was last passed on. */
+  /** The last token that this member forwarded. */
   passedOn: TokenFrame | null = null;
   #tokenSeq = 0;
   #seq = 0;
@@ -56,7 +56,7 @@ class Member {
     });
   }
 
-  /** The other sends a message, which is delivered here at once where that is allowed. */
+  /** Receives a message from the other member, and delivers it immediately if possible. */
   hear(length: number, safe = false): void {
     this.#seq += 1;
     const place = { ring: RING, seq: this.#seq, sender: nodeId(this.#other), recovered: null };
@@ -64,7 +64,7 @@ class Member {
     while (this.instance.nextDeliverable() !== null);
   }
 
-  /** The token arrives, with `news` where it is not an ordinary one; what leaves with it. */
+  /** Receives a token with the given field overrides. Returns the types of the frames sent in response. */
   takeToken(news: Partial<TokenFrame> = {}): readonly string[] {
     this.#tokenSeq += 10;
     const token: TokenFrame = {
@@ -83,7 +83,7 @@ class Member {
     return this.sent();
   }
 
-  /** What was sent since the last call. */
+  /** Returns the types of the frames sent since the last call. */
   sent(): readonly string[] {
     const { send }: RingEffects = this.#outbox.take();
     return send.map(({ frame }) => {

@@ -12,10 +12,10 @@
 import { isNodeId, type NodeId } from '@nyx/foundation';
 import { KEY_ID_BYTES, SESSION_BYTES, TAG_BYTES } from './keyring.ts';
 
-/** The format that this program writes, and the only one it understands. */
+/** The only datagram format that this release reads and writes. */
 export const DATAGRAM_FORMAT = 1;
 export const HEADER_BYTES = 40;
-/** What protection adds to the length of a message. */
+/** Bytes that the header and the authentication tag add to a message. */
 export const ENVELOPE_BYTES = HEADER_BYTES + TAG_BYTES;
 export const NONCE_BYTES = 12;
 
@@ -28,16 +28,16 @@ export interface DatagramHeader {
   readonly link: number;
   readonly sender: NodeId;
   readonly recipient: NodeId;
-  /** Four bytes that tell the cluster's name from others. */
+  /** Four bytes derived from the cluster name. */
   readonly clusterTag: Uint8Array;
-  /** In hexadecimal digits. */
+  /** ID of the cluster key, in hexadecimal. */
   readonly keyId: string;
   readonly session: Uint8Array;
-  /** From 1, counted over everything that one session seals, so that no nonce is used twice. */
+  /** Starts at 1 and increases with every datagram of the session, so that no nonce is reused. */
   readonly counter: number;
 }
 
-// A view of each header and nonce would cost more than all else that is done with them here.
+// Use manual byte access: creating a DataView for each header and nonce would cost more than the rest of the work.
 
 const uint16At = (bytes: Uint8Array, offset: number): number => ((bytes[offset] ?? 0) << 8) | (bytes[offset + 1] ?? 0);
 
@@ -62,14 +62,14 @@ function putUint64(bytes: Uint8Array, offset: number, value: number): void {
 
 const DIGITS: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** The digits of `bytes`, two for each, in lower case. */
+/** Returns `bytes` as a lowercase hexadecimal string. */
 export function hexadecimal(bytes: Uint8Array): string {
   let digits = '';
   for (const byte of bytes) digits += DIGITS[byte] ?? '';
   return digits;
 }
 
-/** The bytes whose digits {@link hexadecimal} gives. `digits` must be well-formed. */
+/** Inverse of {@link hexadecimal}. `digits` must be well-formed. */
 export function bytesOfHexadecimal(digits: string): Uint8Array {
   const bytes = new Uint8Array(digits.length / 2);
   for (let index = 0; index < bytes.length; index += 1) {
@@ -99,7 +99,7 @@ export type HeaderReading =
       readonly format: number;
     };
 
-/** Reads the header of a datagram that anyone may have sent. It never throws. */
+/** Parses the header of an untrusted datagram. Never throws. */
 export function decodeHeader(bytes: Uint8Array): HeaderReading {
   const format = bytes[0] ?? 0;
   if (bytes.length === 0) return { ok: false, reason: 'truncated', format };
@@ -125,7 +125,7 @@ export function decodeHeader(bytes: Uint8Array): HeaderReading {
   };
 }
 
-/** The nonce of a counter: four zero bytes, then the counter. */
+/** Returns the nonce for a counter: four zero bytes followed by the counter. */
 export function nonceOf(counter: number): Uint8Array {
   const nonce = new Uint8Array(NONCE_BYTES);
   putUint64(nonce, 4, counter);

@@ -1,13 +1,13 @@
 /**
- * Decides which session of a peer is believed.
+ * Challenge-response handshake that decides which session of a peer to accept.
  *
- * A sealed datagram proves that its sender held the key once, not that it lives now: it may be a recording.
- * So each side draws a challenge and believes a session only once it has echoed that challenge. A
- * challenge serves for one acceptance and for a few seconds; the one before it is honoured too, because
- * the answer to it may be on its way. It needs neither clock nor disk in common.
+ * An authentic datagram may be a replay, so it does not prove that its sender is alive. Each side therefore sends a
+ * random challenge and accepts a session only once that session echoes it. A challenge is valid for one acceptance and
+ * a few seconds. The previous challenge is also accepted, because its reply may be in flight. No synchronized clock or
+ * persistent state is needed.
  *
- * What a hello says beside that (formats, settings) is checked here as well: a peer that is alive and
- * holds the key may still be configured for another cluster than ours.
+ * The formats and settings in a hello are checked too, because a live peer with the right key may still be configured
+ * differently.
  */
 import type { Incarnation, Random } from '@nyx/foundation';
 import type { Hello } from '../links/link-codec.ts';
@@ -19,22 +19,22 @@ export const CHALLENGE_LIFETIME_MS = 2000;
 const CHALLENGE_LENGTH = 16;
 const NOTHING = new Uint8Array(0);
 
-/** A session whose sender was proven to be alive. */
+/** A peer session that has passed the challenge. */
 export interface AcceptedSession {
   readonly name: string;
   readonly session: Uint8Array;
   readonly incarnation: Incarnation;
   readonly keys: Map<string, SessionKey>;
-  /** One for each link, by its number. */
+  /** Replay windows for datagrams, indexed by link. */
   readonly windows: ReplayWindow[];
-  /** Of frames, over all links: a frame may be sent on two. */
+  /** Replay window for frames across all links, because a frame may be sent on several. */
   readonly frames: ReplayWindow;
 }
 
 export type HelloOutcome =
-  /** Nothing to do; `wantsAnswer` where a hello of ours would bring the two sides further. */
+  /** No change. `wantsAnswer` is true if replying with a hello would advance the handshake. */
   | { readonly type: 'known'; readonly wantsAnswer: boolean }
-  /** The session was accepted just now, in place of any earlier one. */
+  /** The session has just been accepted and replaces any earlier one. */
   | { readonly type: 'accepted'; readonly session: AcceptedSession }
   | { readonly type: 'format-refused'; readonly formats: readonly number[] }
   | { readonly type: 'settings-differ' };
@@ -42,7 +42,7 @@ export type HelloOutcome =
 export interface HandshakeOptions {
   readonly random: Random;
   readonly linkCount: number;
-  /** This process's own session. */
+  /** The session ID of this process. */
   readonly ownSession: Uint8Array;
   readonly settingsDigest: Uint8Array;
 }
@@ -70,7 +70,7 @@ export class Handshake {
     return this.#accepted;
   }
 
-  /** Whether the peer's accepted session has said that it accepts ours. */
+  /** True if the peer has confirmed that it accepts this node's session. */
   get isAcceptedByPeer(): boolean {
     return this.#isAcceptedByPeer;
   }
@@ -79,14 +79,14 @@ export class Handshake {
     return this.#peerKeyIds;
   }
 
-  /** Whether both sides believe each other, so that no hello is owed. */
+  /** True if both sides have accepted each other's session, so no more hellos are needed. */
   get isComplete(): boolean {
     return this.#accepted !== null && this.#isAcceptedByPeer;
   }
 
   /**
-   * Goes on with another number of links and other settings. The accepted session remains; on a link that is new to
-   * it, nothing that it sealed before now is believed.
+   * Applies a new link count and settings digest. The accepted session is kept. On a new link, all earlier datagrams of
+   * that session count as replays.
    */
   reconfigure(linkCount: number, settingsDigest: Uint8Array): void {
     this.#options = { ...this.#options, linkCount, settingsDigest };
@@ -96,12 +96,12 @@ export class Handshake {
     while (windows.length < linkCount) windows.push(new ReplayWindow(newest));
   }
 
-  /** Takes note that the accepted session answers to ours. */
+  /** Records that the peer has accepted this node's session. */
   confirmAcceptance(): void {
     this.#isAcceptedByPeer = true;
   }
 
-  /** The hello owed to the peer now. It draws a new challenge where the present one is old. */
+  /** Returns the next hello for the peer, with a new challenge if the current one has expired. */
   hello(incarnation: Incarnation, keyIds: readonly string[], nowMs: number): Hello {
     if (nowMs - this.#challengeSinceMs >= CHALLENGE_LIFETIME_MS) this.#renewChallenge(nowMs);
     return {
@@ -116,12 +116,12 @@ export class Handshake {
     };
   }
 
-  /** The challenge that the peer wants to be echoed, or empty. */
+  /** The peer's latest challenge, which this node must echo. Empty if there is none. */
   get peerChallenge(): Uint8Array {
     return this.#peerChallenge;
   }
 
-  /** Whether `echo` answers a challenge of ours that is still good. */
+  /** True if `echo` matches a challenge from this node that is still valid. */
   isFresh(echo: Uint8Array, nowMs: number): boolean {
     if (echo.length !== CHALLENGE_LENGTH) return false;
     const ageMs = nowMs - this.#challengeSinceMs;
@@ -129,7 +129,7 @@ export class Handshake {
     return isSame(echo, this.#formerChallenge) && ageMs < CHALLENGE_LIFETIME_MS;
   }
 
-  /** Takes a hello of the session `session`, opened and authentic. */
+  /** Processes an authenticated hello from `session`. */
   onHello(hello: Hello, session: Uint8Array, nowMs: number): HelloOutcome {
     this.#peerChallenge = hello.challenge;
     this.#peerKeyIds = hello.keyIds;

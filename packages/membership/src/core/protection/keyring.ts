@@ -1,40 +1,42 @@
 /**
- * The port through which the cores seal and open datagrams. It decides nothing: which key, session and
- * nonce is used is decided in the cores; the shell implements the port with a real cipher.
+ * Interface through which the state machines encrypt ("seal") and decrypt ("open") datagrams. They choose the key,
+ * session and nonce, and the I/O layer supplies the cipher.
  */
 import type { NodeId } from '@nyx/foundation';
 
-/** The length of the random salt that one start of a sender draws; it also names the sender's session. */
+/** Length of the random salt that a sender generates at startup. The salt is also its session ID. */
 export const SESSION_BYTES = 16;
-/** The length of a key's public name, derived from the key by a one-way function. */
+/** Length of a key's public ID, which is derived from the key by a one-way function. */
 export const KEY_ID_BYTES = 4;
 /** The length of the authentication tag that {@link SessionKey.seal} appends. */
 export const TAG_BYTES = 16;
 
 /**
- * The key of one session of one sender under one shared key.
+ * The encryption key for one session of one sender, derived from a cluster key.
  *
- * `nonce` is 12 bytes and must never be used twice to seal under one key: everything that the
- * cipher promises ends with the first repetition.
+ * `nonce` is 12 bytes and must never be reused with the same key. A single reuse breaks the cipher's guarantees.
  */
 export interface SessionKey {
   /**
-   * `header`, the sealed text and the tag in one piece. The text is given in parts that belong together;
-   * the header is authenticated and not encrypted.
+   * Encrypts the concatenation of `text` and returns header, ciphertext and tag in one buffer. The header is
+   * authenticated but not encrypted.
    */
   seal(nonce: Uint8Array, header: Uint8Array, text: readonly Uint8Array[]): Uint8Array;
-  /** The text of `sealed` (without the header, with the tag), or `null` where key, nonce, header, text or tag are not those of the sealing. */
+  /** Decrypts `sealed` (ciphertext and tag, without the header). Returns `null` if authentication fails. */
   open(nonce: Uint8Array, header: Uint8Array, sealed: Uint8Array): Uint8Array | null;
 }
 
-/** The shared keys of the cluster that this node holds. */
+/** The cluster keys that this node has. */
 export interface Keyring {
-  /** The ids of all keys held, the one to be sealed with first. Never empty; each {@link KEY_ID_BYTES} long, in hexadecimal digits. */
+  /**
+   * IDs of all keys, starting with the preferred encryption key. Never empty. Each ID is {@link KEY_ID_BYTES} bytes in
+   * hexadecimal.
+   */
   readonly keyIds: readonly string[];
-  /** Four bytes that tell this cluster's name from others. */
+  /** Four bytes derived from the cluster name. */
   readonly clusterTag: Uint8Array;
-  /** The key of `sender`'s session under the shared key `keyId`, which is among {@link keyIds}. */
+  /** Derives the key for `sender`'s session from the cluster key `keyId`, which must be in {@link keyIds}. */
   derive(keyId: string, sender: NodeId, session: Uint8Array): SessionKey;
-  /** A digest of a text, 16 bytes, to compare texts without sending them. */
+  /** Returns a 16-byte digest, used to compare strings without sending them. */
   digest(text: string): Uint8Array;
 }

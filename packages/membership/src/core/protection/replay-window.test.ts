@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { REPLAY_WINDOW, ReplayWindow } from './replay-window.ts';
 
-/** The same rule, written to be obvious: a set of everything seen, and the age limit. */
+/** Reference implementation of the replay window: a set of all counters seen, plus the age limit. */
 class ObviousWindow {
   readonly #seen = new Set<number>();
   #highest = 0;

@@ -1,18 +1,20 @@
 /**
- * Remembers which counters of one session were seen, so that no datagram counts twice.
+ * Anti-replay window for the datagram counters of one session.
  *
- * Counters may overtake each other by less than {@link REPLAY_WINDOW}; one that is older than that is
- * taken for seen. The method is that of RFC 6479 without its wider blocks.
+ * Counters may be reordered by less than {@link REPLAY_WINDOW}. Any older counter is treated as a replay. This is the
+ * algorithm of RFC 6479 without its wider blocks.
  */
 
-/** How far counters may overtake each other: they are counted over all peers and links, so a burst to many leaves wide gaps. */
+/**
+ * Size of the replay window. It is large because one counter serves all peers and links, so each peer sees wide gaps.
+ */
 export const REPLAY_WINDOW = 4096;
 
 export class ReplayWindow {
   readonly #seen = new Uint32Array(REPLAY_WINDOW / 32);
   #highest: number;
 
-  /** Counters up to `seenUpTo` are taken for seen. */
+  /** All counters up to `seenUpTo` are treated as already seen. */
   constructor(seenUpTo = 0) {
     this.#highest = seenUpTo;
     if (seenUpTo > 0) this.#seen.fill(0xffff_ffff);
@@ -23,7 +25,7 @@ export class ReplayWindow {
     return this.#highest;
   }
 
-  /** Whether `counter` has not been seen and is not too old to be remembered. */
+  /** True if `counter` has not been seen and is not older than the window. */
   isFresh(counter: number): boolean {
     if (counter < 1 || counter <= this.#highest - REPLAY_WINDOW) return false;
     if (counter > this.#highest) return true;
@@ -31,7 +33,10 @@ export class ReplayWindow {
     return ((this.#seen[place >>> 5] ?? 0) & (1 << (place & 31))) === 0;
   }
 
-  /** Marks a fresh counter as seen. Only what was authenticated may be marked, else a forger could close the window. */
+  /**
+   * Marks a fresh counter as seen. Call this only after authentication, or an attacker could advance the window and
+   * block valid datagrams.
+   */
   mark(counter: number): void {
     if (counter > this.#highest) this.#advance(counter);
     const place = counter % REPLAY_WINDOW;

@@ -1,6 +1,6 @@
 /**
- * Seals what this process sends. One salt is drawn for the life of the process and names its session;
- * the counter runs on over all peers, links and shared keys, so no key ever sees a nonce twice.
+ * Encrypts outgoing datagrams. A random salt, generated once per process, identifies the session. One counter is shared
+ * by all peers, links and cluster keys, so a nonce is never reused with any key.
  */
 import type { NodeId, Random } from '@nyx/foundation';
 import { encodeHeader, nonceOf } from './datagram-header.ts';
@@ -10,12 +10,12 @@ export interface SealRequest {
   readonly recipient: NodeId;
   readonly link: number;
   readonly keyId: string;
-  /** The text in parts that belong together. */
+  /** The plaintext, as a list of buffers to concatenate. */
   readonly text: readonly Uint8Array[];
 }
 
 export class Sealer {
-  /** The salt of this process, which is the name of its session. */
+  /** This process's random salt, which is also its session ID. */
   readonly session: Uint8Array;
   readonly #self: NodeId;
   #keyring: Keyring;
@@ -28,13 +28,13 @@ export class Sealer {
     this.#keyring = keyring;
   }
 
-  /** Takes another set of shared keys into use. The counter runs on. */
+  /** Switches to a new set of cluster keys without resetting the counter. */
   replaceKeyring(keyring: Keyring): void {
     this.#keyring = keyring;
     this.#keys.clear();
   }
 
-  /** The whole datagram: header, sealed text, tag. */
+  /** Returns the complete datagram: header, ciphertext and tag. */
   seal(request: SealRequest): Uint8Array {
     this.#counter += 1;
     const header = encodeHeader({

@@ -94,7 +94,7 @@ describe('expected votes that are set while running', () => {
       { member: ONE, set: votes.tell() },
       { member: TWO, set: ahead },
     ];
-    // Nothing that nobody has set is written down: it would outlive the nodes.
+    // A default value is not persisted, because it would still apply after nodes are removed.
     expect(votes.synchronise(told)).toBeNull();
     expect(votes.inForce).toBe(2);
     votes.configure(3);

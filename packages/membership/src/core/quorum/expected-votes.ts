@@ -1,38 +1,41 @@
 /**
- * The expected votes that an operator has set while the ring runs.
+ * Tracks the expected votes that an operator sets at runtime.
  *
- * A new number is effective once it is durable on every member, at one place in the agreed order. Members that come together
- * with different numbers hold to the largest of them until the latest is durable on all. It is never below
- * the votes of all nodes, so that any two quorums share a node, whatever numbers they go by.
+ * A new value takes effect once every member has persisted it, at the same position in the agreed order on all members.
+ * When members with different values merge, they use the largest until all have persisted the latest. The value is
+ * never below the total votes of all nodes, so any two quorums overlap even if they use different values.
  */
 import type { NodeId } from '@nyx/foundation';
 
-/** A number that was set, and how many were set before it. */
+/** A versioned value for expected votes. */
 export interface SetVotes {
-  /** 0 where none was ever set. */
+  /** 0 if no operator has set a value. */
   readonly version: number;
   readonly votes: number;
 }
 
-/** No configuration has more votes than this. */
+/** Upper limit for expected votes. */
 export const EXPECTED_VOTES_MAX = 65_535;
 
 export class ExpectedVotes {
   #total: number;
-  /** What this node has on its disk. */
+  /** The value that this node has persisted. */
   #durable: SetVotes;
   #effective: SetVotes;
   #pending: { readonly set: SetVotes; readonly stored: Set<NodeId> } | null = null;
   #members: readonly NodeId[] = [];
 
-  /** `total`: the votes of all nodes, or the larger number of the configuration. `durable`: what was read from the disk. */
+  /**
+   * `total` is the total votes of all nodes, or the configured expected votes if larger. `durable` is the value read
+   * from disk.
+   */
   constructor(total: number, durable: SetVotes | null) {
     this.#total = total;
     this.#durable = this.#setOrAll(durable);
     this.#effective = this.#durable;
   }
 
-  /** The nodes have other votes from now on. What was set and is fewer than those is void. */
+  /** Applies a new vote total. A value set by an operator is discarded if it is below the new total. */
   configure(total: number): void {
     this.#total = total;
     this.#durable = this.#setOrAll(this.#durable);
@@ -40,17 +43,17 @@ export class ExpectedVotes {
     if (this.#pending && !this.#isPossible(this.#pending.set)) this.#pending = null;
   }
 
-  /** What is in force. */
+  /** The effective expected votes. */
   get inForce(): number {
     return this.#effective.votes;
   }
 
-  /** The version that a new number is proposed as. */
+  /** The version to use for the next proposal. */
   get nextVersion(): number {
     return Math.max(this.#effective.version, this.#pending?.set.version ?? 0, this.#durable.version) + 1;
   }
 
-  /** What to tell the members of a new ring. */
+  /** Returns the value to announce in a new ring. */
   tell(): SetVotes {
     return this.#durable;
   }
@@ -60,7 +63,10 @@ export class ExpectedVotes {
     this.#pending = null;
   }
 
-  /** A member has proposed a number. Returns what this node has to store, or `null` where it is void. */
+  /**
+   * Handles a member's proposal. Returns the value that this node must persist, or `null` if the proposal is stale or
+   * invalid.
+   */
   proposed(set: SetVotes): SetVotes | null {
     if (set.version <= this.#agreed.version || !this.#isPossible(set)) return null;
     this.#pending = { set, stored: new Set() };
@@ -68,8 +74,9 @@ export class ExpectedVotes {
   }
 
   /**
-   * A member has a number on its disk which was proposed in a ring that is over: its disk hung until now. It is as good as
-   * proposed now, or it would come back when nobody expects it. Returns what this node has to store, or `null`.
+   * Handles a value that a member finished persisting only after the proposing ring ended, because its disk was slow.
+   * Treats it as a new proposal, or it would take effect unexpectedly later. Returns the value that this node must
+   * persist, or `null`.
    */
   adopt(set: SetVotes): SetVotes | null {
     if (!isLater(set, this.#agreed) || !this.#isPossible(set)) return null;
@@ -77,12 +84,12 @@ export class ExpectedVotes {
     return set;
   }
 
-  /** This node has it on its disk; the others may be told. */
+  /** Records that this node has persisted `set`, so that it can be announced. */
   storedHere(set: SetVotes): void {
     if (isLater(set, this.#durable)) this.#durable = set;
   }
 
-  /** A member has it on its disk. True where it is effective now. */
+  /** Records that a member has persisted `set`. Returns true if the value now takes effect. */
   stored(member: NodeId, set: SetVotes): boolean {
     const wanted = this.#pending?.set;
     if (!this.#pending || wanted?.version !== set.version || wanted.votes !== set.votes) return false;
@@ -90,7 +97,9 @@ export class ExpectedVotes {
     return this.#settle();
   }
 
-  /** Puts together what all members of a new ring have told. Returns what this node has to store, or `null`. */
+  /**
+   * Merges the values announced by all members of a new ring. Returns the value that this node must persist, or `null`.
+   */
   synchronise(told: readonly { readonly member: NodeId; readonly set: SetVotes }[]): SetVotes | null {
     const sets = told.map(({ set }) => set).filter((set) => this.#isPossible(set));
     const [first] = sets;
@@ -98,19 +107,19 @@ export class ExpectedVotes {
     const latest = sets.reduce((best, set) => (isLater(set, best) ? set : best), first);
     const stored = told.filter(({ set }) => set.version === latest.version && set.votes === latest.votes);
     this.#effective = { version: latest.version, votes: Math.max(...sets.map(({ votes }) => votes)) };
-    // Nobody has set any: members that differ have not all heard of the same nodes yet.
+    // No operator has set a value. Any difference means that the members do not all have the same node list yet.
     if (latest.version === 0) return null;
     this.#pending = { set: latest, stored: new Set(stored.map(({ member }) => member)) };
     if (this.#settle()) return null;
     return this.#durable.version === latest.version && this.#durable.votes === latest.votes ? null : latest;
   }
 
-  /** The latest that all members know of. What is on this node's own disk does not belong to it. */
+  /** The latest value known to all members. It ignores the local disk, which may differ between members. */
   get #agreed(): SetVotes {
     return this.#pending?.set ?? this.#effective;
   }
 
-  /** What was set, where it is still possible, else the votes of all nodes. */
+  /** Returns `set` if an operator set it and it is still valid, and otherwise the total votes. */
   #setOrAll(set: SetVotes | null): SetVotes {
     return set !== null && set.version > 0 && this.#isPossible(set) ? set : { version: 0, votes: this.#total };
   }

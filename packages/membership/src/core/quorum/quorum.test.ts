@@ -1,6 +1,4 @@
-/**
- * The quorum rules against an oracle that counts votes one by one, and the combinations that are refused.
- */
+/** Tests the quorum rules against a reference that counts votes one by one, and tests invalid option combinations. */
 import { type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -12,7 +10,7 @@ const makeNodes = (votes: readonly number[]): readonly ClusterNode[] =>
 
 const MAJORITY: QuorumOptions = { twoNode: false, waitForAll: false, expectedVotes: null };
 
-/** Puts one ballot after the other on the heap of those present or of those absent, and weighs the heaps. */
+/** Reference implementation: counts each vote as present or absent and compares the totals. */
 function oracle(nodes: readonly ClusterNode[], members: readonly NodeId[], options: QuorumOptions): boolean {
   let present = 0;
   let absent = 0;
