@@ -1,4 +1,4 @@
-/** Where the global options say that the API and the ring are. Nothing is connected before it is used. */
+/** Locates the API and the ring process from the global options. Connections are opened on first use. */
 import { readFileSync, statSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { type ApiClient, createApiClient, type Endpoint } from '@nyx/api/client';
@@ -45,19 +45,19 @@ function remoteEndpoint(url: string, options: GivenOptions, terminal: Terminal):
   return { url, token: readTokenFile(tokenFile, terminal), fingerprint };
 }
 
-/** Who has logged in, also where they have become root since. */
+/** Returns the name of the logged-in user, even under sudo. */
 function userName(): string {
   const { SUDO_USER } = process.env;
   if (SUDO_USER !== undefined) return SUDO_USER;
   try {
     return userInfo().username;
   } catch {
-    // Containers run with numbers that no name belongs to.
+    // In a container, the user ID may have no name.
     return `user ${process.getuid?.()}`;
   }
 }
 
-/** The global options that a command offered for copying has to repeat. */
+/** Returns `nyxctl` followed by the connection options that were given, as the prefix for suggested commands. */
 function repeated(options: GivenOptions): string {
   const names = ['socket', 'ring-socket', 'url', 'token-file', 'fingerprint'];
   const given = names.flatMap((name) => {
@@ -67,7 +67,7 @@ function repeated(options: GivenOptions): string {
   return ['nyxctl', ...given].join(' ');
 }
 
-/** What a command may reach, by its global options. Throws a {@link UsageError} where they contradict each other. */
+/** Returns the connections that the global options select. Throws a {@link UsageError} if the options conflict. */
 export function connectionOf(
   options: GivenOptions,
   terminal: Terminal,

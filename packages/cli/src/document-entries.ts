@@ -1,6 +1,6 @@
 /**
- * What commands call the entries of a configuration, as edits of its document: `port=80` of `web` is `resources.web.parameters.port`, wherever
- * `web` stands.
+ * Translates command arguments into edits of the configuration file. For example, `port=80` for resource `web` sets
+ * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
 import { type DocumentEdit, type DocumentPath, readValue, SETTINGS } from '@nyx/crm/configuration';
 import { NyxError, nearestWord } from '@nyx/foundation';
@@ -14,12 +14,12 @@ const below = (tree: unknown, key: string): Tree => {
   return isTree(value) ? value : {};
 };
 
-/** Where the settings of an entry stand. */
+/** The location of an entry's settings in the configuration file. */
 export interface DocumentEntry {
   readonly own: DocumentPath;
-  /** Where its agent stands, with parameters and operations: of a clone below what it copies. */
+  /** Path of the mapping that holds the agent, parameters and operations. For a clone, this is its `primitive`. */
   readonly agent: DocumentPath;
-  /** Keys that are settings; `null`: all. */
+  /** The keys that are settings rather than agent parameters, or `null` if all keys are settings. */
   readonly settings: readonly string[] | null;
 }
 
@@ -41,7 +41,7 @@ const ABOUT_AGENT: readonly string[] = [
 ];
 const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'group'];
 
-/** The settings of an entry at `own`, which has an agent there. */
+/** Returns an entry whose settings and agent are both at the path `own`. */
 export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   const settings = {
     resource: [...SETTINGS.resource, 'template', ...ABOUT_COPIES],
@@ -53,7 +53,7 @@ export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   return { own, agent: own, settings: settings[noun] };
 }
 
-/** The entry of that name. Throws where the document has none. */
+/** Returns the entry with this ID. Throws if the configuration has no such entry. */
 export function documentEntry(document: string, noun: Noun, id: string): DocumentEntry {
   const root = readValue(document);
   if (noun === 'defaults') return plainEntry(noun, ['defaults']);
@@ -73,7 +73,10 @@ export function documentEntry(document: string, noun: Noun, id: string): Documen
   throw new NyxError(UNKNOWN[noun], `${section} has no ${id}${near === null ? '.' : `. Did you mean ${near}?`}`);
 }
 
-/** Where a setting or parameter of the entry stands; `when`: the condition under which alone it holds. */
+/**
+ * Returns the path of one of the entry's settings or parameters. With `when`, returns the path of the value that
+ * applies only under that condition.
+ */
 export function settingPath(
   { own, agent, settings }: DocumentEntry,
   key: string,
@@ -87,7 +90,7 @@ export function settingPath(
   return first === 'parameters' ? [...owner, first, rest.join('.')] : [...owner, first, ...rest];
 }
 
-/** Taking settings out, as edits. Throws a {@link UsageError} for one that is not there. */
+/** Returns the edits that remove the given settings. Throws a {@link UsageError} if one of them is not set. */
 export function removals(
   document: string,
   entry: DocumentEntry,
@@ -103,16 +106,19 @@ export function removals(
   });
 }
 
-/** Text that stands for itself in YAML, also within brackets. */
+/** Matches text that needs no quotes in YAML, even inside brackets. */
 const PLAIN = /^[\w./+=][\w./+=:-]*(?: [\w./+=][\w./+=:-]*)*$/;
 
-/** A value as people give it, as YAML on one line: `{ ... }` and `[ ... ]` are taken as they are. */
+/**
+ * Converts a command-line value to single-line YAML. Values of the form `{ ... }` and `[ ... ]` are passed through
+ * unchanged.
+ */
 export const valueText = (value: string): string =>
   /^[[{]/.test(value) || (PLAIN.test(value) && !value.endsWith(':') && !value.includes(': '))
     ? value
     : JSON.stringify(value);
 
-/** `KEY=VALUE` as edits. Throws a {@link UsageError} for what is none. */
+/** Converts `KEY=VALUE` arguments to edits. Throws a {@link UsageError} for an argument of any other form. */
 export const assignments = (
   entry: DocumentEntry,
   words: readonly string[],
@@ -124,12 +130,15 @@ export const assignments = (
     return { type: 'set', path: settingPath(entry, word.slice(0, at), when), text: valueText(word.slice(at + 1)) };
   });
 
-/** Keys below which an agent's parameters stand, or an address that lets anybody write to a chat. */
+/**
+ * Keys whose values may be sensitive: agent parameters, alert recipients and webhook URLs (which grant write access to
+ * a chat).
+ */
 const UNTOLD: readonly unknown[] = ['parameters', 'parameters-on', 'primitive', 'group', 'webhook', 'recipients'];
 
 /**
- * `KEY=VALUE` for the history, which more people read than the document. A parameter of an agent may be a password, so its value is left out; what is
- * set of the cluster is told.
+ * Redacts `KEY=VALUE` arguments for the configuration history, which has more readers than the configuration itself.
+ * Values of agent parameters are hidden because they may be passwords. Values of Nyx's own settings are kept.
  */
 export const tellable = (entry: DocumentEntry, words: readonly string[]): readonly string[] =>
   words.map((word) => {
@@ -138,7 +147,7 @@ export const tellable = (entry: DocumentEntry, words: readonly string[]): readon
     return isSetting && !key.split('.').some((step) => UNTOLD.includes(step)) ? word : `${key}=...`;
   });
 
-/** Every text in a value. */
+/** Returns all strings nested in a value. */
 function textsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value];
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
@@ -149,7 +158,10 @@ const constraintsIn = (root: unknown): readonly unknown[] => {
   return Array.isArray(list) ? list : [];
 };
 
-/** Takes out what names one of `names`, which are about to go: nothing could be meant by it any more. Roles and steps stand before a name. */
+/**
+ * Returns the edits that remove every constraint referring to one of `names`. Only the last word of a reference is
+ * compared, because a role or action may precede the name.
+ */
 function withoutMention(root: unknown, names: readonly string[]): readonly DocumentEdit[] {
   const isOfThem = (text: string): boolean => names.includes(text.split(' ').at(-1) ?? '');
   return constraintsIn(root)
@@ -158,7 +170,10 @@ function withoutMention(root: unknown, names: readonly string[]): readonly Docum
     .map((index) => ({ type: 'remove', path: ['constraints', index] }));
 }
 
-/** Takes an entry out, with the constraints that name it; the last member of a group goes with its group. */
+/**
+ * Returns the edits that remove an entry and the constraints that refer to it. Removing the last member of a group also
+ * removes the group.
+ */
 export function removal(document: string, noun: Noun, id: string): readonly DocumentEdit[] {
   const root = readValue(document);
   const { own } = documentEntry(document, noun, id);
@@ -179,17 +194,23 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   return [...withoutMention(root, names), { type: 'remove', path: isLast ? [section, group] : own }];
 }
 
-/** Where the document does without devices, the first one takes the place of the word that says so. */
+/** Returns the edit that clears `fencing: unfenced`, if present, so that the first fence device can be added. */
 export function roomForDevices(document: string): readonly DocumentEdit[] {
   const root = readValue(document);
   return isTree(root) && root.fencing === 'unfenced' ? [{ type: 'set', path: ['fencing'], text: '' }] : [];
 }
 
-/** What only two nodes may say goes with one of them. It is the default once there are two again. */
+/**
+ * Removes `quorum.two-node`, which is valid only with exactly two nodes. It is the default when the cluster has two
+ * nodes again.
+ */
 const withoutTwoNode = (root: unknown): readonly DocumentEdit[] =>
   below(root, 'quorum')['two-node'] === true ? [{ type: 'remove', path: ['quorum', 'two-node'] }] : [];
 
-/** Throws where every fence device would go with the node: nothing is started then, and whether to do without is for a person to say. */
+/**
+ * Throws if removing the node would remove the last fence device. No resource would start after that, and only the
+ * operator may decide to run without fencing.
+ */
 function refuseLastDevice(root: unknown, node: string): void {
   const devices = below(root, 'fencing');
   const targets = Object.keys(devices).flatMap((device) => below(devices, device).targets);
@@ -205,7 +226,9 @@ function refuseLastDevice(root: unknown, node: string): void {
   );
 }
 
-/** A device has one target less, or goes with its last one. */
+/**
+ * Returns the edits that remove `node` from the targets of all fence devices. A device with no other target is removed.
+ */
 function withoutTarget(root: unknown, node: string): readonly DocumentEdit[] {
   const devices = below(root, 'fencing');
   return Object.keys(devices).flatMap((device): readonly DocumentEdit[] => {
@@ -220,14 +243,17 @@ function withoutTarget(root: unknown, node: string): readonly DocumentEdit[] {
   });
 }
 
-/** Separates the steps of an order on the command line. */
+/** Separates the steps of an ordering constraint on the command line. */
 const THEN = 'then';
 
-/** `locate web prefer alpha` as an entry of the list: each key of the file is followed by its value. */
+/**
+ * Converts arguments such as `locate web prefer alpha` to a YAML constraint. Each configuration key is followed by its
+ * value.
+ */
 export function constraintText(words: readonly string[]): string {
   const parts: [key: string, value: string[]][] = [];
   for (const word of words.flatMap((each) => each.split(/\s+/))) {
-    // In a location it is a word of a condition: from 2030-01-31.
+    // In a location constraint, `from` is part of a date condition (from 2030-01-31), not a key.
     const isOfCondition = word === 'from' && parts[0]?.[0] === 'locate';
     if (SETTINGS.constraint.includes(word) && !isOfCondition) parts.push([word, []]);
     else if (parts.length > 0) parts.at(-1)?.[1].push(word);
@@ -244,7 +270,7 @@ export function constraintText(words: readonly string[]): string {
   return `{ ${entries.join(', ')} }`;
 }
 
-/** Lists and mappings as the file has them on one line. */
+/** Formats a value as single-line YAML (flow style). */
 function flowText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
   if (!isTree(value)) return String(value);
@@ -252,15 +278,15 @@ function flowText(value: unknown): string {
   return `{ ${entries.join(', ')} }`;
 }
 
-/** The names of the devices or alerts of a document. */
+/** Returns the names of the fence devices or alerts in a configuration. */
 export const entryNames = (document: string, noun: 'fence' | 'alert'): readonly string[] =>
   Object.keys(below(readValue(document), SECTIONS[noun]));
 
-/** The tickets that constraints of the document are about. */
+/** Returns the tickets that the configuration's constraints refer to. */
 export const ticketNames = (document: string): readonly string[] =>
   constraintsIn(readValue(document)).flatMap((constraint) => (isTree(constraint) ? textsIn(constraint.ticket) : []));
 
-/** The constraints of a document in the words that {@link constraintText} understands. */
+/** Returns the configuration's constraints in the syntax that {@link constraintText} accepts. */
 export const constraintWords = (document: string): readonly string[] =>
   constraintsIn(readValue(document)).map((constraint) =>
     Object.entries(isTree(constraint) ? constraint : {})

@@ -1,6 +1,6 @@
 /**
- * A document on its way into force: what it says otherwise than the present one, what it would lead to, the question to the person at the
- * terminal, and the change. Where nobody can be asked, as in a script, the command itself was the answer.
+ * Submits a proposed configuration: shows the diff and the plan, asks for confirmation, and applies the change. Without
+ * a terminal, as in a script, the change is applied without confirmation.
  */
 import type { CommandAnswer } from '@nyx/api/client';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/crm/contract';
@@ -13,13 +13,15 @@ import { consequenceLines } from './screens/plan-lines.ts';
 
 export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask' }, ...CHANGE_OPTIONS };
 
-/** Shows what the change would lead to. Returns how a command ends that wants no more; that is `done` where it would come into force. */
+/**
+ * Prints the diff and the plan for a change without applying it. Returns `EXIT.done` if the change would be accepted.
+ */
 export async function showPlan(context: CommandContext, change: ConfigurationChange): Promise<ExitCode> {
   await showDifference(context, change);
   return tellPlan(context, await context.api().planConfiguration(change));
 }
 
-/** Shows what the document says otherwise than the one in force, and returns the version of that. */
+/** Prints the diff against the current configuration, and returns the current version. */
 async function showDifference(context: CommandContext, change: ConfigurationChange): Promise<number> {
   const { terminal } = context;
   const { document, version } = await context.api().configuration();
@@ -36,8 +38,8 @@ const LATE: ReadonlySet<string> = new Set<NyxErrorCode>([
 ]);
 
 /**
- * The answer to what is asked for a person's sake before a change, or null where it cannot be had in time, which is said: a busy host is one on
- * which things must be changed.
+ * Awaits a check or preview that precedes a change. If the host is too busy to answer in time, prints a note and
+ * returns `null`, because an operator must still be able to change the configuration of an overloaded host.
  */
 export async function adviceInTime<Answer>(context: CommandContext, question: Promise<Answer>): Promise<Answer | null> {
   try {
@@ -49,7 +51,7 @@ export async function adviceInTime<Answer>(context: CommandContext, question: Pr
   }
 }
 
-/** What cannot come into force ends as the change itself would. */
+/** Returns the exit code for a plan: `EXIT.refused` if applying the change would be refused. */
 export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
   consequences === null ? EXIT.refused : EXIT.done;
 
@@ -66,13 +68,19 @@ function tellPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCo
   return exitCodeOfPlan(plan);
 }
 
-/** How the person is asked before a change; `null` where nobody is to be asked. */
+/**
+ * Returns the function that asks the user to confirm a change, or `null` with `--yes`, with `--json` or without a
+ * terminal.
+ */
 export const questioner = (
   { terminal }: CommandContext,
   options: GivenOptions,
 ): CommandContext['terminal']['confirm'] => (options.has('yes') || options.has('json') ? null : terminal.confirm);
 
-/** Carries the change out, on a terminal after its plan was seen and agreed to. `taken` is told what the cluster has accepted. */
+/**
+ * Applies a configuration change. On a terminal, first shows the plan and asks for confirmation. Calls `taken` when the
+ * cluster has accepted the change.
+ */
 export async function submitDraft(
   context: CommandContext,
   options: GivenOptions,
@@ -90,7 +98,7 @@ export async function submitDraft(
       context.terminal.note('The configuration was not changed.');
       return EXIT.refused;
     }
-    // What was agreed to holds for what was in force then.
+    // The user confirmed a plan for this version, so the change must be refused if the configuration has changed since.
     agreed = { ...change, base: plan?.version ?? version };
   }
   return carryOutChange(context, options, {

@@ -1,9 +1,12 @@
-/** Options that give a span of time. */
+/** Parses options whose value is a duration. */
 import { parseDurationMs } from '@nyx/foundation';
 import type { GivenOptions } from './command.ts';
 import { UsageError } from './usage-error.ts';
 
-/** Milliseconds of a duration option; `fallbackMs` where it was not given. Throws a {@link UsageError}. */
+/**
+ * Returns the value of a duration option in milliseconds, or `fallbackMs` if it was not given. Throws a {@link
+ * UsageError} for an invalid value.
+ */
 export function durationOption(options: GivenOptions, name: string, fallbackMs: number): number {
   const text = options.value(name);
   if (text === null) return fallbackMs;

@@ -1,8 +1,8 @@
 /**
- * How `nyxctl` ends. Scripts rely on the numbers.
+ * The exit codes of `nyxctl`. Scripts rely on these numbers.
  *
- * Decides which of them an error stands for: whether the daemon was reached at all, whether it refused,
- * or whether something went wrong on the way.
+ * Also maps each error to an exit code, depending on whether the daemon was unreachable, refused the request, or
+ * failed.
  */
 import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
 
@@ -23,7 +23,7 @@ const UNREACHABLE: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
   'NYX_RING_CONNECTION_LOST',
 ]);
 
-/** Refused by `nyxctl` itself, before the daemon was asked, or by a ring that was asked over its own socket. */
+/** Refusals that have no HTTP status: they come from `nyxctl` itself, or from the ring process over its own socket. */
 const REFUSED: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
   'NYX_CLUSTER_CONFIRMATION',
   'NYX_CLUSTER_NODE_IN_USE',

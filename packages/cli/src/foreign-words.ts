@@ -1,6 +1,9 @@
-/** What people type who come from pcs, crmsh or kubectl, and what that is called here. It is offered and never run: the meanings differ in detail. */
+/**
+ * Maps command names that users know from pcs, crmsh or kubectl, and other likely guesses, to the `nyxctl` equivalent.
+ * The equivalent is only suggested, never run, because the semantics differ in detail.
+ */
 
-/** By the foreign words. */
+/** The `nyxctl` command for each such name. */
 export const OWN_WORDS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status', 'resource list', 'node list'],
@@ -29,7 +32,7 @@ export const OWN_WORDS: ReadonlyMap<string, string> = new Map(
   }).flatMap(([own, foreign]) => foreign.map((words): [string, string] => [words, own])),
 );
 
-/** The foreign words that a command line begins with, and the own ones for them; `null` where it begins with none. */
+/** Returns the known foreign command at the start of `argv` and its `nyxctl` equivalent, or `null` if there is none. */
 export function translate(argv: readonly string[]): { readonly foreign: string; readonly own: string } | null {
   for (const count of [2, 1]) {
     const foreign = argv.slice(0, count).join(' ');

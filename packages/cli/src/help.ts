@@ -1,4 +1,4 @@
-/** The help: of `nyxctl` itself, and of one command. */
+/** Formats the help for `nyxctl`, for a command group and for a single command. */
 import type { Command, OptionDescriptions } from './command.ts';
 import { GLOBAL_OPTIONS } from './command-line.ts';
 import { COMMANDS } from './command-table.ts';
@@ -10,7 +10,7 @@ type Paper = Pick<Terminal, 'styles' | 'columns'>;
 const optionWords = (name: string, value: string | undefined): string =>
   value === undefined ? `--${name}` : `--${name} ${value}`;
 
-/** How wide the column of the options is where all of `lists` are shown one below the other. */
+/** Returns the width of the option column that fits all of `lists`. */
 const optionWidth = (...lists: readonly OptionDescriptions[]): number =>
   Math.max(
     ...lists.flatMap((list) => Object.entries(list).map(([name, { value }]) => optionWords(name, value).length)),
@@ -41,7 +41,7 @@ export function mainHelp({ styles, columns }: Paper): string[] {
   ].flatMap((line) => foldLine(line, columns));
 }
 
-/** The commands that begin with one word. */
+/** Returns the help for a command group, such as `resource`. */
 export function nounHelp(noun: string, { columns }: Paper): string[] {
   const own = COMMANDS.flatMap(({ entries }) => entries).filter(({ words }) => words.startsWith(`${noun} `));
   const width = Math.max(...own.map(({ words }) => words.length)) + 'nyxctl '.length + 2;

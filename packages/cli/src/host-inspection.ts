@@ -1,4 +1,4 @@
-/** What `nyxctl` finds out of this host by itself, where no manager answers: the same as a manager would. */
+/** Runs the manager's host checks inside `nyxctl`, for use when the manager is not responding. */
 import { hostname } from 'node:os';
 import type { Surroundings } from '@nyx/crm/configuration';
 import type { ConfigurationCheck, Examination } from '@nyx/crm/contract';
@@ -9,7 +9,7 @@ const STATE_DIRECTORY = '/var/lib/nyx';
 
 const clocks = { clock: { nowMs: () => performance.now() }, wallClock: { epochMs: () => Date.now() } };
 
-/** Checks a document with the agents and files of this host. */
+/** Validates a configuration against the agents and files of this host. */
 export async function checkOnHost(document: string, origin: string): Promise<ConfigurationCheck> {
   const { createAgentInspection } = await import('@nyx/agents');
   const { agentsBy, hostFiles } = await import('@nyx/doctor');
@@ -24,7 +24,10 @@ export async function checkOnHost(document: string, origin: string): Promise<Con
   }
 }
 
-/** Examines this host alone; `document` is its configuration file, or empty. */
+/**
+ * Runs the `doctor` checks on this host only. `document` is the text of its configuration file, or empty if there is
+ * none.
+ */
 export async function examineHost(document: string, origin: string): Promise<Examination> {
   const { createAgentInspection } = await import('@nyx/agents');
   const { examineAlone, secretsIn } = await import('@nyx/doctor');

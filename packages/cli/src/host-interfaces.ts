@@ -1,13 +1,13 @@
-/** The networks of this host, as the kernel tells of them through `ip`. */
+/** Lists this host's network interfaces by running `ip`. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { HostInterface } from '@nyx/crm/joining';
 import { NyxError } from '@nyx/foundation';
 
-/** What the kernel calls the bridge or bond that an interface is a part of. */
+/** The key under which `ip` reports the bridge or bond that an interface belongs to. */
 const PART_OF = 'master';
 
-/** What `ip -json -details address show` says of an interface, as far as it is read. */
+/** The fields that are used from the output of `ip -json -details address show`. */
 interface ShownInterface {
   readonly ifname: string;
   readonly flags: readonly string[];
@@ -39,7 +39,10 @@ async function ask<Answer>(...words: readonly string[]): Promise<readonly Answer
   }
 }
 
-/** Every interface, with its lasting addresses told apart from those of a privacy extension or a single cable. */
+/**
+ * Returns all interfaces. Permanent global addresses are marked, to distinguish them from temporary (IPv6 privacy) and
+ * link-local ones.
+ */
 export async function hostInterfaces(): Promise<readonly HostInterface[]> {
   const [shown, routes] = await Promise.all([
     ask<ShownInterface>('-details', 'address', 'show'),

@@ -1,6 +1,6 @@
 /**
- * The Pacemaker on this host, asked and told through its own programs. They are named by their whole path: under the same names, Nyx has programs
- * that answer for Nyx.
+ * Queries and controls the local Pacemaker through its command-line tools. The tools are run by absolute path, because
+ * Nyx provides compatibility programs with the same names.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -9,7 +9,7 @@ import { NyxError } from '@nyx/foundation';
 export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 const PROGRAMS = '/usr/sbin';
 const MAINTENANCE = ['--name', 'maintenance-mode'] as const;
-/** More than any configuration has. */
+/** Output limit in bytes, larger than any real CIB. */
 const OUTPUT_MAX = 256 * 1024 * 1024;
 
 interface Failure extends Error {
@@ -19,7 +19,10 @@ interface Failure extends Error {
 
 const lastLineOf = ({ stderr = '', message }: Failure): string => stderr.trim().split('\n').at(-1) || message;
 
-/** What a program prints. Rejects with `NYX_CLI_FILE_UNREADABLE` where it fails: `what` cannot be read then. */
+/**
+ * Runs a program and returns its stdout. If the program fails, rejects with `NYX_CLI_FILE_UNREADABLE` and a message
+ * that `what` cannot be read.
+ */
 export async function outputOf(program: string, words: readonly string[], what: string): Promise<string> {
   try {
     return (await promisify(execFile)(program, words, { maxBuffer: OUTPUT_MAX })).stdout;
@@ -40,10 +43,13 @@ async function run(program: string, words: readonly string[], remedy?: string): 
   }
 }
 
-/** The document of the running cluster, with its status. Rejects with `NYX_CLI_PACEMAKER_FAILED` where none runs on this host. */
+/**
+ * Returns the live CIB, including its status section. Rejects with `NYX_CLI_PACEMAKER_FAILED` if Pacemaker is not
+ * running on this host.
+ */
 export const readRunningCib = (remedy?: string): Promise<string> => run('cibadmin', ['--query'], remedy);
 
-/** What Pacemaker was told of maintenance; `null`: nothing, which is none. */
+/** Returns the value of Pacemaker's `maintenance-mode` property, or `null` if it is unset, which means off. */
 export async function maintenanceMode(): Promise<string | null> {
   return (await run('crm_attribute', [...MAINTENANCE, '--query', '--quiet', '--default', ''])) || null;
 }
@@ -52,12 +58,15 @@ export async function setMaintenanceMode(value: string | null): Promise<void> {
   await run('crm_attribute', [...MAINTENANCE, ...(value === null ? ['--delete'] : ['--update', value])]);
 }
 
-/** Resolves once Pacemaker has nothing in flight. Rejects with `NYX_CLI_PACEMAKER_FAILED`, also where that takes longer than `timeoutMs`. */
+/**
+ * Resolves when Pacemaker has no pending actions. Rejects with `NYX_CLI_PACEMAKER_FAILED` on failure or after
+ * `timeoutMs`.
+ */
 export async function untilIdle(timeoutMs: number): Promise<void> {
   await run('crm_resource', ['--wait', '--timeout', `${Math.ceil(timeoutMs / 1000)}s`]);
 }
 
-/** Has Pacemaker forget what it knows of resources, and look at each anew. */
+/** Makes Pacemaker discard its resource history and re-probe all resources. */
 export async function refreshResources(): Promise<void> {
   await run('crm_resource', ['--refresh']);
 }

@@ -1,11 +1,11 @@
-/** Files that the command line names are read as they are, and unpacked where they are packed. */
+/** Tests that input files compressed with bzip2 are decompressed when read. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readInputFile } from './input-file.ts';
 
-/** `<cib/>` and a line end, packed by `bzip2`. */
+/** `<cib/>` and a newline, compressed with `bzip2`. */
 const PACKED = Buffer.from('QlpoOTFBWSZTWUUh0PEAAAFZAAAQAACABRggIAAiGAIYBMqy4XckU4UJBFIdDxA=', 'base64');
 
 let directory: string;

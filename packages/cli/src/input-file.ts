@@ -1,4 +1,4 @@
-/** Files that the command line names. */
+/** Reads the files named on the command line. */
 import { readFileSync } from 'node:fs';
 import { NyxError } from '@nyx/foundation';
 import bunzip from 'seek-bzip';
@@ -9,13 +9,13 @@ const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   EISDIR: 'it is a directory',
 };
 
-/** How a file begins that `bzip2` has packed, as Pacemaker does with the inputs of its plans (`pe-input-7.bz2`). */
+/** The magic bytes of a bzip2 file. Pacemaker compresses its scheduler inputs (`pe-input-7.bz2`) with bzip2. */
 const PACKED = Buffer.from('BZh');
 
-/** What messages call it. */
+/** Returns the name of an input file for use in messages. */
 export const originOf = (path: string): string => (path === '-' ? 'stdin' : path);
 
-/** The text of a file, or of stdin for `-`; of one that is packed, what it holds. Throws `NYX_CLI_FILE_UNREADABLE`. */
+/** Returns the text of a file, or of stdin for `-`, decompressing bzip2 data. Throws `NYX_CLI_FILE_UNREADABLE`. */
 export function readInputFile(path: string): string {
   try {
     const bytes = readFileSync(path === '-' ? 0 : path);

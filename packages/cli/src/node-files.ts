@@ -1,5 +1,6 @@
 /**
- * The files by which a host is a node: its configuration, the key, the secrets. They are laid where nothing is, all of them or none.
+ * Reads and installs the files that make a host a cluster node: the configuration, the cluster key and the secrets.
+ * Installation is all-or-nothing and never overwrites a file.
  */
 import { chmodSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,7 +12,7 @@ export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
 export const STATE_DIRECTORY = '/var/lib/nyx';
 
-/** Makes a host forget that it was a node. */
+/** Shell command that removes a host's cluster configuration, key and state. */
 export const FORGET_COMMAND = `systemctl stop nyxd; rm -r ${CONFIGURATION_FILE} ${KEY_FILE} ${STATE_DIRECTORY}`;
 
 export interface LaidFile {
@@ -19,17 +20,17 @@ export interface LaidFile {
   readonly text: string;
 }
 
-/** The files of the secrets of these names and contents. */
+/** Returns the files to install for the given secrets (name to value). */
 export const secretFiles = (secrets: Readonly<Record<string, string>>): readonly LaidFile[] =>
   Object.entries(secrets).map(([name, text]) => {
     if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" cannot be the name of a secret`);
     return { path: join(SECRETS_DIRECTORY, name), text };
   });
 
-/** The configuration that this host has, or `null`. */
+/** Returns the text of this host's configuration file, or `null` if there is none. */
 export const ownDocument = (): string | null => (existsSync(CONFIGURATION_FILE) ? readOwn(CONFIGURATION_FILE) : null);
 
-/** The text of one of this host's files. Throws `NYX_CLI_FILE_UNREADABLE`. */
+/** Returns the text of a local file. Throws `NYX_CLI_FILE_UNREADABLE`. */
 export function readOwn(path: string): string {
   try {
     return readFileSync(path, 'utf8');
@@ -40,7 +41,10 @@ export function readOwn(path: string): string {
   }
 }
 
-/** Throws `NYX_CLI_FILE_EXISTS` where this host has the memory of a cluster, and no configuration by which it would be its node. */
+/**
+ * Throws `NYX_CLI_FILE_EXISTS` if this host has stored state from a previous cluster. Call it only if the host has no
+ * configuration.
+ */
 export function refuseFormerNode(): void {
   if (!existsSync(join(STATE_DIRECTORY, 'manager', 'state.log'))) return;
   throw new NyxError(
@@ -52,7 +56,10 @@ export function refuseFormerNode(): void {
   );
 }
 
-/** A last line break says nothing: who typed a secret has ended it with one, and the cluster hands it on without. */
+/**
+ * A trailing newline is not significant: a manually typed secret has one, but the cluster distributes secrets without
+ * it.
+ */
 const withoutLastBreak = (text: string): string => text.replace(/\r?\n$/, '');
 
 const isSame = ({ path, text }: LaidFile): boolean =>
@@ -63,7 +70,7 @@ async function lay({ path, text }: LaidFile): Promise<void> {
   mkdirSync(dirname(path), { recursive: true, mode: path.startsWith(SECRETS_DIRECTORY) ? 0o700 : 0o755 });
   try {
     await replaceFile(beside, text);
-    // A link takes the place of nothing that is there.
+    // Unlike rename, link fails if the target exists.
     linkSync(beside, path);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') {
@@ -80,8 +87,8 @@ async function lay({ path, text }: LaidFile): Promise<void> {
 }
 
 /**
- * Lays the files in their order, readable by their owner alone; one that is there and says the same stays. Where one cannot be laid, those
- * before it are taken away again. Throws `NYX_CLI_FILE_EXISTS` and `NYX_CLI_FILE_NOT_WRITTEN`.
+ * Installs the files in order, readable only by their owner. An existing file with the same content is kept. If one
+ * file fails, the files written before it are removed. Throws `NYX_CLI_FILE_EXISTS` or `NYX_CLI_FILE_NOT_WRITTEN`.
  */
 export async function layFiles(files: readonly LaidFile[]): Promise<void> {
   const laid: string[] = [];

@@ -1,4 +1,4 @@
-/** Starts the cluster's service on this host, and waits for what comes of it. */
+/** Starts nyxd on this host and waits for it to reach a given state. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -10,7 +10,7 @@ import type { CommandContext } from './command.ts';
 const POLL_MS = 200;
 const SYSTEMD = '/run/systemd/system';
 
-/** Has systemd start `nyxd` now and at each boot. Where there is no systemd, somebody else does, and is told. */
+/** Enables and starts `nyxd` with systemd. On a host without systemd, asks the operator to start it. */
 export async function startService({ terminal }: CommandContext): Promise<void> {
   if (!existsSync(SYSTEMD)) {
     terminal.note('This host has no systemd: start nyxd the way that services are started here. It is waited for.');
@@ -29,8 +29,8 @@ const reasonOf = (cause: unknown): string => {
 };
 
 /**
- * The status of this node once `isReached`, looked at again and again. Rejects with `NYX_API_TIMED_OUT` after `timeoutMs`, with what
- * `lacking` says of the last status; `null` where nobody has answered yet.
+ * Polls this node's status until `isReached` is true, and returns that status. After `timeoutMs`, rejects with the
+ * error that `lacking` builds from the last status, which is `null` if the daemon never responded.
  */
 export async function untilStatus(
   context: CommandContext,
@@ -44,7 +44,7 @@ export async function untilStatus(
       last = await context.api().status();
       if (isReached(last)) return last;
     } catch (error) {
-      // A daemon that is just starting answers later.
+      // The daemon may still be starting.
       if (!isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE') throw error;
     }
     await delay(POLL_MS, undefined, { signal: context.signal });

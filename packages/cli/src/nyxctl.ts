@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * `nyxctl`: shows a cluster and changes it. Understands the command line, calls the command, says what
- * went wrong, and ends with the exit code that scripts rely on.
+ * Entry point of `nyxctl`: parses the command line, runs the command, prints any error, and sets the exit code that
+ * scripts rely on.
  */
 import { getEventListeners } from 'node:events';
 import { isNyxError, NyxError } from '@nyx/foundation';
@@ -68,7 +68,7 @@ async function runCommand(argv: readonly string[], terminal: Terminal, signal: A
   return command.run(await buildContext(terminal, options, signal), positionals, options);
 }
 
-/** Where to read on for whoever wrote this command line. */
+/** Returns a pointer to the most relevant help for this command line. */
 function helpOffer(argv: readonly string[]): string {
   try {
     const found = findCommand(argv);
@@ -80,7 +80,7 @@ function helpOffer(argv: readonly string[]): string {
 
 const HELP_OFFER = 'See the commands with: nyxctl --help';
 
-/** Says on stderr what went wrong and what to do about it. */
+/** Prints an error and its remedy on stderr, and returns the exit code. */
 function tellError(error: unknown, argv: readonly string[], terminal: Terminal): ExitCode {
   const { bad, dim } = terminal.noteStyles;
   if (error instanceof UsageError) {
@@ -90,7 +90,8 @@ function tellError(error: unknown, argv: readonly string[], terminal: Terminal):
   }
   const known = isNyxError(error) ? error : new NyxError('NYX_API_INTERNAL', `nyxctl itself failed: ${error}`);
   if (known.message.includes('\n')) {
-    // A configuration's mistakes come whole, each with its place, code and remedy.
+    // A multi-line message is a list of configuration errors, each already formatted with its location, code and
+    // remedy.
     terminal.note(known.message);
     return exitCodeOf(error);
   }
@@ -99,7 +100,7 @@ function tellError(error: unknown, argv: readonly string[], terminal: Terminal):
   return exitCodeOf(error);
 }
 
-/** Carries out one command line and tells how the process shall end. */
+/** Runs one command line and returns the exit code. */
 export async function nyxctl(argv: readonly string[], terminal: Terminal, signal: AbortSignal): Promise<ExitCode> {
   try {
     return await runCommand(argv, terminal, signal);
@@ -108,23 +109,26 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
   }
 }
 
-/** 128 and the number of SIGINT: how shells know that a command was interrupted. */
+/** 128 plus the number of SIGINT: the shell convention for an interrupted command. */
 const EXIT_INTERRUPTED = 130;
-/** What follows something ends by itself when it is interrupted, which takes long only on a host that is starved. */
+/**
+ * Grace period after Ctrl-C for commands that handle the abort signal and exit by themselves. They are slow only on an
+ * overloaded host.
+ */
 const FAREWELL_MS = 5000;
-/** Any other command is ended when so much time has passed. */
+/** Grace period after Ctrl-C for all other commands. */
 const REPRIEVE_MS = 200;
 
 export async function main(): Promise<void> {
   const interrupt = new AbortController();
   let end: NodeJS.Timeout | undefined;
-  // Once: who is impatient interrupts again, and that ends any process.
+  // Handle only the first Ctrl-C, so that a second one kills the process immediately.
   process.once('SIGINT', () => {
     const endsItself = getEventListeners(interrupt.signal, 'abort').length > 0;
     interrupt.abort();
     end = setTimeout(() => process.exit(EXIT_INTERRUPTED), endsItself ? FAREWELL_MS : REPRIEVE_MS);
   });
-  // A reader that has seen enough (`nyxctl events | head`) is no failure.
+  // A closed pipe (`nyxctl events | head`) is not a failure.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : EXIT.failed));
   process.exitCode = await nyxctl(process.argv.slice(2), processTerminal(), interrupt.signal);
   clearTimeout(end);

@@ -1,4 +1,4 @@
-/** What this host brings into a cluster: its name, and its addresses for the links. */
+/** Determines this host's node name and link addresses for `setup` and `join`. */
 import { hostname } from 'node:os';
 import { parseAddress } from '@nyx/crm/configuration';
 import { type FitAddress, type FitNetworks, fitNetworks } from '@nyx/crm/joining';
@@ -15,7 +15,7 @@ export const OWN_NODE_OPTIONS: OptionDescriptions = {
 
 const shortOf = (name: string): string => name.split('.', 1)[0] ?? name;
 
-/** The name of this host's node. `nyxd` finds itself among the nodes by it. */
+/** Returns this host's node name. It must match the host name, which `nyxd` uses to find its entry in the node list. */
 export function ownName(options: GivenOptions): string {
   const host = hostname();
   const name = options.value('name') ?? shortOf(host);
@@ -32,7 +32,10 @@ export function ownName(options: GivenOptions): string {
   );
 }
 
-/** The addresses that were chosen for links, in their order; empty where none were. Each must be one of this host. */
+/**
+ * Returns the `--link` addresses in order, or an empty list if none were given. Throws unless each is an address of
+ * this host.
+ */
 async function chosenLinks(options: GivenOptions): Promise<readonly FitAddress[]> {
   const given = options.inOrder.flatMap(({ name, value }) => (name === 'link' && value !== null ? [value] : []));
   if (given.length === 0) return [];
@@ -49,18 +52,18 @@ async function chosenLinks(options: GivenOptions): Promise<readonly FitAddress[]
 }
 
 export interface OwnNetworks extends FitNetworks {
-  /** A person has chosen them. */
+  /** True if the operator chose the addresses with `--link`. */
   readonly isChosen: boolean;
 }
 
-/** The networks of this host that are fit for links, or those that `--link` names. */
+/** Returns the networks given with `--link`, or else all networks of this host that are suitable for links. */
 export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
   const chosen = await chosenLinks(options);
   if (chosen.length > 0) return { fit: chosen, unfit: [], isChosen: true };
   return { ...fitNetworks(await hostInterfaces()), isChosen: false };
 }
 
-/** Says which interfaces carry no link, and why. */
+/** Prints the interfaces that are not used for a link, and why. */
 export function tellUnfit({ terminal }: CommandContext, { unfit }: FitNetworks): void {
   for (const { interfaceName, reason } of unfit) {
     if (interfaceName !== 'lo') terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: it ${reason}`));

@@ -1,6 +1,6 @@
 /**
- * The cluster of a file that the command line names: a document in Pacemaker's format, or a configuration that is in force
- * nowhere. `null` where it names none, so that the live cluster is meant.
+ * Builds a scheduler model from a file named on the command line: a Pacemaker CIB (`--cib`) or a Nyx configuration
+ * (`--config`). Without such a file, commands use the live cluster.
  */
 import { NyxError } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
@@ -15,7 +15,10 @@ export const FILE_OPTIONS: OptionDescriptions = {
   at: { value: 'TIME', help: 'Plan as if it were then, such as 2026-11-22T14:30:00Z' },
 };
 
-/** Milliseconds since 1970 of `--at`, or `null`. Throws a {@link UsageError}. */
+/**
+ * Returns `--at` in milliseconds since the Unix epoch, or `null` if it was not given. Throws a {@link UsageError} for
+ * an invalid time.
+ */
 export function momentOption(options: GivenOptions): number | null {
   const text = options.value('at');
   if (text === null) return null;
@@ -26,7 +29,7 @@ export function momentOption(options: GivenOptions): number | null {
   return moment;
 }
 
-/** The model of a Nyx configuration that is in force nowhere: all nodes are there, nothing runs. */
+/** Returns the model of a Nyx configuration file, assuming that all nodes are online and no resource is running. */
 async function modelOfConfiguration(path: string, nowMs: number): Promise<ClusterModel> {
   const { readConfiguration } = await import('@nyx/crm/configuration');
   const { assumedModel } = await import('@nyx/crm/planning');
@@ -37,7 +40,9 @@ async function modelOfConfiguration(path: string, nowMs: number): Promise<Cluste
   throw new NyxError(first?.code ?? 'NYX_API_INTERNAL', `${message}\n`);
 }
 
-/** Without `--at` a document is planned as of the moment at which the cluster saved it, and that is said. */
+/**
+ * Returns the model of a CIB. Without `--at`, rules are evaluated at the time the CIB was saved, and a note says so.
+ */
 async function modelOfCib(path: string, atMs: number | null, terminal: Terminal): Promise<ClusterModel> {
   const { readCib } = await import('@nyx/scheduler');
   const nowMs = atMs ?? Date.now();
@@ -50,7 +55,7 @@ async function modelOfCib(path: string, atMs: number | null, terminal: Terminal)
   return model;
 }
 
-/** The model of the file that the options name, or `null` for the live cluster. */
+/** Returns the model of the `--cib` or `--config` file, or `null` if the live cluster is to be used. */
 export async function modelOfFile(options: GivenOptions, terminal: Terminal): Promise<ClusterModel | null> {
   const cib = options.value('cib');
   const configuration = options.value('config');

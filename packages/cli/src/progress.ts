@@ -1,12 +1,12 @@
 /**
- * While a change is waited for: the newest event of the cluster in one line on stderr, replaced by the
- * next and removed at the end. Shown on a terminal only.
+ * Progress display while a command waits: shows the latest cluster event on a single, repeatedly overwritten line of
+ * stderr. Only shown on a terminal.
  */
 import { printable } from '@nyx/foundation';
 import type { CommandContext } from './command.ts';
 
 export interface Progress {
-  /** Removes the line. */
+  /** Stops the display and erases the line. */
   end(): Promise<void>;
 }
 
@@ -25,7 +25,7 @@ export async function showProgress(context: CommandContext): Promise<Progress | 
         process.stderr.write(CLEAR_LINE + terminal.noteStyles.dim(text));
       }
     } catch {
-      // Progress is a courtesy: whatever ends it, the change itself tells what matters.
+      // The progress display is optional. The command itself reports any error that matters.
     }
   };
   const following = follow();

@@ -6,18 +6,18 @@ const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
 
 interface Host {
   files: Record<string, string>;
-  /** What is on the disk that nobody of this test has written. */
+  /** Signatures that were on the disk before the test, as `wipefs` lists them. */
   contents: string;
-  /** The disks that have DRBD's metadata. */
+  /** The disks that have DRBD metadata. */
   readonly metadata: Set<string>;
-  /** Whether it is promoted, and has a file system. */
+  /** The DRBD role, and whether the volume has a file system. */
   role: 'Primary' | 'Secondary';
   hasFiles: boolean;
-  /** By resource: the state of the copy that is up. */
+  /** The disk state of each DRBD resource that is up. */
   readonly copies: Map<string, string>;
 }
 
-/** Two hosts with disks, on which DRBD's programs do what they do on real ones. */
+/** Two fake hosts that emulate `drbdadm`, `wipefs` and `mkfs.ext4`. */
 class Pair {
   readonly #hosts: ReadonlyMap<string, Host>;
   readonly done: string[] = [];
@@ -52,7 +52,7 @@ class Pair {
     };
   }
 
-  /** The host after a power cut, with `change` besides. */
+  /** Simulates a reboot after a power failure, then applies `change` to the host. */
   restart(name: string, change: Partial<Host> = {}): void {
     Object.assign(this.#hosts.get(name) ?? {}, { copies: new Map(), role: 'Secondary' }, change);
     this.done.length = 0;

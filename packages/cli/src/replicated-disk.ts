@@ -1,42 +1,43 @@
 /**
- * Makes an empty disk of this host one of two copies that DRBD keeps the same. The same is done on the other host, and whoever comes second has the
- * first contents written. Done again it goes on where it was left. Data are overwritten only by somebody who says so.
+ * Prepares an empty local disk as one of the two replicas of a DRBD volume. The same procedure runs on the other host,
+ * and the second host to run it creates the file system. Running it again resumes after an interruption. Existing data
+ * is overwritten only on explicit request.
  */
 import { NyxError } from '@nyx/foundation';
 
-/** What is needed of the host. */
+/** The host operations that the procedure needs. */
 export interface DiskHost {
-  /** What a program prints. Rejects where it fails. */
+  /** Runs a program and returns its stdout. Rejects if the program fails. */
   run(program: string, words: readonly string[]): Promise<string>;
-  /** The files that describe DRBD's resources, by their names without `.res`. */
+  /** Returns the contents of the DRBD resource files, keyed by file name without `.res`. */
   resourceFiles(): Promise<Readonly<Record<string, string>>>;
   writeResourceFile(name: string, text: string): Promise<void>;
-  /** Gives the kernel a setting, now and at each boot. */
+  /** Sets a sysctl immediately and persistently. */
   setKernel(setting: string, value: string): Promise<void>;
   pause(): Promise<void>;
 }
 
 export interface WantedCopy {
-  /** What DRBD calls it. */
+  /** The DRBD resource name. */
   readonly name: string;
-  /** The disk, partition or volume that is given to it. */
+  /** The backing disk, partition or logical volume. */
   readonly device: string;
-  /** Where both hosts replicate, by name. */
+  /** The replication address of each of the two hosts, by host name. */
   readonly addresses: Readonly<Record<string, string>>;
   readonly overwrite: boolean;
-  /** The cluster runs it already: what is on it is left as it is. */
+  /** True if the cluster already manages the volume. Its contents are then never initialized. */
   readonly isInUse: boolean;
 }
 
 export interface PreparedCopy {
-  /** What is mounted where it is promoted. */
+  /** The DRBD device to mount on the promoted node. */
   readonly device: string;
-  /** Whether the other host has its copy, and one of them has contents. */
+  /** True if both replicas are set up and one of them has initial data. */
   readonly isReady: boolean;
 }
 
 const FIRST_PORT = 7788;
-/** How often it is looked whether the other host answers. */
+/** How many times to check whether the peer has connected. */
 const LOOKS = 20;
 const NOTHING_WRITTEN = 'Inconsistent/Inconsistent';
 
@@ -49,7 +50,7 @@ function freeMinor(files: Readonly<Record<string, string>>): number {
   return minor;
 }
 
-/** The description that both hosts have. `docs/guides/drbd.md` says why each setting is there. */
+/** Returns the DRBD resource file for both hosts. `docs/guides/drbd.md` explains each setting. */
 export function resourceText(
   { name, device, addresses }: Omit<WantedCopy, 'overwrite' | 'isInUse'>,
   minor: number,
@@ -73,16 +74,19 @@ ${hosts.join('')}}
 `;
 }
 
-/** Which disk a description means, and between which hosts. Its settings are for people to change. */
+/**
+ * Extracts the devices and addresses from a resource file, for comparison. The operator may change all other settings.
+ */
 const placesIn = (text: string): string => text.match(/\b(?:device|disk|address) [^{;\n]+;/g)?.join() ?? '';
 
-/** What is known to be on a disk, such as `ext4`. */
+/** Returns the signatures found on a disk, such as `ext4`. */
 const contentsOf = async (host: DiskHost, device: string): Promise<readonly string[]> =>
   (await host.run('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
 
 /**
- * Gives a disk DRBD's metadata, unless it has them. The signatures on the disk decide, never the failure of a program: DRBD's programs also fail on a
- * good copy, such as after a power cut. `overwrite` does not count for a disk that may have been a copy, because the command is repeated with the same options.
+ * Creates DRBD metadata on the disk unless it already has it. The decision depends only on the disk's signatures, never
+ * on a failing `drbdadm`, which can also fail on a good replica (after a power failure, for example). `overwrite` is
+ * ignored for a disk that may have been a replica, because operators repeat the command with the same options.
  */
 async function ensureMetadata(host: DiskHost, wanted: WantedCopy, text: string, isDescribed: boolean): Promise<void> {
   const { name, device, overwrite } = wanted;
@@ -104,7 +108,9 @@ async function ensureMetadata(host: DiskHost, wanted: WantedCopy, text: string, 
   await host.run('drbdadm', ['create-md', '--force', name]);
 }
 
-/** What DRBD says of the copies: `UpToDate/Inconsistent`, this host's first; `null` while it does not have them. */
+/**
+ * Returns the DRBD disk states, local first, such as `UpToDate/Inconsistent`. Returns `null` if the resource is not up.
+ */
 async function copiesOf(host: DiskHost, name: string): Promise<string | null> {
   const states = await host.run('drbdadm', ['dstate', name]).catch(() => '');
   return /^\w+\/\w+/.exec(states.trim())?.[0] ?? null;
@@ -138,19 +144,24 @@ export async function prepareCopy(host: DiskHost, wanted: WantedCopy): Promise<P
     });
   }
   if (!isUp) await ensureMetadata(host, wanted, known ?? text, known !== undefined);
-  // Without it DRBD 8 gives replication up for good when its address is missing for a moment, as while a USB adapter is out.
+  // Without this setting, DRBD 8 stops replicating permanently if its address disappears briefly, for example while a
+  // USB adapter is unplugged.
   const family = Object.values(wanted.addresses).some((address) => address.includes(':')) ? 'ipv6' : 'ipv4';
   await host.setKernel(`net.${family}.ip_nonlocal_bind`, '1');
-  // Whatever is missing yet, also where the last try broke off.
+  // `adjust` performs only the steps that are still missing, so it also resumes an interrupted run.
   await host.run('drbdadm', ['adjust', name]);
   if (!(await isConnected(host, name))) return { device, isReady: false };
   return { device, isReady: wanted.isInUse || (await writeFirstContents(host, name, device)) };
 }
 
-/** False where the other host has begun that, and has not ended it. */
+/**
+ * Forces the initial sync and creates the file system, if needed. Returns false if the other host has started this and
+ * not finished.
+ */
 async function writeFirstContents(host: DiskHost, name: string, device: string): Promise<boolean> {
   if ((await copiesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
-  // Nobody but this command promotes a disk that the cluster does not run yet.
+  // Only this command promotes a volume that the cluster does not manage yet, so the Primary role means that
+  // initialization is unfinished.
   const [own, other] = (await host.run('drbdadm', ['role', name])).trim().split('/');
   if (own !== 'Primary') return other !== 'Primary';
   if ((await contentsOf(host, device)).length === 0) await host.run('mkfs.ext4', ['-q', device]);

@@ -1,14 +1,17 @@
-/** The status as the ring alone can tell it: nodes, links and quorum, and that the manager is down. */
+/**
+ * Builds a status from the ring process alone, for use while the manager is down. It contains only nodes, links and
+ * quorum.
+ */
 import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@nyx/crm/contract';
 import type { NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 
 const UNKNOWN = 'not known while the manager is down';
 const STARTING = 'nyxd has started it, and it does not answer yet';
-/** A manager that has been supervised for longer has had its time to open the API. */
+/** A manager that has been running longer than this should have opened its API. */
 const START_MAX_MS = 60_000;
 
-/** Whether the manager is away only because nyxd has just begun. */
+/** True if the manager is not responding only because nyxd has just started. */
 export const isStarting = ({ manager }: StatusView): boolean => manager.state === 'down' && manager.reason === STARTING;
 
 function whyAway({ manager, supervised }: RingStatus, error: NyxError): string {
@@ -44,7 +47,10 @@ const warningsOf = (ring: RingStatus): Warning[] =>
     remedy: 'Make the key and the settings equal on both nodes, then: systemctl restart nyxd',
   }));
 
-/** `error` says why the manager did not answer; the ring's own words are taken where it knows better. */
+/**
+ * Converts a ring status to a cluster status. `error` is the reason why the manager did not respond; the ring's own
+ * reason is used instead if it has one.
+ */
 export function statusOfRing(ring: RingStatus, error: NyxError, at: string): StatusView {
   const { quorum, self } = ring.membership;
   const { quorate, votes, expectedVotes, twoNode, waitingFor } = quorum;

@@ -1,12 +1,12 @@
-/** Asks the ring on this host, over its own socket. */
+/** Connects directly to the local ring process through its socket. */
 import { connectRing, type RingClient, type RingStatus } from '@nyx/membership/client';
 
-/** The status of the ring at `socketPath`, or at its usual place. Throws `NYX_RING_UNREACHABLE`. */
+/** Returns the status of the ring at `socketPath`, or at the default path for `null`. Throws `NYX_RING_UNREACHABLE`. */
 export function askRing(socketPath: string | null): Promise<RingStatus> {
   return withRing(socketPath, (ring) => ring.status());
 }
 
-/** Does something with a connection to the ring at `socketPath`, or at its usual place, and ends it. */
+/** Connects to the ring at `socketPath` (the default path for `null`), calls `use`, and closes the connection. */
 export async function withRing<Value>(
   socketPath: string | null,
   use: (ring: RingClient) => Promise<Value>,

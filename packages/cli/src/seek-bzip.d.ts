@@ -1,7 +1,7 @@
-/** The part of `seek-bzip` that is used here; the package brings no types. */
+/** Types for the part of `seek-bzip` that Nyx uses. The package ships without types. */
 declare module 'seek-bzip' {
   const bunzip: {
-    /** What the packed bytes hold. Throws a `TypeError` where they are damaged. */
+    /** Decompresses bzip2 data. Throws a `TypeError` if the data is corrupt. */
     decode(packed: Uint8Array): Buffer;
   };
   export default bunzip;

@@ -1,6 +1,4 @@
-/**
- * Where output goes: results to stdout, messages to stderr, colours only where a person looks on.
- */
+/** Terminal input and output. Results go to stdout and messages to stderr. Colors are used only on a terminal. */
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
@@ -8,7 +6,7 @@ import picocolors from 'picocolors';
 
 export type Style = (text: string) => string;
 
-/** The styles of one output stream; each leaves text as it is where the stream is no terminal. */
+/** The text styles of one output stream. They have no effect if the stream is not a terminal. */
 export interface Styles {
   readonly bold: Style;
   readonly dim: Style;
@@ -18,21 +16,21 @@ export interface Styles {
 }
 
 export interface Terminal {
-  /** A result: one line on stdout. */
+  /** Prints one line of the result on stdout. */
   print(line?: string): void;
-  /** A message: one line on stderr. */
+  /** Prints one line of a message on stderr. */
   note(line?: string): void;
   readonly styles: Styles;
   readonly noteStyles: Styles;
-  /** Columns of stdout; 80 where it is no terminal. */
+  /** Width of stdout in columns, or 80 if it is not a terminal. */
   readonly columns: number;
-  /** Whether stdout is a terminal. */
+  /** True if stdout is a terminal. */
   readonly isInteractive: boolean;
-  /** Whether stderr is a terminal. */
+  /** True if stderr is a terminal. */
   readonly isNoteInteractive: boolean;
-  /** Asks whoever looks on for yes or no; no is what silence means. `null` where there is nobody. */
+  /** Asks a yes/no question whose default is no. `null` if there is no terminal to ask on. */
   readonly confirm: ((question: string) => Promise<boolean>) | null;
-  /** One line that is nowhere shown: typed on the terminal, or else all that stands on standard input. */
+  /** Reads a secret: one line from the terminal without echo, or all of stdin if it is not a terminal. */
   askSecret(question: string): Promise<string>;
 }
 
@@ -49,7 +47,7 @@ export function stylesFor(coloured: boolean): Styles {
 export const plainStyles: Styles = stylesFor(false);
 
 async function confirm(question: string): Promise<boolean> {
-  // Without `terminal`, Ctrl-C ends the process as it does elsewhere.
+  // With `terminal: false`, readline does not intercept Ctrl-C, which ends the process as usual.
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
   try {
     process.stderr.write(`${question} [y/N] `);
@@ -63,18 +61,18 @@ async function confirm(question: string): Promise<boolean> {
 async function askSecret(question: string): Promise<string> {
   const { stdin, stderr } = process;
   if (!stdin.isTTY) return readFileSync(stdin.fd, 'utf8');
-  // With a terminal as its output it would write what is typed there.
+  // Discard readline's output, which would otherwise echo the secret.
   const nowhere = new Writable({ write: (_part, _encoding, done) => done() });
   const lines = createInterface({ input: stdin, output: nowhere, terminal: true });
   lines.once('SIGINT', () => {
     lines.close();
     stderr.write('\n');
-    // At once: nothing else keeps the process alive until a signal would arrive.
+    // Call the SIGINT handler synchronously: with readline closed, the process could exit before a real signal arrives.
     if (!process.emit('SIGINT', 'SIGINT')) process.kill(process.pid, 'SIGINT');
   });
   try {
     stderr.write(question);
-    // Ctrl-D ends the input without a line: nothing was said.
+    // Ctrl-D closes the input without a line. Treat that as an empty answer.
     return await lines.question('').catch(() => '');
   } finally {
     lines.close();

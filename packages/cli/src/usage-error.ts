@@ -1,7 +1,7 @@
-/** A command line that cannot be understood: told on stderr, exit code 2. */
+/** An invalid command line. Reported on stderr with exit code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
-  /** What to try instead, such as a nearby word; `null` where nothing is near: then the help is offered. */
+  /** A suggestion, such as the correct spelling. If `null`, the user is pointed to the help. */
   readonly offer: string | null;
 
   constructor(message: string, offer: string | null = null) {

@@ -1,6 +1,6 @@
 /**
- * `status --watch`: the screen, anew after each change. Follows the manager's stream; while there is none,
- * asks the ring every second, until the manager is back.
+ * `status --watch`: redraws the status after each change. Follows the manager's status stream, and polls the ring
+ * process every second while the manager is down.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { StatusView } from '@nyx/crm/contract';
@@ -15,7 +15,10 @@ function draw(context: CommandContext, asJson: boolean, status: StatusView): voi
   else paint(context.terminal, statusScreen(status, context.terminal, rowsOf(context.terminal)));
 }
 
-/** Shows every status until the user interrupts. Throws where neither process answers at the beginning. */
+/**
+ * Shows each new status until the user presses Ctrl-C. Throws if neither the manager nor the ring process responds at
+ * the start.
+ */
 export async function watchStatus(
   context: CommandContext,
   asJson: boolean,

@@ -1,4 +1,7 @@
-/** Looks at hosts: what is so, what would come of it, and what to type. */
+/**
+ * The host checks behind `nyxctl doctor`: collect facts about each host, report problems, and suggest commands that fix
+ * them.
+ */
 export { FINDING_KINDS } from './core/findings.ts';
 export { examineAlone } from './io/examine-alone.ts';
 export { Examiner } from './io/examiner.ts';

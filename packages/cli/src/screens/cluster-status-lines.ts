@@ -1,4 +1,7 @@
-/** The status of a simulated cluster as people know it: nodes by state, resources in configured order. */
+/**
+ * Formats the status of a simulated cluster in the style of `crm_mon`: nodes grouped by state, resources in
+ * configuration order.
+ */
 import { printable } from '@nyx/foundation';
 import type { ClusterStatus, DescribedNode, DescribedResource, PrimitiveStatus } from '@nyx/scheduler';
 
@@ -50,7 +53,7 @@ function resourceLines(resource: DescribedResource, indent: string): readonly st
   ];
 }
 
-/** Lines below a heading, indented by two. */
+/** Returns the status lines, indented by two spaces for use under a heading. */
 export const clusterStatusLines = ({ nodes, resources }: ClusterStatus): readonly string[] => [
   '  * Nodes:',
   ...nodeLines(nodes).map((line) => `    * ${line}`),

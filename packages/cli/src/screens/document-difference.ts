@@ -1,8 +1,8 @@
-/** What differs between two documents, as lines that were taken out and put in, with three lines around them. */
+/** Formats a diff of two configuration files, with three lines of context. */
 import { structuredPatch } from 'diff';
 import type { Style, Styles } from '../terminal.ts';
 
-/** Nothing where both say the same. */
+/** Returns the diff lines, or an empty list if the files are identical. */
 export function differenceLines(before: string, after: string, styles: Styles): readonly string[] {
   const styleOf: Readonly<Record<string, Style>> = { '-': styles.bad, '+': styles.good };
   const { hunks } = structuredPatch('', '', before, after, '', '', { context: 3 });

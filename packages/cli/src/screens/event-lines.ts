@@ -1,4 +1,4 @@
-/** One event of the journal as a line or two: its number, when, what, and what led to it. */
+/** Formats one entry of the event log: its number, time, message, and the number of the event that caused it. */
 
 import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';

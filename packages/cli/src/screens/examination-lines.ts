@@ -1,4 +1,4 @@
-/** What `doctor` shows: what is amiss with its remedy, the worst first, and in few words what is well. */
+/** Formats the output of `doctor`: the findings with their remedies, most severe first, then the checks that passed. */
 import type { Examination, HostFinding } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
@@ -19,7 +19,7 @@ function findingLines({ severity, message, remedy, commands }: HostFinding, { co
     `${styles[STYLES[severity]](SIGNS[severity])} ${first.slice(2)}`,
     ...more,
     ...hangingText('  ', printable(remedy), columns).map(styles.dim),
-    // A command is there to be copied: it is never broken.
+    // Never wrap a command, so that it can be copied.
     ...byCommand.map(([command, on]) => `    on ${listed(on.map(({ node }) => node))}: ${printable(command)}`),
     '',
   ];

@@ -1,4 +1,7 @@
-/** The part of the status screen between the verdict and the nodes: quorum, DC, configuration, fencing. */
+/**
+ * Formats the summary section of the status screen, between the headline and the nodes: quorum, DC, configuration and
+ * fencing.
+ */
 
 import type { StatusView } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
@@ -8,7 +11,7 @@ import { hangingText, momentNear, spokenDuration } from './text.ts';
 
 const LABEL_WIDTH = 11;
 
-/** A labelled sentence, wrapped behind its label. */
+/** Formats a label and its text, wrapping the text to the right of the label. */
 function fact(label: string, text: string, columns: number, styles: Styles, style: Style = (same) => same): string[] {
   const [first = '', ...rest] = hangingText(' '.repeat(LABEL_WIDTH), text, columns);
   return [styles.dim(label.padEnd(LABEL_WIDTH)) + style(first.slice(LABEL_WIDTH)), ...rest.map(style)];
@@ -40,7 +43,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   }
   const isFailing = devices.some((device) => device.state === 'failing');
   const lines = fact('Fencing', devicesText(status), columns, styles, isFailing ? styles.warn : undefined);
-  // It is about a peer that falls silent now; once one has, only its own isolation matters.
+  // This line describes what would happen if a peer were lost now. It is omitted once a fencing is pending.
   const peers = status.nodes.filter(
     ({ name, state }) => name !== status.seenBy && ['online', 'standby'].includes(state),
   );
@@ -80,7 +83,7 @@ function managerFacts(status: StatusView, columns: number, styles: Styles): stri
   );
 }
 
-/** Why there is a quorum or not, without the words that stand before it on the screen. */
+/** Returns the quorum reason without its "quorate:" or "not quorate:" prefix, which the screen prints itself. */
 export const quorumReason = (reason: string): string => printable(reason).replace(/^(not )?quorate: /i, '');
 
 function quorumText(status: StatusView): string {
@@ -90,13 +93,18 @@ function quorumText(status: StatusView): string {
   return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${quorumReason(reason)}${wait}`;
 }
 
-/** What was held by one act stands together: each has the time of its own. A stop is of one resource. */
+/**
+ * Groups the maintenance overrides that were set by one command (same user, reason and time). Every other override
+ * forms its own group.
+ */
 function holdActs(holds: StatusView['overrides']): readonly StatusView['overrides'][] {
   const acts = Map.groupBy(holds, ({ kind, by, reason, at }) => JSON.stringify([kind, by, reason, at]));
   return [...acts.values()].flatMap((act) => (act[0]?.kind === 'maintenance' ? [act] : act.map((hold) => [hold])));
 }
 
-/** Who wants something to be left alone or stopped, why, and how that ends. */
+/**
+ * Formats a group of overrides: what is stopped or in maintenance mode, by whom and why, and the command that ends it.
+ */
 function holdFact(act: StatusView['overrides'], now: string, columns: number, styles: Styles): string[] {
   const [first] = act;
   if (first === undefined) return [];
@@ -124,7 +132,7 @@ function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styl
   return words.length === 0 ? [] : fact('Tickets', words.join('; '), columns, styles);
 }
 
-/** Where the latest data are, while the others have older ones. */
+/** Formats the warning that only one node has up-to-date data for a replicated resource. */
 function claimFact(
   { node, resource, at }: Pick<StatusView['overrides'][number], 'node' | 'resource' | 'at'>,
   now: string,
@@ -137,7 +145,7 @@ function claimFact(
   return fact('Data', text, columns, styles, styles.warn);
 }
 
-/** Of disks that are replicated: where all data are, and who has yet to catch up. */
+/** Formats the state of each DRBD volume: which replicas are up to date and which are not. */
 function copyFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
   return [...Map.groupBy(replicas, ({ resource }) => resource)].flatMap(([resource, all]) => {
     const kinds = [...Map.groupBy(all, copyPhrase)].map(([phrase, of]) => `${phrase} ${listed(of.map(nodeAndShare))}`);
@@ -149,7 +157,7 @@ function copyFacts({ replicas }: StatusView, columns: number, styles: Styles): s
 type Copy = StatusView['replicas'][number];
 const UP_TO_DATE = 'up to date on';
 
-/** In words that a node's name goes on. */
+/** Describes a replica's state as a phrase that is followed by node names. */
 function copyPhrase({ disk, connection, donePercent }: Copy): string {
   if (connection === 'StandAlone') return 'changed apart on';
   if (donePercent !== null) return disk === 'UpToDate' ? UP_TO_DATE : 'being copied to';
@@ -160,11 +168,11 @@ function copyPhrase({ disk, connection, donePercent }: Copy): string {
 const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
   donePercent === null || disk === 'UpToDate' ? node : `${node} (${donePercent} %)`;
 
-/** What a death would end now. Nothing is said where nothing is known. */
+/** Formats the redundancy line: which resources would stop if a node failed now. Omitted if that is unknown. */
 function takeoverFact({ takeoverGaps, resources: all }: StatusView, columns: number, styles: Styles): string[] {
   if (takeoverGaps === null) return [];
   if (takeoverGaps.length === 0) {
-    // What runs nowhere would not end with any node, and no takeover would bring it back.
+    // Blocked or failed resources are already down and would not fail over, so the line must not claim to cover them.
     const isWhole = all.every(({ state }) => state !== 'blocked' && state !== 'failed');
     return fact('Takeover', `another node could take over ${isWhole ? 'now' : 'what still runs'}`, columns, styles);
   }

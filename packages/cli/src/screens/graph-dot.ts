@@ -1,4 +1,4 @@
-/** Draws the actions of a plan and what waits for what, in the language of Graphviz. */
+/** Renders a transition's actions and their ordering as a Graphviz DOT graph. */
 import { printable } from '@nyx/foundation';
 import type { SimulatedAction, SimulatedTransition } from '@nyx/scheduler';
 
@@ -15,7 +15,7 @@ const nodeLine = ({ id, kind, reason }: SimulatedAction): string => {
   return `  ${quoted(id)} [ ${COLOURS[kind] ?? 'color="green" fontcolor="black"'}${tooltip} ]`;
 };
 
-/** One line each. Names are quoted, so that no name can end the drawing. */
+/** Returns the lines of the DOT file. Names are quoted and escaped, so that no name can break the syntax. */
 export const graphDot = (
   actions: readonly SimulatedAction[],
   edges: SimulatedTransition['edges'],

@@ -1,4 +1,4 @@
-/** What became of a Pacemaker configuration, what blocks it first. */
+/** Formats the report of a Pacemaker import, with the blockers first. */
 import type { Finding, ImportedCluster } from '@nyx/crm/import';
 import type { Styles } from '../terminal.ts';
 
@@ -13,7 +13,8 @@ export function importLines(
   const verdict = isComplete
     ? styles.good(changed === 0 ? 'The whole configuration is taken over.' : 'The import is complete, with changes.')
     : styles.bad(blocking > 0 ? 'The import is blocked.' : 'The import is incomplete.');
-  // What is said of an element holds for all that is in it, so the numbers are those of the lists below.
+  // Count findings, not XML items, so that the numbers match the lists below. One finding covers an element and
+  // everything in it.
   const below = (['blocking', 'changed'] as const).flatMap((fate) => {
     const count = account.findings.filter((finding) => finding.verdict === fate).length;
     return count === 0 ? [] : [`${count} ${fate}`];
@@ -43,7 +44,7 @@ export function importLines(
   ];
 }
 
-/** Findings with one reason stand together. */
+/** Formats the findings with one verdict, grouped by reason. */
 function findingLines(
   heading: string,
   findings: readonly Finding[],

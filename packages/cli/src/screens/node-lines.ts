@@ -1,4 +1,4 @@
-/** The nodes of the status screen, each with the links to it. */
+/** Formats the Nodes section of the status screen, including the links to each node. */
 
 import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
@@ -21,7 +21,10 @@ const LOOKS: Readonly<
 const upText = (link: LinkStatus): string =>
   link.roundTripUs === null ? `link ${link.link} up` : `link ${link.link} ${spokenRoundTrip(link.roundTripUs)}`;
 
-/** The links to a node in one phrase, or `null` where they need lines of their own. */
+/**
+ * Summarizes the links to a node in one phrase. Returns `null` if some are up and some are down, which needs one line
+ * per link.
+ */
 function linksInShort(links: readonly LinkStatus[]): string | null {
   if (links.every((link) => link.state === 'up')) return links.map(upText).join(', ');
   const sinceMs = Math.min(...links.map((link) => link.sinceMs));
@@ -53,7 +56,7 @@ function nodeLines(
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;
-  // Why this node itself waits stands with its manager.
+  // Do not repeat a reason that the Manager line already shows.
   const awaited =
     node.pending === null || node.pending === status.manager.reason
       ? []

@@ -1,13 +1,15 @@
-/** Where a resource runs, in words, and whether that is right. */
+/** Describes where a resource is running, and detects a resource that is active on too many nodes. */
 
 import type { ResourceStatus } from '@nyx/crm/contract';
 import { listed } from '@nyx/foundation';
 
-/** What is no clone runs on one node. */
+/** True if a resource that is not a clone is active on more than one node. */
 export const isActiveTwice = ({ instances, activeOn }: ResourceStatus): boolean =>
   instances === null && activeOn.length > 1;
 
-/** `on alpha`, `on alpha and beta`, `promoted on alpha, unpromoted on beta`; `null` where nothing is known of a place. */
+/**
+ * Returns `on alpha`, `on alpha and beta` or `promoted on alpha, unpromoted on beta`, or `null` if no node is known.
+ */
 export function placeWords({ node, instances }: ResourceStatus): string | null {
   if (instances === null || instances.length === 0) return node === null ? null : `on ${node}`;
   const nodesIn = (isPromoted: boolean): readonly string[] => [

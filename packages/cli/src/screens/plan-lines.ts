@@ -1,10 +1,10 @@
-/** What a configuration would lead to, for whoever has to decide whether it comes into force. */
+/** Formats the plan for a proposed configuration, so that the operator can decide whether to apply it. */
 import type { ConfigurationPlan } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { counted, hangingText } from './text.ts';
 
-/** What would be done: what interrupts a service is marked, and counted at the end. */
+/** Returns the planned actions. Actions that interrupt a service are marked, and counted in the last line. */
 export function consequenceLines(
   { changes, blocked }: NonNullable<ConfigurationPlan['consequences']>,
   { styles, columns }: Pick<Terminal, 'styles' | 'columns'>,

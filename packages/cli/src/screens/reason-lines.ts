@@ -1,5 +1,6 @@
 /**
- * Reasons for a person who was woken up: what is so, what decides it, how each node stands, and the next useful command.
+ * Formats the answers of `why`, `why-not` and `what-if`: the outcome, its reasons, the score of each node, and the next
+ * command to run.
  */
 
 import type { JournalEntry, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
@@ -8,14 +9,14 @@ import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@ny
 import type { Terminal } from '../terminal.ts';
 import { foldLine, hangingText, momentNear, widest } from './text.ts';
 
-/** What the commands that are offered begin and end with. */
+/** The prefix and suffix of suggested commands. */
 interface Place {
   readonly program: string;
-  /** The options that name a file; empty for the live cluster. */
+  /** The options that select an input file. Empty for the live cluster. */
   readonly files: string;
 }
 
-/** What is shown beside the answer. */
+/** The optional sections to print with the answer. */
 interface Shown extends Place {
   readonly scores: boolean;
   readonly actions: boolean;
@@ -27,10 +28,10 @@ const sentence = (text: string): string => {
   const plain = printable(text);
   return `${plain.slice(0, 1).toUpperCase()}${plain.slice(1)}.`;
 };
-/** Names begin as they are written, so a sentence that begins with one is left alone. */
+/** Adds a period without capitalizing the text, which may start with a resource or node name. */
 const statement = (text: string): string => `${printable(text)}.`;
 
-/** The answer itself. A single reason stands in the same sentence. */
+/** Formats the outcome and its reasons. A single reason goes in the same sentence as the outcome. */
 function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { columns }: Paper): readonly string[] {
   const [only, ...others] = reasons;
   if (only && others.length === 0 && !what.includes(':')) {
@@ -44,7 +45,10 @@ function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { co
   ];
 }
 
-/** What was found by planning without one thing after the other, where no reason can be named. */
+/**
+ * Formats the sets of facts that the outcome depends on. If the scheduler cannot name a reason, it finds these by
+ * removing facts one at a time and rerunning.
+ */
 function restsOnLines(because: Because | null, { styles, columns }: Paper): readonly string[] {
   if (because === null) return [];
   const lines = because.sets.flatMap(({ facts, otherwise }, place) => [
@@ -76,11 +80,11 @@ function candidateLines(heading: string, candidates: readonly CandidateReasons[]
   ];
 }
 
-/** The member whose nodes say the most: of a clone one that runs somewhere. */
+/** Returns the member whose scores are most informative: the first one that is assigned to a node. */
 const telling = (members: readonly MemberReasons[]): MemberReasons | undefined =>
   members.find(({ nextNode }) => nextNode !== null) ?? members[0];
 
-/** How the nodes were weighed: for promotion, where that is what can differ. */
+/** Formats the score of each node. For a promotable resource, shows the promotion scores. */
 function scoreLines({ resource, members, promotions }: WhyAnswer | WhyNotAnswer, paper: Paper): readonly string[] {
   if (promotions.length > 0) return candidateLines('What counts for promotion', promotions, paper);
   const member = telling(members);
@@ -89,7 +93,7 @@ function scoreLines({ resource, members, promotions }: WhyAnswer | WhyNotAnswer,
   return candidateLines(`What counts for each node${whose}`, member.candidates, paper);
 }
 
-/** Steps that need no word about what they are for. */
+/** Action kinds that are self-explanatory, so their purpose is not printed. */
 const PLAIN_STEPS: readonly string[] = [
   'start',
   'stop',
@@ -101,7 +105,7 @@ const PLAIN_STEPS: readonly string[] = [
   'reload',
 ];
 
-/** What is done, step by step, and what each step waits for. */
+/** Formats the planned actions and what each one waits for. */
 function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): readonly string[] {
   if (actions.length === 0) return ['Nothing is to be done.'];
   const names = widest(actions.map((action) => action.sentence));
@@ -128,7 +132,7 @@ function adviceLines(
   const { instructions, command, assumption } = suggestion;
   const isQuestion = command?.startsWith('why') ?? false;
   const next = command !== null && (files === '' || isQuestion) ? `Next: ${program} ${command}${files}` : null;
-  // It mends nothing, so it must not read like what does.
+  // `what-if` changes nothing, so it is not labeled "Next:" like a command that fixes the problem.
   const tried =
     assumption && `To see what would follow: ${program} what-if ${JSON.stringify(printable(assumption))}${files}`;
   const line = next ?? tried;
@@ -151,8 +155,8 @@ const isArrival = ({ kind, data }: JournalEntry): boolean =>
   kind === 'failover' || (kind === 'operation-finished' && data.operation === 'start');
 
 /**
- * Since when a resource is where it is, and what began that, by the journal; nothing where it was not started as far back as that goes.
- * A later start in the same place ends what a move had begun.
+ * Uses the event log to describe when the resource started on its current node, and the root cause. Returns nothing if
+ * the log has no such start. The most recent start or failover is used.
  */
 export function arrivalLines(
   events: readonly JournalEntry[],
@@ -174,7 +178,7 @@ export function arrivalLines(
   return hangingText('', printable(`${what}${why}.`), columns);
 }
 
-/** The answer to `why`. */
+/** Formats the answer to `why`. */
 export const whyLines = (answer: WhyAnswer, paper: Paper, shown: Shown): readonly string[] => [
   ...explanationLines(answer, paper, shown),
   ...(shown.actions
@@ -190,13 +194,16 @@ export const whyLines = (answer: WhyAnswer, paper: Paper, shown: Shown): readonl
   ...adviceLines(answer, shown, paper),
 ];
 
-/** The answer to `why-not`. */
+/** Formats the answer to `why-not`. */
 export const whyNotLines = (answer: WhyNotAnswer, paper: Paper, shown: Omit<Shown, 'actions'>): readonly string[] => [
   ...explanationLines(answer, paper, { ...shown, actions: false }),
   ...adviceLines(answer, shown, paper),
 ];
 
-/** The answer to `what-if`. It offers no next command: any other would tell of the cluster as it is. */
+/**
+ * Formats the answer to `what-if`. It suggests no next command, because other commands describe the real cluster rather
+ * than the hypothetical one.
+ */
 export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string[] {
   const { assumed, differences, changes, blocked } = answer;
   const { styles, columns } = paper;

@@ -1,6 +1,6 @@
 /**
- * What `recover` shows before it does anything. What is known comes first, the risk next, and the command last: whoever copies it has
- * passed the rest.
+ * Formats the output of `recover` without `--confirm`. The evidence comes first, then the risk, and the command last,
+ * so that the operator sees both before copying the command.
  */
 import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
@@ -12,7 +12,7 @@ export interface RecoveryScreenOptions {
   readonly styles: Styles;
 }
 
-/** Labelled lines, each wrapped behind its label. */
+/** Formats label and text pairs, wrapping each text to the right of its label. */
 function facts(entries: readonly (readonly [label: string, text: string])[], columns: number): string[] {
   const width = widest(entries.map(([label]) => label));
   return entries.flatMap(([label, text]) => hangingText(`  ${label.padEnd(width)}  `, printable(text), columns));
@@ -72,7 +72,10 @@ function endLines(recovery: Recovery, program: string, { columns, styles }: Reco
   ];
 }
 
-/** The lines of the screen, without line ends. `program`: how `nyxctl` was called, for the command to copy. */
+/**
+ * Returns the lines of the screen, without line endings. `program` is the `nyxctl` invocation to use in the suggested
+ * command.
+ */
 export function recoveryLines(recovery: Recovery, program: string, options: RecoveryScreenOptions): string[] {
   const { seenBy, at, blockedBy, absent } = recovery;
   const { columns, styles } = options;

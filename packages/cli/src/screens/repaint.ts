@@ -1,4 +1,7 @@
-/** A screen that is shown anew after each change, on the terminal's second page; where there is no terminal, one below the other. */
+/**
+ * Redraws a full-screen display on the terminal's alternate screen. If stdout is not a terminal, prints each update
+ * below the previous one.
+ */
 import type { Terminal } from '../terminal.ts';
 
 const HOME = '\x1b[H';
@@ -7,23 +10,23 @@ const CLEAR_REST = '\x1b[K';
 const ENTER_SCREEN = '\x1b[?1049h\x1b[?25l';
 const LEAVE_SCREEN = '\x1b[?25h\x1b[?1049l';
 
-/** How many lines {@link paint} shows whole. The last row is the cursor's. */
+/** Returns how many lines {@link paint} can show without truncating. The last row is reserved for the cursor. */
 export const rowsOf = ({ isInteractive }: Terminal): number =>
   isInteractive && process.stdout.rows ? process.stdout.rows - 1 : Number.POSITIVE_INFINITY;
 
-/** Shows `lines` in place of what was shown before. */
+/** Replaces the screen contents with `lines`. */
 export function paint(terminal: Terminal, lines: readonly string[]): void {
   if (!terminal.isInteractive) {
     for (const line of [...lines, '']) terminal.print(line);
     return;
   }
-  // Overwritten line by line instead of cleared first, so that nothing flickers.
+  // Overwrite line by line instead of clearing first, to avoid flicker.
   const rows = rowsOf(terminal);
   const shown = lines.length <= rows ? lines : [...lines.slice(0, rows - 1), '…'];
   process.stdout.write(`${HOME}${shown.map((line) => `${line}${CLEAR_REST}\n`).join('')}${CLEAR_BELOW}`);
 }
 
-/** Runs `show` on the terminal's second page, and puts the first one back at its end. */
+/** Runs `show` on the terminal's alternate screen, and restores the normal screen afterwards. */
 export async function onScreen<Value>(terminal: Terminal, asJson: boolean, show: () => Promise<Value>): Promise<Value> {
   const hasScreen = terminal.isInteractive && !asJson;
   if (hasScreen) process.stdout.write(ENTER_SCREEN);

@@ -1,4 +1,4 @@
-/** The list of resources: what it claims of a place is what is known of it. */
+/** Tests that the resource list shows a location only if it is known. */
 import { statuses } from '@nyx/api/testing';
 import type { ResourceStatus } from '@nyx/crm/contract';
 import { expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-/** The resources of the status screen, as a tree: groups with their members, in the order of the configuration. */
+/** Formats the Resources section of the status screen as a tree of groups and their members, in configuration order. */
 
 import type { ResourceState, ResourceStatus, StatusView } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
@@ -23,7 +23,7 @@ interface Widths {
   readonly agent: number;
 }
 
-/** Where all members of a group run, in words, or `null` where they are not all started in one place. */
+/** Describes where all members of a group are running. Returns `null` unless all are started in the same place. */
 function commonPlace(members: readonly ResourceStatus[]): string | null {
   const place = members[0] ? placeWords(members[0]) : null;
   return members.every((member) => member.state === 'started' && placeWords(member) === place) ? place : null;
@@ -32,24 +32,28 @@ function commonPlace(members: readonly ResourceStatus[]): string | null {
 function stateWords(resource: ResourceStatus, isPlaceTold: boolean): string {
   if (isActiveTwice(resource)) return `active on ${listed(resource.activeOn)}`;
   const place = placeWords(resource);
-  // Where instances are that nobody watches is told as what was so when that began.
+  // A clone in maintenance mode is not monitored, so its current location is unknown. Its reason line gives the last
+  // known location.
   const isUnwatched = resource.state === 'maintenance' && resource.instances !== null;
   if (isPlaceTold || isUnwatched || place === null) return resource.state;
   if (resource.state === 'started') return place;
   return `${resource.state}, ${resource.instances === null ? resource.node : place}`;
 }
 
-/** The reason that every member of a group gives, so that it is said once; `null` where they differ or nobody has to. */
+/**
+ * Returns the reason shared by all members of a group, so that it is printed once. Returns `null` if the reasons differ
+ * or a member needs none.
+ */
 function commonReason(members: readonly ResourceStatus[]): string | null {
   const why = members[0]?.why ?? null;
   return members.every((member) => !isQuiet(member) && member.why === why) ? why : null;
 }
 
-/** Whether nothing has to be said about where a resource is. */
+/** True if the resource is running normally and needs no explanation. */
 const isQuiet = (resource: ResourceStatus): boolean =>
   resource.state === 'started' && resource.operation === null && !isActiveTwice(resource);
 
-/** A fail count of INFINITY: a start or a stop that failed, after which the node is not tried again. */
+/** A fail count of INFINITY: a start or stop has failed, and the resource is not retried on that node. */
 const NOT_TRIED_AGAIN = 1_000_000;
 
 function failuresInWords(count: number, node: string): string {
@@ -77,11 +81,14 @@ function remarkLines(
   );
 }
 
-/** Keeps the branches of the tree dim, whatever the text behind them looks like. */
+/** Styles the text of a line while keeping its tree branches dim. */
 const indentStyled = (line: string, indent: string, style: (text: string) => string, styles: Styles): string =>
   styles.dim(indent) + style(line.slice(indent.length));
 
-/** Says so where a script runs although Nyx has the agent built in, if that fits into the line; the API has the reason. */
+/**
+ * Appends "script" if the agent's script is used although Nyx has a built-in version, provided that it fits on the
+ * line. The API reports the reason.
+ */
 function withScript(text: string, { implementation }: ResourceStatus, columns: number): string {
   const longer = `${text}  script`;
   return implementation?.startsWith('script') && longer.length <= columns ? longer : text;
@@ -100,7 +107,7 @@ function resourceLines(
   const shortAgent = resource.agent.split(':').at(-1) ?? resource.agent;
   const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
   const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
-  // On a narrow screen the state is worth more than the agent, and that more than how it is watched.
+  // On a narrow screen, drop the detection method first and then the agent. The state is always shown.
   const room = columns - before;
   const all = withScript(`${agent}  ${resource.detection ?? ''}`, resource, room).trimEnd();
   const details = room < 12 ? undefined : [all, shortAgent].find((text) => text.length <= room);

@@ -1,5 +1,6 @@
 /**
- * A simulation as people read it: what is assumed, the cluster then, what changes, what is done, the cluster after.
+ * Formats a simulation: the assumptions, the initial status, the planned changes, the executed actions and the final
+ * status.
  */
 import type { Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { assertNever, formatDuration, printable } from '@nyx/foundation';
@@ -58,7 +59,7 @@ const operationWords = ({
 const codeWords = ({ exitCode, status }: { readonly exitCode: number; readonly status?: string }): string =>
   status === 'timed-out' ? 'a timeout' : `exit code ${exitCode}`;
 
-/** What the request assumes; nothing where it assumes nothing. */
+/** Formats the request's assumptions. Returns no lines if there are none. */
 export function assumptionLines({ changes, failures, fencingFails }: SimulationRequest): readonly string[] {
   const lines = [
     ...changes.map(assumptionLine),
@@ -71,7 +72,7 @@ export function assumptionLines({ changes, failures, fencingFails }: SimulationR
 const place = (role: string | null, node: string | null): string =>
   [role, node].filter((word) => word !== null).join(' ');
 
-/** Where to where, as briefly as the entry allows. */
+/** Describes a change of role and node as briefly as possible. */
 function moveWords({ fromRole, fromNode, toRole, toNode }: SummaryEntry): string {
   const from = place(fromRole, fromNode);
   const to = place(toRole, toNode);
@@ -143,7 +144,7 @@ export interface SimulationScreen {
   readonly styles: Styles;
 }
 
-/** The whole answer. */
+/** Formats the complete simulation result. */
 export function simulationLines(simulation: Simulation, { scores, styles }: SimulationScreen): readonly string[] {
   const { before, remarks, transitions, settled, after } = simulation;
   const ran = after !== null;

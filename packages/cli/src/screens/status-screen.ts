@@ -1,6 +1,6 @@
 /**
- * The status on one screen. It begins with a verdict in a few words; what is well is said in a line,
- * what is not gets the room to say why and what to do.
+ * Formats the status screen. It starts with a one-line verdict. Healthy items take one line each; problems get more
+ * lines for their cause and fix.
  */
 
 import { describeOcfExit } from '@nyx/agents/contract';
@@ -32,11 +32,14 @@ const section = (title: string, lines: readonly string[], styles: Styles): strin
   lines.length === 0 ? [] : ['', styles.bold(title), ...lines];
 
 const MINUTE_MS = 60_000;
-/** A minute before the moment, as `journalctl` reads it wherever it is run. */
+/** Returns the time one minute before `at`, in UTC so that `journalctl --since` reads it correctly in any time zone. */
 const logTime = (at: string): string =>
   `${new Date(Date.parse(at) - MINUTE_MS).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 
-/** The exit code with its meaning, and the reason: each said once. 0 and 1 mean nothing in particular. */
+/**
+ * Formats the exit code with its meaning, and the failure reason, without repeating either. Exit codes 0 and 1 are too
+ * generic to explain.
+ */
 function failureWords(exitCode: number | null, reason: string): { readonly exit: string; readonly rest: string } {
   if (exitCode === null) return { exit: '', rest: reason };
   const [code, meaning] = [`exit code ${exitCode}`, describeOcfExit(exitCode)];
@@ -70,7 +73,10 @@ const warningLines = (warnings: readonly Warning[], { columns, styles }: ScreenO
     return [`  ${styles.warn('▲')}${first.slice(3)}`, ...rest, ...hangingText('    → ', printable(remedy), columns)];
   });
 
-/** The lines of the screen, without line ends. Where they do not fit into `rows`, the services and what is to be done come first. */
+/**
+ * Returns the lines of the screen, without line endings. If they do not fit in `rows`, the resources, failures and
+ * warnings come first.
+ */
 export function statusScreen(status: StatusView, options: ScreenOptions, rows = Number.POSITIVE_INFINITY): string[] {
   const { columns, styles } = options;
   const fold = (line: string): string[] => foldLine(line, columns);

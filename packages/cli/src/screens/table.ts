@@ -1,8 +1,11 @@
-/** Rows in columns under a dim heading; a cell is as wide as the widest of its column. */
+/** Formats rows as aligned columns under a dim heading. */
 import type { Terminal } from '../terminal.ts';
 import { hangingText, widest } from './text.ts';
 
-/** On a terminal that is too narrow for them, each row is a paragraph with the headings as its labels. A pipe always gets a line for each row. */
+/**
+ * Returns the lines of a table. If the terminal is too narrow, each row becomes a paragraph labeled with the headings.
+ * Piped output always has one line per row.
+ */
 export function formatTable(
   heading: readonly string[],
   rows: readonly (readonly string[])[],

@@ -1,4 +1,4 @@
-/** Text in columns: nothing is lost, nothing is too wide, nothing reaches the terminal as a control sequence. */
+/** Tests line wrapping and the formatting of durations and lists. */
 import { listed } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,13 +1,13 @@
-/** Laying text out in columns of a terminal. Styles take no room. */
+/** Text layout and formatting for the terminal. ANSI style sequences count as zero width. */
 import { stripVTControlCharacters } from 'node:util';
 
-/** How many columns a text takes. */
+/** Returns the number of columns that `text` occupies. */
 const widthOf = (text: string): number => stripVTControlCharacters(text).length;
 
-/** A number stays with its unit of time. */
+/** Matches whitespace between words, except between a number and its time unit. */
 const BETWEEN_WORDS = /(?!(?<=\d) (?:[mµ]?s|min)\b)\s+/;
 
-/** Breaks `text` at spaces into lines of at most `width` characters. A longer word has a line of its own. */
+/** Breaks `text` at spaces into lines of at most `width` characters. A longer word gets its own line. */
 export function wrapText(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
@@ -22,10 +22,13 @@ export function wrapText(text: string, width: number): string[] {
   return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
 
-/** Narrower text is a column of single words. */
+/** Minimum width for wrapped text. Anything narrower would have one word per line. */
 const TEXT_MIN = 18;
 
-/** Wraps `text` behind `first`, later lines indented as far; below it, where `first` leaves too little room. */
+/**
+ * Wraps `text` after the prefix `first`, with a hanging indent. If the prefix leaves too little room, the text starts
+ * on the next line.
+ */
 export function hangingText(first: string, text: string, columns: number): string[] {
   const indent = ' '.repeat(widthOf(first));
   const room = columns - indent.length;
@@ -35,8 +38,8 @@ export function hangingText(first: string, text: string, columns: number): strin
 }
 
 /**
- * Breaks a line that is too wide at spaces, and indents the rest below its beginning; a branch of a tree goes on beside it.
- * A word that is too wide by itself stays whole, so that it can be copied.
+ * Breaks an overlong line at spaces and indents the continuation lines, extending any tree branches down the left
+ * margin. A word that is too wide by itself is not split, so that it can be copied.
  */
 export function foldLine(line: string, columns: number): string[] {
   if (widthOf(line) <= columns) return [line];
@@ -56,7 +59,7 @@ export function foldLine(line: string, columns: number): string[] {
   return [...lines, last];
 }
 
-/** The width of the widest of `texts`. */
+/** Returns the length of the longest of `texts`. */
 export const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => text.length));
 
 const SECOND_MS = 1000;
@@ -64,7 +67,7 @@ const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** How long something has been so, as people say it: `12 s`, `3 min`, `2 h 5 min`, `4 d`. */
+/** Formats a duration for display: `12 s`, `3 min`, `2 h 5 min`, `4 d`. */
 export function spokenDuration(milliseconds: number): string {
   if (milliseconds < SECOND_MS) return `${Math.round(milliseconds)} ms`;
   if (milliseconds < 10 * SECOND_MS) return `${Number((milliseconds / SECOND_MS).toFixed(2))} s`;
@@ -78,23 +81,23 @@ export function spokenDuration(milliseconds: number): string {
   return `${Math.floor(milliseconds / DAY_MS)} d`;
 }
 
-/** A round trip: `182 µs`, `1.24 ms`. */
+/** Formats a round-trip time: `182 µs`, `1.24 ms`. */
 export const spokenRoundTrip = (microseconds: number): string =>
   microseconds < 1000 ? `${Math.round(microseconds)} µs` : `${(microseconds / 1000).toFixed(2)} ms`;
 
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
-/** The time of day here of a moment, `12:00:03`; the text itself where it is none. */
+/** Formats a timestamp as local time of day, such as `12:00:03`. Returns an invalid timestamp unchanged. */
 export function timeOfDay(moment: string): string {
   const date = new Date(moment);
   if (Number.isNaN(date.getTime())) return moment;
   return [date.getHours(), date.getMinutes(), date.getSeconds()].map(twoDigits).join(':');
 }
 
-/** `1 node`, `2 nodes`. */
+/** Formats a count with its noun: `1 node`, `2 nodes`. */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** A moment with its day where that is not the day of `now`: `12:00:03` or `Nov 21 12:00:03`. */
+/** Formats a timestamp as `12:00:03`, or as `Nov 21 12:00:03` if it is not on the same day as `now`. */
 export function momentNear(moment: string, now: string): string {
   const date = new Date(moment);
   const today = new Date(now);

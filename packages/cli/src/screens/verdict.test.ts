@@ -1,4 +1,4 @@
-/** The verdict: what is worse is said first. */
+/** Tests that the verdict reports the most severe condition. */
 import { statuses } from '@nyx/api/testing';
 import type { StatusView } from '@nyx/crm/contract';
 import { describe, expect, it } from 'vitest';

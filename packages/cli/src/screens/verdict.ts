@@ -1,8 +1,7 @@
 /**
- * The first line of the status: the one thing that an operator must know now, and how bad it is.
+ * Computes the first line of the status: the most important fact about the cluster, and its severity.
  *
- * Decides the order of importance: what stops services comes before what endangers them, and both
- * before what is merely under way.
+ * Conditions that stop services rank first, then conditions that put services at risk, then changes in progress.
  */
 
 import type { ResourceState, StatusView } from '@nyx/crm/contract';
@@ -21,7 +20,9 @@ const warn = (text: string): Verdict => ({ level: 'warn', text });
 
 const isAre = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 
-/** One name, or how many resources there are: the list below has them all. */
+/**
+ * Returns the name of a single resource, or the count of several. The resource list below the verdict names them all.
+ */
 const nameOrCount = (names: readonly string[]): string =>
   names.length === 1 ? (names[0] ?? '') : counted(names.length, 'resource');
 
@@ -49,14 +50,17 @@ function fencingTrouble(status: StatusView): Verdict | null {
   return null;
 }
 
-/** Whether those who use the services notice: a group counts as one, and what is stopped as a whole or left alone counts for nothing. */
+/**
+ * Describes the impact on services. A group counts as one service. Services that are stopped or in maintenance mode are
+ * not reported as running.
+ */
 function serviceWords({ resources }: StatusView): string | null {
   const services = [...Map.groupBy(resources, ({ id, group }) => group ?? id)];
   const having = (...states: readonly ResourceState[]): readonly string[] =>
     services.filter(([, members]) => members.some(({ state }) => states.includes(state))).map(([name]) => name);
   const named = (names: readonly string[]): string =>
     names.length > 2 ? counted(names.length, 'service') : listed(names);
-  // What is promoted nowhere in sight may have been so on the silent node.
+  // A clone with only unpromoted instances may have been promoted on the lost node.
   const unled = resources.filter(
     ({ instances }) => instances?.length && instances.every(({ role }) => role === 'Unpromoted'),
   );
@@ -72,7 +76,7 @@ function serviceWords({ resources }: StatusView): string | null {
   return running.length === 0 ? null : `${named(running)} still ${running.length === 1 ? 'runs' : 'run'}`;
 }
 
-/** The trouble with a node, after what it means for the services. */
+/** Returns the verdict for a lost or unfenced node, preceded by the impact on services. */
 function nodeTrouble(status: StatusView): Verdict | null {
   const trouble = fencingTrouble(status);
   const services = trouble && serviceWords(status);
@@ -123,13 +127,19 @@ const ABSENCE: Readonly<Record<string, string>> = {
   joining: 'is joining',
 };
 
-/** A resource that rests on purpose is no trouble, and still worth a word. */
+/**
+ * Returns the verdict text for a healthy cluster. Resources that were stopped on purpose are not a problem, but are
+ * still mentioned.
+ */
 function wellText(status: StatusView): string {
   const resting = status.resources.filter((resource) => resource.state === 'stopped').length;
   return resting === 0 ? 'all is well' : `all is well, ${counted(resting, 'resource')} stopped`;
 }
 
-/** What is left alone, whatever else there is to say: whoever forgets it has a cluster that repairs nothing. */
+/**
+ * Describes what is in maintenance mode. This is always part of the verdict, because the cluster recovers nothing while
+ * a forgotten maintenance mode is on.
+ */
 function maintenanceWords({ overrides }: StatusView): string | null {
   const names = overrides.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
   if (names.length === 0) return null;
@@ -137,7 +147,7 @@ function maintenanceWords({ overrides }: StatusView): string | null {
   return named.length < names.length ? 'in maintenance' : `${listed(named)} ${isAre(named)} in maintenance`;
 }
 
-/** What matters most about the cluster now. */
+/** Returns the most important fact about the cluster's current state. */
 export function clusterVerdict(status: StatusView): Verdict {
   const trouble = membershipTrouble(status) ?? nodeTrouble(status) ?? resourceTrouble(status);
   const maintenance = maintenanceWords(status);

@@ -1,4 +1,7 @@
-/** What the answers of one fence device come to. A target that nobody could ask about counts against the device: nothing has shown that it works. */
+/**
+ * Evaluates the power status replies of one fence device. The test fails if no node could query one of the targets,
+ * because the device is then unproven.
+ */
 import type { DeviceTest, TestReport } from '@nyx/crm/contract';
 import type { HostFacts } from './facts.ts';
 
@@ -9,7 +12,10 @@ interface AskingHost {
 
 type DeviceAnswer = HostFacts['devices'][number];
 
-/** Whether the device calls a target off that is among the `hosts` that have answered: then it tells of something else. */
+/**
+ * True if the device reports a target as off although that target is among the `hosts` that responded. The device must
+ * then be querying some other machine.
+ */
 export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly AskingHost[]): boolean =>
   power === 'off' && hosts.some(({ node }) => node === target);
 
@@ -41,7 +47,7 @@ export function deviceReport(device: string, targets: readonly string[], hosts: 
   return { works: attempts.every(({ works }) => works), attempts };
 }
 
-/** The same for the cluster to keep; `null` where the device was not asked at all, which says nothing of it. */
+/** Returns the test result in the form that the cluster records, or `null` if the device was not queried at all. */
 export function deviceTest(
   device: string,
   targets: readonly string[],

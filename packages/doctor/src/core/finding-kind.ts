@@ -1,29 +1,34 @@
-/** What a kind of finding is: how it shows in the facts, what it says, and what to type. */
+/** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 import type { ClusterConfiguration } from '@nyx/crm/configuration';
 import type { FailoverTestResult, HostFinding } from '@nyx/crm/contract';
 import type { HostFacts } from './facts.ts';
 
-/** A host that has looked. */
+/** A host that has reported its facts. */
 export interface ExaminedHost {
   readonly node: string;
   readonly facts: HostFacts;
-  /** Its civil time at a moment that was the same for all; null where there was none. */
+  /**
+   * The host's wall-clock time when it received the request, which all hosts receive at about the same moment. Null if
+   * there was no such request.
+   */
   readonly clockMs: number | null;
 }
 
-/** A node that has not answered. */
+/** A node that did not report its facts. */
 export interface SilentNode {
   readonly node: string;
-  /** `absent`: it is not in the cluster. `mute`: its ring is, and its manager says nothing. */
+  /**
+   * `absent`: the node is not a cluster member. `mute`: its ring process is a member, but its manager did not reply.
+   */
   readonly how: 'absent' | 'mute';
 }
 
 export interface Examined {
-  /** Null before there is one. */
+  /** Null if there is no valid configuration yet. */
   readonly configuration: ClusterConfiguration | null;
   readonly hosts: readonly ExaminedHost[];
   readonly silent: readonly SilentNode[];
-  /** Null where there was none, and undefined where nobody knows. */
+  /** Null if no failover test has been run; undefined if that is unknown. */
   readonly lastFailoverTest: FailoverTestResult | null | undefined;
 }
 
@@ -32,11 +37,14 @@ export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'com
 export interface FindingKind {
   readonly severity: HostFinding['severity'];
   look(examined: Examined): readonly Occurrence[];
-  /** Whether a test types its commands (`test/namespaces/doctor.test.ts`), or why none can; `none`: there are no commands. */
+  /**
+   * `tried` if `test/namespaces/doctor.test.ts` runs the suggested commands, `none` if there are no commands, or else
+   * the reason why no test can run them.
+   */
   readonly commands: 'tried' | 'none' | { readonly untriedBecause: string };
 }
 
-/** Every pair of the list, the earlier one first. */
+/** Returns all pairs of items, each pair in list order. */
 export const pairs = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.flatMap((one, index) => items.slice(index + 1).map((other) => [one, other] as const));
 

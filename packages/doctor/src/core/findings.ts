@@ -1,7 +1,7 @@
 /**
- * What the facts of the hosts mean: every kind of finding, in one table, and what is well.
+ * Turns the facts of all hosts into findings and a list of passed checks.
  *
- * A pure function: who looks, and how, is in `io/`.
+ * This is a pure function. The code that collects the facts is in `io/`.
  */
 
 import type { Examination, FailoverTestResult } from '@nyx/crm/contract';
@@ -14,7 +14,10 @@ import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
 
-/** By their names, which scripts rely on. The problems that a check of the configuration finds come on top, by their codes. */
+/**
+ * All kinds of findings, by name. Scripts rely on these names. Configuration problems are reported in addition, under
+ * their error codes.
+ */
 export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
   ...SERVICES,
   ...NETWORKS,

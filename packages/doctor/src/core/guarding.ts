@@ -1,4 +1,7 @@
-/** Findings about what a failover rests on: fencing, the watchdog, secrets, room on the disk, and whether one was ever tried. */
+/**
+ * Findings about the prerequisites of a failover: fencing, the watchdog, secrets, disk space, and whether failover has
+ * been tested.
+ */
 
 import { DRBD_HANDLER_REMEDY, deviceDefects, writeSecret } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
@@ -6,7 +9,7 @@ import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
 
-/** A device that takes longer holds a takeover up for longer than all the rest of it. */
+/** A device slower than this takes longer than all other steps of a failover together. */
 const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
@@ -140,7 +143,10 @@ const watchdogUnused: FindingKind = {
   },
 };
 
-/** Who has the same value as the first host is right, as far as anybody can tell; the others are told to write it anew. */
+/**
+ * There is no way to know which value is correct, so the first host's value is assumed to be, and the other hosts get a
+ * command to rewrite theirs.
+ */
 const secretDiffers: FindingKind = {
   severity: 'fault',
   commands: 'tried',

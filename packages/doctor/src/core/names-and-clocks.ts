@@ -1,15 +1,18 @@
-/** Findings about what hosts call each other, and what time they have. */
+/** Findings about host name resolution and clock skew. */
 import { listed } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
 
-/** What the delivery of a message to a busy host may take passes for no difference. */
+/** Smaller differences are ignored, because delivering a message to a busy host can take this long. */
 const CLOCKS_MAY_DIFFER_MS = 2000;
 
 const addressIn = ({ configuration }: Examined, node: string): string =>
   configuration?.nodes.find(({ name }) => name === node)?.links[0] ?? '';
 
-/** The first entry of a name in this file is the one that counts, before every name server. */
+/**
+ * Returns a command that replaces the node's entry in /etc/hosts. Old entries are removed, because the first match wins
+ * and takes precedence over DNS.
+ */
 function nameCommand(examined: Examined, node: string): string {
   const name = node.replaceAll('.', '\\.');
   const forget = `sed -i -E 's/[[:space:]]${name}([[:space:]]|$)/\\1/g' /etc/hosts`;
@@ -24,7 +27,10 @@ function names(examined: Examined, isMeant: (addresses: readonly string[], other
   );
 }
 
-/** A host that has not looked may have more addresses than the configuration names, but none of this host's own. */
+/**
+ * True if `address` does not belong to `node`. A node that has not reported its facts may have any address except a
+ * loopback address.
+ */
 function isElsewhere({ hosts }: Examined, address: string, node: string): boolean {
   const known = hosts.find((each) => each.node === node)?.facts.addresses ?? [];
   return /^127\.|^::1$/.test(address) || (known.length > 0 && !known.includes(address));

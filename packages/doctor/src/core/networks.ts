@@ -1,4 +1,4 @@
-/** Findings about the links between the hosts, and what goes through them. */
+/** Findings about the network links between the hosts. */
 
 import { listed } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
@@ -8,7 +8,7 @@ import { pairs } from './finding-kind.ts';
 const hostOf = ({ hosts }: Examined, node: string): ExaminedHost | undefined =>
   hosts.find((host) => host.node === node);
 
-/** What lets packets for a port pass at a host, before any rule that would not. */
+/** Returns the `nft` commands that accept the given packets on a host, ahead of all existing rules. */
 const acceptAt = (host: ExaminedHost | undefined, packets: string): Occurrence['commands'] =>
   host?.facts.inputChains.map((chain) => ({
     node: host.node,
@@ -37,7 +37,7 @@ const interfaceDown: FindingKind = {
     ),
 };
 
-/** Links between two members that do not work, each once. */
+/** Returns the links that are down between two members although both interfaces are up. Each link is listed once. */
 function deadLinks({ hosts }: Examined) {
   return pairs(hosts).flatMap(([one, other]) => {
     const told = [
@@ -113,7 +113,7 @@ const apiUnreachable: FindingKind = {
   commands: 'tried',
   look(examined) {
     const port = examined.configuration?.ports.api ?? 0;
-    // Only of members that have looked is it known that their API runs.
+    // Check only peers that reported their facts, because only their API is known to be running.
     const closed = ways(examined).filter(
       ({ peer }) => peer.api !== 'open' && peer.answers === true && hostOf(examined, peer.node),
     );
@@ -133,7 +133,7 @@ const apiUnreachable: FindingKind = {
   },
 };
 
-/** Two links of a host that have something in common. */
+/** Returns the pairs of links on one host whose interfaces satisfy `alike`. */
 function linksAlike(
   { hosts }: Examined,
   alike: (one: NonNullable<LinkOf['interface']>, other: NonNullable<LinkOf['interface']>) => boolean,
@@ -176,7 +176,10 @@ const linksShareNetwork: FindingKind = {
     ),
 };
 
-/** Who is heard on one link by an address of another one is behind the same switch. Where nobody is, there is no saying. */
+/**
+ * If an interface of one link replies to a ping sent on another link, the two links share a switch. The absence of a
+ * reply proves nothing.
+ */
 const linksShareSwitch: FindingKind = {
   severity: 'warning',
   commands: 'none',

@@ -1,13 +1,13 @@
-/** Findings about what runs on the hosts, what would start there at boot, and who takes part. */
+/** Findings about running and enabled services, Nyx versions, and cluster membership. */
 import { listed } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 
 const NYX_UNIT = 'nyxd.service';
 
-/** What moves addresses and services between hosts as well, by Debian's units. */
+/** Debian's units of other cluster managers, which also move addresses and services between hosts. */
 const RIVALS = ['pacemaker.service', 'corosync.service', 'heartbeat.service', 'keepalived.service', 'pcsd.service'];
 
-/** The units that facts are wanted of. */
+/** The systemd units whose state each host reports. */
 export const EXAMINED_UNITS: readonly string[] = [NYX_UNIT, ...RIVALS];
 
 const rivals = ({ hosts }: Examined, isMeant: (unit: { isEnabled: boolean; isActive: boolean }) => boolean) =>
@@ -132,7 +132,7 @@ const nodeRefused: FindingKind = {
     ),
 };
 
-/** What a check of the configuration says on each host, each sentence once. */
+/** Converts the hosts' configuration problems to findings, merging identical problems from several hosts. */
 export function configurationFindings({ hosts }: Examined) {
   const all = hosts.flatMap(({ node, facts }) => facts.problems.map((problem) => ({ node, problem })));
   const keyOf = ({ problem }: (typeof all)[number]): string => `${problem.code} ${problem.message}`;

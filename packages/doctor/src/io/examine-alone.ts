@@ -1,4 +1,4 @@
-/** Looks at this host with no cluster around it: before there is one, or while Nyx does not run. */
+/** Checks this host without a cluster, either before the cluster exists or while Nyx is not running. */
 import { nodeOfHost } from '@nyx/crm/configuration';
 import type { Examination } from '@nyx/crm/contract';
 import type { WallClock } from '@nyx/foundation';
@@ -6,7 +6,10 @@ import { judge } from '../core/findings.ts';
 import { intentOf } from './examiner.ts';
 import { type HostLook, lookAtHost } from './look-at-host.ts';
 
-/** `document` is the configuration file; empty where there is none. Never rejects. */
+/**
+ * Runs the checks on this host. `document` is the text of the configuration file, or empty if there is none. Never
+ * rejects.
+ */
 export async function examineAlone(
   look: Omit<HostLook, 'ringStatus'>,
   document: string,

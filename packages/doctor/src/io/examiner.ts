@@ -1,9 +1,10 @@
 /**
- * Has the hosts of the cluster looked at: one question to a process group of its own, and an answer from each member.
+ * Runs the checks on all hosts: multicasts a request to a dedicated process group and collects a reply from each
+ * member.
  *
- * The group is not that of the manager. Nothing here becomes part of the replicated state, and a node whose manager has lost its way in
- * there can still be asked. Answers come in the order that all members see, so the moment in which the question arrives
- * is the same for all: by it their clocks are compared.
+ * The group is separate from the manager's, so nothing here enters the replicated state, and a node that cannot join
+ * the manager's group can still be checked. Messages are totally ordered, so all members receive the request at about
+ * the same moment. That moment is used to compare their clocks.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -21,25 +22,25 @@ import { judge } from '../core/findings.ts';
 import { type HostLook, type Intent, lookAtHost } from './look-at-host.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
-/** Longer than a host gives to any part of its look. */
+/** Longer than the timeout of any single check on a host. */
 const ANSWERS_LIMIT_MS = 30_000;
 const RING_LIMIT_MS = 5000;
 
-/** What members tell each other, as JSON. A member that does not know the format does not answer. */
+/** The JSON messages of the group. A member that does not know the format does not reply. */
 const Message = Type.Union([
   Type.Object({ format: Type.Literal(1), type: Type.Literal('look'), question: Type.String() }),
   Type.Object({
     format: Type.Literal(1),
     type: Type.Literal('seen'),
     question: Type.String(),
-    /** The civil time at which the question arrived. */
+    /** The wall-clock time at which the request arrived. */
     clockMs: Type.Number(),
     facts: HostFacts,
   }),
 ]);
 type Message = Static<typeof Message>;
 type Question = {
-  /** By the numbers of the nodes. */
+  /** The replies, by node ID. */
   readonly answers: Map<number, Pick<ExaminedHost, 'facts' | 'clockMs'>>;
   readonly all: PromiseWithResolvers<void>;
 };
@@ -49,14 +50,14 @@ const isMessage = Compile(Message);
 export interface ExaminerOptions {
   readonly ring: RingClient;
   readonly look: Omit<HostLook, 'ringStatus'>;
-  /** The document in force, or the one that the cluster is to be founded with. */
+  /** Returns the current configuration text, or the initial one if the cluster has not been created yet. */
   readonly document: () => string;
   readonly lastFailoverTest: () => FailoverTestResult | null;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
 
-/** Reads the document for its meaning alone: what hosts say of it is theirs to say. */
+/** Parses a configuration without host-specific checks, which each host runs for itself. */
 export function intentOf(document: string): Intent {
   const reading = document === '' ? null : readConfiguration(document, 'the configuration', {});
   return { document, configuration: reading?.ok ? reading.configuration : null };
@@ -78,17 +79,17 @@ export class Examiner implements Doctor {
     void this.#follow();
   }
 
-  /** From then on this node answers. Rejects where the ring is gone. */
+  /** Joins the process group and starts replying to requests. Rejects if the ring connection is lost. */
   static async begin(options: ExaminerOptions): Promise<Examiner> {
     return new Examiner(options, await options.ring.join(DOCTOR_GROUP));
   }
 
-  /** The configuration that hosts are examined by; `null` where the document has mistakes. */
+  /** Returns the configuration that the hosts are checked against, or `null` if it is invalid. */
   configuration(): ClusterConfiguration | null {
     return this.#intent().configuration;
   }
 
-  /** Each document is read once. */
+  /** Returns the parsed configuration, cached until its text changes. */
   #intent(): Intent {
     const document = this.#options.document();
     if (this.#read.document !== document) this.#read = intentOf(document);
@@ -102,7 +103,10 @@ export class Examiner implements Doctor {
     return this.#examination;
   }
 
-  /** What a look at every host says of one fence device with these targets, for people and for the cluster. Never rejects. */
+  /**
+   * Runs the checks on all hosts and returns the result for one fence device, as a report for the operator and as a
+   * record for the cluster. Never rejects.
+   */
   async testDevice(
     device: string,
     targets: readonly string[],
@@ -122,7 +126,8 @@ export class Examiner implements Doctor {
     const question = { id: randomUUID(), answers: new Map(), all: Promise.withResolvers<void>() } as const;
     this.#question = question;
     await within(this.#send({ format: 1, type: 'look', question: question.id }), RING_LIMIT_MS);
-    // What keeps long messages from passing keeps answers from coming, also this node's own: then it is the one to tell.
+    // A network that drops large packets also blocks the replies, including this node's own. Collect the local facts
+    // directly, so that this node can still report the problem.
     const own = this.#look();
     await within(question.all.promise, ANSWERS_LIMIT_MS);
     this.#question = null;
@@ -152,7 +157,7 @@ export class Examiner implements Doctor {
     return this.#group.multicast(new TextEncoder().encode(JSON.stringify(message)));
   }
 
-  /** Ends with the ring, and with it the manager. */
+  /** Processes group events until the ring connection closes, which also ends the manager. */
   async #follow(): Promise<void> {
     try {
       for await (const event of this.#group.events) {
@@ -194,7 +199,7 @@ export class Examiner implements Doctor {
     return this.#looking;
   }
 
-  /** The question is answered once every member that is there has. */
+  /** Completes the pending request once all current members have replied. */
   #settle(): void {
     const question = this.#question;
     if (question && this.#members.length > 0 && this.#members.every(({ node }) => question.answers.has(node)))
@@ -211,7 +216,7 @@ function readMessage(payload: Uint8Array): Message | null {
   }
 }
 
-/** In the order of the configuration. */
+/** Returns the replies in the order of the configuration's node list. */
 function hostsOf(answers: Question['answers'], configuration: ClusterConfiguration | null): readonly ExaminedHost[] {
   const order = configuration?.nodes.map(({ id }): number => id) ?? [];
   return [...answers]

@@ -1,4 +1,4 @@
-/** Looks at files of this host for the checks of a configuration. */
+/** Inspects local files for configuration validation. */
 import { type Stats, statSync } from 'node:fs';
 import type { HostFiles } from '@nyx/crm/configuration';
 

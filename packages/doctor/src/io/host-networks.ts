@@ -1,4 +1,4 @@
-/** Looks at this host's interfaces, and how far it comes on each link. */
+/** Inspects this host's network interfaces and probes the peers over each link. */
 
 import { execFile } from 'node:child_process';
 import { lookup } from 'node:dns/promises';
@@ -12,12 +12,12 @@ const COMMAND_LIMIT_MS = 10_000;
 const CONNECT_LIMIT_MS = 3000;
 const LOOKUP_LIMIT_MS = 5000;
 
-/** What packets are commonly cut to by tunnels, PPPoE and virtual networks, and the least that IPv6 and IPv4 take. */
+/** Packet sizes to try: common MTUs of tunnels, PPPoE and virtual networks, and the minimums for IPv6 and IPv4. */
 const PACKET_BYTES = [9000, 4000, 1500, 1492, 1480, 1460, 1450, 1420, 1400, 1380, 1350, 1300, 1280, 1000, 576];
-/** Headers of IP and ICMP. */
+/** Returns the size of the IP and ICMP headers. */
 const headerBytes = (address: string): number => (isIPv6(address) ? 48 : 28);
 
-/** What the program printed; `null` where it is not there or did not end well. */
+/** Returns a program's stdout, or `null` if the program is missing or fails. */
 const printed = (file: string, ...args: readonly string[]): Promise<string | null> =>
   new Promise((resolve) => {
     execFile(file, args, { timeout: COMMAND_LIMIT_MS, maxBuffer: 1 << 24 }, (error, stdout) =>
@@ -37,7 +37,7 @@ interface ListedInterface {
   readonly addr_info: readonly { readonly local?: string; readonly prefixlen?: number }[];
 }
 
-/** The interfaces below, down to those that nothing is below: a VLAN on a bond goes through the ports of the bond. */
+/** Returns the physical ports under an interface. For a VLAN on a bond, these are the bond's ports. */
 function portsOf(name: string): readonly string[] {
   let entries: readonly string[];
   try {
@@ -49,7 +49,7 @@ function portsOf(name: string): readonly string[] {
   return below.length === 0 ? [name] : [...new Set(below.flatMap(portsOf))].sort();
 }
 
-/** `12.0.1.7` with a prefix of 24 bits is in `12.0.1.0/24`. */
+/** Returns the subnet of an address, such as `12.0.1.0/24` for `12.0.1.7` with a 24-bit prefix. */
 export function networkOf(address: string, prefixLength: number): string {
   const canonical = parseAddress(address)?.canonical ?? '';
   const [separator, base, width] = isIPv6(address) ? ([':', 16, 16] as const) : (['.', 10, 8] as const);
@@ -61,10 +61,10 @@ export function networkOf(address: string, prefixLength: number): string {
   return `${parts.join(separator)}/${prefixLength}`;
 }
 
-/** An interface of this host, before anybody was asked on it. */
+/** A local interface whose neighbors have not been probed yet. */
 export type OwnAddressInterface = Omit<LinkInterface, 'heard'>;
 
-/** This host's own addresses with the interface of each; `null` where that cannot be found out. */
+/** Returns this host's addresses with the interface of each, or `null` if they cannot be listed. */
 export async function addressesHere(): Promise<ReadonlyMap<string, OwnAddressInterface> | null> {
   const listed = await parsed<readonly ListedInterface[]>('ip', '-json', 'address', 'show');
   return listed && new Map(listed.flatMap(addressesOn));
@@ -79,14 +79,17 @@ function addressesOn({ ifname: name, flags, mtu, addr_info }: ListedInterface) {
   return addresses.map(({ local, prefixlen }) => [local, { ...same, network: networkOf(local, prefixlen) }] as const);
 }
 
-/** The same with the link-local addresses of all who answer there: every host does that has IPv6, whatever its other addresses are. */
+/**
+ * Adds the link-local addresses that reply to an IPv6 all-nodes ping on the interface. Every host with IPv6 enabled
+ * replies, whatever its other addresses are.
+ */
 export async function withNeighbours(own: OwnAddressInterface): Promise<LinkInterface> {
   const answers = await printed('ping', '-6', '-n', '-c', '2', '-i', '0.3', '-W', '1', `ff02::1%${own.name}`);
   const heard = [...(answers ?? '').matchAll(/ from (fe80:[0-9a-f:]+)/g)].flatMap(([, address]) => address ?? []);
   return { ...own, heard: [...new Set(heard)] };
 }
 
-/** What the name means to the programs of this host; `null` where that is not known in time. */
+/** Resolves a host name with the system resolver. Returns an empty list if resolution fails, and `null` on timeout. */
 export const addressesNamed = (name: string): Promise<readonly string[] | null> =>
   within(
     lookup(name, { all: true }).then(
@@ -96,14 +99,15 @@ export const addressesNamed = (name: string): Promise<readonly string[] | null> 
     LOOKUP_LIMIT_MS,
   );
 
-/** Whether a packet of so many bytes arrives and is answered, without being cut into pieces; `null` where it cannot be tried. */
+/** True if an unfragmented ping of `bytes` bytes gets a reply. `null` if ping cannot be run. */
 const arrives = (address: string, bytes: number): Promise<boolean | null> =>
   new Promise((resolve) => {
     const size = String(bytes - headerBytes(address));
     const args = ['-n', '-q', '-c', '2', '-i', '0.2', '-W', '2', '-M', 'do', '-s', size, address];
     execFile('ping', args, { timeout: COMMAND_LIMIT_MS }, (error, _stdout, stderr) => {
       if (error === null) resolve(true);
-      // 1: nobody answered. 2 also where this host itself has learnt that the way takes less.
+      // Exit code 1 means no reply. "Message too long" (exit code 2) means that the kernel already knows of a smaller
+      // path MTU.
       else resolve(error.code === 1 || /message too long/i.test(stderr) ? false : null);
     });
   });
@@ -113,7 +117,7 @@ async function longestPacket(address: string, mtu: number): Promise<number | nul
   const shorter = PACKET_BYTES.filter((bytes) => bytes < mtu);
   const answers = await Promise.all(shorter.map((bytes) => arrives(address, bytes)));
   const longest = shorter.find((_, index) => answers[index] === true) ?? null;
-  // A busy host may have let the first ones wait for too long.
+  // Retry the full size, because the first attempt may have timed out on a busy host.
   return longest !== null && (await arrives(address, mtu)) ? mtu : longest;
 }
 
@@ -129,14 +133,14 @@ const apiAt = (address: string, port: number): Promise<PeerAddress['api']> =>
     socket.on('error', ({ code }: NodeJS.ErrnoException) => settle(code === 'ECONNREFUSED' ? 'refused' : 'silent'));
   });
 
-/** How far this host comes with an address of a peer; `own` is the interface of the same link here. */
+/** Probes one of a peer's addresses: ping, path MTU and API port. `own` is the local interface of the same link. */
 export async function wayTo(
   peer: Pick<PeerAddress, 'node' | 'link' | 'address'>,
   own: LinkInterface | null,
   apiPort: number,
 ): Promise<PeerAddress> {
   const { address } = peer;
-  // This process may have been held up for as long as it waits: only a second silence counts.
+  // Retry after a timeout, because this process itself may have been stalled for that long.
   const tryApi = async (): Promise<PeerAddress['api']> => {
     const first = await apiAt(address, apiPort);
     return first === 'silent' ? apiAt(address, apiPort) : first;
@@ -150,7 +154,7 @@ interface ListedChain {
   readonly chain?: { readonly family: string; readonly table: string; readonly name: string; readonly hook?: string };
 }
 
-/** The chains that every packet to this host passes. */
+/** Returns the nftables chains on the input hook. */
 export async function inputChains(): Promise<readonly string[]> {
   const listed = await parsed<{ readonly nftables: readonly ListedChain[] }>('nft', '--json', 'list', 'chains');
   return (listed?.nftables ?? []).flatMap(({ chain }) =>

@@ -1,9 +1,12 @@
-/** What the checks of a configuration are told of this host's agents. */
+/** Provides the metadata of this host's agents for configuration validation. */
 import type { AgentCatalogue } from '@nyx/agents/contract';
 import type { AgentDescription, KnownAgents } from '@nyx/crm/configuration';
 import { isNyxError, listedAgents } from '@nyx/foundation';
 
-/** What this host's agents ask for. Only those that are installed are asked, however many names there are. */
+/**
+ * Returns a function that loads the metadata of the named agents. Only installed agents are run, regardless of how many
+ * names are passed.
+ */
 export const agentsBy =
   (catalogue: AgentCatalogue) =>
   async (names: readonly string[]): Promise<KnownAgents> => {
@@ -16,7 +19,7 @@ export const agentsBy =
     for (const agent of names.filter((name) => listedAgents(name).some((listed) => installed.has(listed)))) {
       const metadata = await catalogue.metadata(agent);
       if (isNyxError(metadata)) continue;
-      // Units and init scripts say it themselves.
+      // The metadata of systemd units and init scripts already includes this information.
       const isProgram = /^(ocf:|fence_)/.test(agent);
       descriptions.set(agent, isProgram ? { ...metadata, ...(await catalogue.surroundings(agent)) } : metadata);
     }

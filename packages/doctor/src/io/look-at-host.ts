@@ -1,6 +1,6 @@
 /**
- * Gathers what this host can tell. Every part has its own limit of time, and one that fails leaves its facts out: a host that is
- * ill is the one that must answer.
+ * Collects the facts about this host. Each check has its own timeout, and a failed check only omits its own facts,
+ * because an unhealthy host is the one whose reply matters most.
  */
 import { createHmac } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -31,25 +31,28 @@ import {
   withNeighbours,
 } from './host-networks.ts';
 
-/** A device that says nothing for so long is told as one that does not work. */
+/** A fence device that does not reply within this time is reported as failing. */
 const DEVICE_LIMIT_MS = 15_000;
 const PART_LIMIT_MS = 20_000;
 
 export interface HostLook {
   readonly hostName: string;
   readonly version: string;
-  /** `/var/lib/nyx`, whether it is there or not. */
+  /** The state directory, `/var/lib/nyx`. It may not exist yet. */
   readonly stateDirectory: string;
   readonly catalogue: AgentCatalogue;
   readonly fencing: FenceExecutor;
   resolveSecret(name: string): Promise<string>;
-  /** What a check of the document says on this host. */
+  /** Validates a configuration on this host and returns the problems. */
   problemsOf(document: string): Promise<readonly ConfigurationProblem[]>;
-  /** Null where no ring runs. */
+  /** Resolves to null if no ring process is running. */
   ringStatus(): Promise<RingStatus | null>;
 }
 
-/** What the cluster is to be: the document, and the same as it was read; null where there is none or it has mistakes. */
+/**
+ * The configuration that the host is checked against, as text and parsed. `configuration` is null if the text is empty
+ * or invalid.
+ */
 export interface Intent {
   readonly document: string;
   readonly configuration: ClusterConfiguration | null;
@@ -57,7 +60,7 @@ export interface Intent {
 
 let checks = 0;
 
-/** Never rejects. */
+/** Runs all checks on this host and returns the facts. Never rejects. */
 export async function lookAtHost(look: HostLook, { document, configuration }: Intent): Promise<HostFacts> {
   const self = nodeOfHost(configuration?.nodes ?? [], look.hostName);
   const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
@@ -128,7 +131,10 @@ const peersOf = (
     ),
   );
 
-/** Nobody learns a secret from its digest who has not the cluster's key, and whoever has it has the secrets too. */
+/**
+ * Returns an HMAC of each secret. The HMAC reveals nothing without the cluster key, and anyone with that key has access
+ * to the secrets anyway.
+ */
 async function secretDigests(
   { resolveSecret }: HostLook,
   document: string,
@@ -145,7 +151,9 @@ async function secretDigests(
   return (await Promise.all(told)).flat();
 }
 
-/** What is wrong with the file is said by the check of the configuration. */
+/**
+ * Returns the cluster key, or `null` if it cannot be read. Configuration validation reports problems with the key file.
+ */
 function keyIn(path: string): Uint8Array | null {
   try {
     return readKeyFile(path)[0] ?? null;
@@ -154,7 +162,10 @@ function keyIn(path: string): Uint8Array | null {
   }
 }
 
-/** Asks every device for the power of every peer that it is for: from here, where it would be used. */
+/**
+ * Queries each fence device for the power status of each peer that it targets. The query runs on this host because this
+ * host would do the fencing.
+ */
 async function deviceAnswers(
   look: HostLook,
   configuration: ClusterConfiguration | null,
@@ -169,7 +180,7 @@ async function deviceAnswers(
   const asked = uses.flatMap(({ target, use }) => {
     if (use === null) return [];
     const { device, agent } = use;
-    // The agent of a defective device would answer, and the answer would pass for a successful test.
+    // Do not query a misconfigured device: its agent would reply, and the reply would look like a successful test.
     const trouble = defects.get(device)?.problem;
     return [trouble === undefined ? askDevice(look, use, target) : { device, agent, target, trouble, durationMs: 0 }];
   });
@@ -199,7 +210,7 @@ async function askDevice(
       timeoutMs: Math.min(timeoutMs, DEVICE_LIMIT_MS),
     });
     const isKnown = succeeded && power !== 'unknown';
-    // The agent of a port or a disk tells of no power, and works all the same.
+    // A fabric fencing agent (switch port or disk) reports no power state, but still counts as working.
     const works = isKnown || (succeeded && exitCode === 0);
     const trouble = works ? '' : exitReason || `it ended as ${status} and did not say whether there is power`;
     return { ...told, trouble, durationMs, ...(isKnown ? { power } : {}) };

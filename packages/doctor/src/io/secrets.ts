@@ -1,4 +1,4 @@
-/** Secrets: one file a secret, readable by root alone, looked up when it is used and kept nowhere. */
+/** Reads secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isIdentifier, NyxError } from '@nyx/foundation';
@@ -6,8 +6,8 @@ import { isIdentifier, NyxError } from '@nyx/foundation';
 const GROUP_AND_OTHERS = 0o077;
 
 /**
- * Looks secrets up in `directory`. The value is the file's text without the line end that editors add.
- * Rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_EXPOSED`.
+ * Returns a function that reads a secret from `directory`. The value is the file's text without a trailing newline. The
+ * function rejects with `NYX_HOST_SECRET_MISSING` or `NYX_HOST_SECRET_EXPOSED`.
  */
 export function secretsIn(directory: string): (name: string) => Promise<string> {
   return async (name) => {
