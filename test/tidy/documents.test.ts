@@ -9,6 +9,15 @@ const paths = new Set(files.map(({ path }) => path));
 const exists = (path: string): boolean => paths.has(path) || [...paths].some((known) => known.startsWith(`${path}/`));
 const documents = files.filter(({ path }) => path.endsWith('.md'));
 
+/** Returns the anchors that GitHub generates for the headings of a page. */
+const anchorsOf = (text: string): readonly string[] =>
+  [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+
 describe('documents', () => {
   test.each(documents)('$path names only files that exist', ({ path, text }) => {
     const named = [...text.matchAll(/`((?:packages|test|docs|deploy)\/[A-Za-z0-9_./-]+)`/g)].map(
@@ -19,6 +28,23 @@ describe('documents', () => {
     );
     const missing = [...named.map((name) => name.replace(/\/$/, '')), ...linked].filter((target) => !exists(target));
     expect(missing).toEqual([]);
+  });
+
+  test.each(documents)('$path links only to headings that exist', ({ path, text }) => {
+    const broken = [...text.matchAll(/\]\((?!https?:)([^)#\s]*)#([^)\s]+)\)/g)].filter(([, file = '', anchor = '']) => {
+      const target = file === '' ? path : posix.join(posix.dirname(path), file);
+      return !anchorsOf(documents.find((each) => each.path === target)?.text ?? '').includes(anchor);
+    });
+    expect(broken.map(([link]) => link)).toEqual([]);
+  });
+
+  test('the index links to every user page', () => {
+    const index = documents.find(({ path }) => path === 'docs/README.md')?.text ?? '';
+    const pages = documents.flatMap(
+      ({ path }) => /^docs\/((?:guides\/|reference\/)?[a-z-]+\.md)$/.exec(path)?.[1] ?? [],
+    );
+    expect(pages).toContain('guides/fencing.md');
+    expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
   });
 
   test('docs/architecture.md shows the import table that is enforced', () => {

@@ -6,6 +6,7 @@ import { RULES } from './rules/index.ts';
 import { sharedNames } from './rules/shared-names.ts';
 
 const CORE = 'packages/membership/src/core/ring/gather.ts';
+const CONTROLLER = 'packages/crm/src/controller/a.ts';
 const SHELL = 'packages/membership/src/io/ring.ts';
 const TEST = 'packages/membership/src/core/ring/gather.test.ts';
 const AGENT = 'packages/agents/src/builtin/a.ts';
@@ -47,6 +48,13 @@ const CAUGHT: readonly Case[] = [
   ['sizes', 'a long arrow function', SHELL, `const f = () => {\n${lines(69)}};\n`],
   ['sizes', 'a long file', SHELL, lines(501), 501],
   ['words', 'a forbidden word in a function', SHELL, 'function electLeader() {}'],
+  ['retired-terms', 'a function name', SHELL, 'function putInForce() {}'],
+  ['retired-terms', 'a private field', SHELL, 'class A {\n  #patienceMs = 1;\n}', 2],
+  ['retired-terms', 'a message', SHELL, "throw new Error('the node is isolated');"],
+  ['retired-terms', 'a message of the controller', CONTROLLER, `log(\`\${node} is in charge\`);`],
+  ['retired-terms', 'a comment', SHELL, '/**\n * Probes anew.\n */', 2],
+  ['retired-terms', 'a document', 'docs/a.md', '# A\n\nAsk the management board.', 3],
+  ['retired-terms', 'a file name', 'packages/api/src/seats.ts', 'x();'],
   ['words', 'in a parameter', SHELL, 'function f(masterNode: string) {}'],
   ['words', 'in a property of a type', SHELL, 'interface A {\n  slaves: string;\n  slave: string;\n}', 3],
   ['words', 'in a destructured variable', SHELL, 'const { x: stonithDevice } = y;'],
@@ -102,6 +110,9 @@ const LET_PASS: readonly Case[] = [
   ['sizes', 'a function of 70 lines', SHELL, `function f() {\n${lines(68)}}\n`],
   ['sizes', 'a long test', TEST, `test('x', () => {\n${lines(600)}});\n`],
   ['words', 'a part of a word', SHELL, 'const mastered = 1; const utility = 2; const released = 3;'],
+  ['retired-terms', 'a part of a word', SHELL, "const history = 'see the dashboard for recommended settings';"],
+  ['retired-terms', 'a stored key', SHELL, "const key = 'isolation-patience'; // Converts `patience`."],
+  ['retired-terms', 'a name in the controller', CONTROLLER, 'class FencingDuty {}'],
   ['words', 'a word in a text', SHELL, "const key = 'OCF_RESKEY_CRM_meta_master_max';"],
   ['words', 'a name given elsewhere', SHELL, 'x.master = y.slave;'],
   ['words', 'a name of the CIB where it is read', 'packages/scheduler/src/cib/fencing.ts', 'const stonithClass = 1;'],

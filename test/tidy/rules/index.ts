@@ -7,6 +7,7 @@ import { fileNames } from './file-names.ts';
 import { importCircles } from './import-circles.ts';
 import { importTable } from './import-table.ts';
 import { leftovers } from './leftovers.ts';
+import { retiredTerms } from './retired-terms.ts';
 import { sharedNames } from './shared-names.ts';
 import { sizes } from './sizes.ts';
 import { strayFiles } from './stray-files.ts';
@@ -22,6 +23,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'blocking-io': blockingIo,
   sizes,
   words,
+  'retired-terms': retiredTerms,
   'file-names': fileNames,
   'stray-files': strayFiles,
   'tests-without-time': testsWithoutTime,

@@ -1,9 +1,9 @@
-/** Names are the field's own, and say what a thing is: `docs/glossary.md` has them with what not to write instead. */
+/** Rejects names with a word that is vague, or that other cluster software uses where Nyx has a different term. */
 import { isNode, type RepositoryFile, type SyntaxNode, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
 /** Words that no identifier has, with what to write instead. */
-export const FORBIDDEN_WORDS: Readonly<Record<string, string>> = {
+const FORBIDDEN_WORDS: Readonly<Record<string, string>> = {
   master: 'promoted',
   slave: 'unpromoted',
   stonith: 'fencing',
@@ -53,8 +53,8 @@ function violationOf(path: string, line: number, name: string, word: string): re
   return [{ path, line, rule: 'words', message: `${name} has the word "${word}"`, remedy: `Say ${instead}.` }];
 }
 
-/** `startOfRing2` is `start`, `of`, `ring`. */
-const wordsOf = (name: string): readonly string[] =>
+/** Splits a name into lower-case words: `startOfRing2` gives `start`, `of`, `ring`. */
+export const wordsOf = (name: string): readonly string[] =>
   name
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
     .split(/[^A-Za-z]+/)
