@@ -1,11 +1,14 @@
-/** Scripts of whole clusters: each tells what happens to one, and what must hold. The properties of random worlds hold at each step too. */
+/**
+ * Runs the scripts in `clusters/`. Each describes events and expectations for a whole cluster. The checkers of the
+ * random simulations also apply.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runClusterScript } from '../src/managed/script/run-cluster-script.ts';
 
 const FOLDER = fileURLToPath(new URL('clusters/', import.meta.url));
-/** For a machine that has much else to do: nothing here waits for time to pass. */
+/** A generous timeout for busy machines. The tests use only virtual time. */
 const DEADLINE_MS = 600_000;
 
 test.each(readdirSync(FOLDER))(

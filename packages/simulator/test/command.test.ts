@@ -1,11 +1,11 @@
-/** The command: what it writes is the same to the byte each time, and its exit status says what became of the run. */
+/** Tests that the simulator command has deterministic output and the documented exit statuses. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 const MAIN = fileURLToPath(new URL('../src/main.ts', import.meta.url));
 const MUTANT = 'safe-delivered-as-agreed';
-/** For a machine that has much else to do: nothing here waits for time to pass. */
+/** A generous timeout for busy machines. The tests use only virtual time. */
 const DEADLINE_MS = 600_000;
 
 const simulate = (...args: readonly string[]): { status: number | null; stdout: string; stderr: string } =>

@@ -1,12 +1,12 @@
-/** Whether the rings of a world are what a whole cluster's rings must be. */
+/** Decides whether the simulated nodes have converged on one ring. */
 import { ringName } from '../checkers/checker.ts';
 import type { ClusterWorld } from '../world/cluster-world.ts';
 import type { SimulatedNode } from '../world/simulated-node.ts';
 
-/** Everybody runs, is in one ring of all, is operational in it, and has heard what the others have to tell. */
+/** True if all nodes are running, operational and synchronized in one ring. */
 export const hasConverged = (world: ClusterWorld): boolean => areOneRing(world, world.hosts);
 
-/** Whether these nodes, and no others, are in one ring and have heard what the others of it have to tell. */
+/** True if exactly these nodes form one operational ring and have synchronized with each other. */
 export function areOneRing(world: ClusterWorld, hosts: readonly SimulatedNode[]): boolean {
   const rings = new Set<string>();
   for (const node of hosts) {
@@ -22,11 +22,11 @@ export function areOneRing(world: ClusterWorld, hosts: readonly SimulatedNode[])
   return rings.size === 1;
 }
 
-/** The ring that each node is in. */
+/** Returns the ring ID of every node, as one string. */
 export const ringsOf = (world: ClusterWorld): string =>
   world.hosts.map((host) => (host.body ? ringName(host.body.membership.ring()) : 'none')).join(' ');
 
-/** Where each node is, in words. */
+/** Describes each node's state, ring and members. */
 export function describeRings(world: ClusterWorld): string {
   return world.hosts
     .map((node) => {
@@ -41,7 +41,7 @@ export function describeRings(world: ClusterWorld): string {
     .join('; ');
 }
 
-/** Lets `durationMs` pass. */
+/** Advances virtual time by `durationMs`. */
 export function runFor({ queue }: ClusterWorld, durationMs: number): void {
   const untilMs = queue.nowMs + durationMs;
   while (queue.runNext(untilMs));

@@ -1,11 +1,11 @@
-/** Counts what happens in a world, under the names of the coverage. */
+/** Counts the events of a ring simulation in named coverage counters. */
 import type { RingConfiguration } from '@nyx/membership';
 import type { Checker, SimulatedProcess, WorkloadMessage } from '../checkers/checker.ts';
 import type { BodyEffects } from '../world/body.ts';
 
 type AnyTrace = BodyEffects['trace'][number];
 
-/** Trace types that count under a name of their own. */
+/** The coverage counter for each trace type that has its own. */
 const NAMES: Readonly<Record<string, string>> = {
   'consensus-timeout': 'consensus timeout',
   'messages-retransmitted': 'retransmission in operation',

@@ -1,13 +1,13 @@
 /**
- * What a run of many seeds must have met to be worth anything: every exit of every state, every kind of
- * fault, and every property put to the test with something to test.
+ * The coverage that a large run of ring simulations must reach: every state transition, every kind of fault, and a real
+ * evaluation of every property.
  */
 import { TRIAL_NAMES } from './trials.ts';
 
-/** How often each thing happened, by name. */
+/** Event counts by name. */
 export type Coverage = ReadonlyMap<string, number>;
 
-/** Names that must not be zero after a thousand seeds or more. */
+/** Coverage counters that must be nonzero after 1,000 seeds or more. */
 export const REQUIRED_COVERAGE: readonly string[] = [
   'exit: gather to commit',
   'exit: gather to operational',
@@ -71,7 +71,7 @@ export const REQUIRED_COVERAGE: readonly string[] = [
   ...TRIAL_NAMES.map((name) => `trial: ${name}`),
 ];
 
-/** Required names that did not happen, and properties that were never put to the test. */
+/** Returns the required counters that are zero, and the properties that were never evaluated. */
 export function missingCoverage(coverage: Coverage, names: readonly string[]): readonly string[] {
   const required = names.filter((name) => !coverage.get(name));
   const vacuous = [...coverage].filter(([name, count]) => name.startsWith('checked: ') && count === 0);

@@ -1,6 +1,6 @@
 /**
- * Trials of rings that are formed while something else is amiss: a second death, a stall, a restart, a lost token, or
- * everybody at once.
+ * Timed trials of ring formation under an additional fault: a second crash, a stall, a restart, a lost token, or all
+ * nodes starting at once.
  */
 import type { NodeId } from '@nyx/foundation';
 import { areOneRing, hasConverged, runFor } from './convergence.ts';
@@ -16,16 +16,21 @@ import {
   type TrialGround,
 } from './trial-ground.ts';
 
-/** A node that stood still while the others went on is back in this time: no timeout lies between. */
+/**
+ * The time limit for a stalled node to rejoin after the others have formed a ring without it. No timeout is involved.
+ */
 const AWAKE_MS = 200;
-/** A node that cannot be in the ring starts so often beside it. */
+/** How many times a trial restarts a node that cannot join the ring. */
 const STARTS_OUTSIDE = 3;
-/** A cut has led to rings that stay after this time. */
+/** The time for the rings to stabilize after a link is cut. */
 const SETTLING_MS = 500;
-/** The token may have been held when it was lost, and a ring takes a moment to be told. */
+/** Tolerance for the token having been held when it was lost, and for the delay in reporting the loss. */
 const TOKEN_SLACK_MS = 30;
 
-/** Whatever the others are at when a second node dies: the ring that cannot be is given up as soon as that is noticed. */
+/**
+ * Crashes a second node during a random phase of ring formation. The survivors must abandon that ring as soon as they
+ * detect the crash.
+ */
 function diesWhileARingForms(ground: TrialGround): void {
   const { world, random } = ground;
   const { queue } = world;
@@ -43,7 +48,7 @@ function diesWhileARingForms(ground: TrialGround): void {
   comeBack(ground, second);
 }
 
-/** Its sockets hold nothing for it, so that the others' new ring is all that tells the node of what it has missed. */
+/** Stalls a node and drops its incoming packets, so that it learns of its eviction only from the others' new ring. */
 function standsStillForLong(ground: TrialGround): void {
   const { world } = ground;
   const node = ground.anyNode;
@@ -53,7 +58,7 @@ function standsStillForLong(ground: TrialGround): void {
   survive(ground, node, boundMs, `a stall of node ${node.id} leads to a new ring of the others`);
   while (!node.answers) runFor(world, 1);
   world.network.loses = () => false;
-  // Of several nodes some may reach it before the others do; then a consensus fails first.
+  // With more than two nodes, some may reach the node before others do. One consensus round then fails first.
   const awakeMs = world.hosts.length === 2 ? AWAKE_MS : SETTLED_MS;
   ground.within(awakeMs, `node ${node.id} is back after its stall`, () => hasConverged(world));
 }
@@ -65,7 +70,7 @@ function startsAllAtOnce(ground: TrialGround): void {
   ground.within(SETTLED_MS, 'nodes that start together are one ring', () => hasConverged(world));
 }
 
-/** The links are well and no token comes: that is told of in time, and ends in a new ring. */
+/** Drops the token while the links stay up. The nodes must log a warning in time and then form a new ring. */
 function losesTheToken(ground: TrialGround): void {
   const { world } = ground;
   const { tokenTimeoutMs, tokenCoefficientMs } = world.scenario.timing;
@@ -78,8 +83,8 @@ function losesTheToken(ground: TrialGround): void {
 }
 
 /**
- * Who cannot be in the ring is met beside it: the members are told of its present start, and what they knew of the former is void, be
- * it that this one never was a member either.
+ * Restarts a node that is reachable but cannot join the ring. The members must report each new incarnation and discard
+ * the state of the previous one, even if that one was never a member.
  */
 function restartsOutside(ground: TrialGround): void {
   const { world, random } = ground;
@@ -104,8 +109,8 @@ function restartsOutside(ground: TrialGround): void {
 }
 
 /**
- * A node dies while its ring merges with one that is far ahead in its numbers: two changes at once. When it is met again, beside the
- * ring, its new start counts, though its own numbers are lower than those of the ring that lost it.
+ * Crashes a node while its ring merges with a ring that has much higher sequence numbers. When the node restarts
+ * outside the ring, the members must recognize its new incarnation although its ring numbers are lower than theirs.
  */
 function diesInAMerge(ground: TrialGround): void {
   const { world, random } = ground;
@@ -117,7 +122,7 @@ function diesInAMerge(ground: TrialGround): void {
     world.start(ahead);
     runFor(world, SETTLING_MS);
   }
-  // It does not follow the others to their numbers.
+  // With a hung disk, the node cannot reserve the higher ring numbers.
   node.disk.hungUntilMs = Number.POSITIVE_INFINITY;
   world.network.healAll();
   ground.traces(RETURN_MS, 'rings that meet merge', ({ type }) => type === 'merge');
@@ -133,7 +138,10 @@ function diesInAMerge(ground: TrialGround): void {
   ground.within(SETTLED_MS, 'a cut that has healed leads to one ring', () => hasConverged(world));
 }
 
-/** What became of a node is known on one side of a cut alone; when the sides are one ring again all know it. */
+/**
+ * A node leaves or is fenced while only one side of a partition can see it. After the merge, all members must know the
+ * node's state.
+ */
 function endsBehindACut(ground: TrialGround): void {
   const { world, random } = ground;
   const [node, cutOff, ...others] = random.shuffled(world.hosts);
@@ -168,7 +176,10 @@ function endsBehindACut(ground: TrialGround): void {
   comeBack(ground, node);
 }
 
-/** Of the frames by which a ring is formed the first of one kind is lost at every member: it is sent again soon, and not waited for. */
+/**
+ * Drops each member's first frame of one type during ring formation. The frame must be retransmitted promptly, without
+ * waiting for a failure timeout.
+ */
 function formsOverLosses(ground: TrialGround): void {
   const { world, random } = ground;
   const node = ground.anyNode;

@@ -1,11 +1,11 @@
-/** Trials of the links below a ring: their keys, and how late an answer may be. */
+/** Timed trials of the link layer: key rotation and late replies. */
 import { areOneRing, hasConverged, runFor } from './convergence.ts';
 import { comeBack, FORMATION_MS, SETTLED_MS, survive, type Trial, type TrialGround } from './trial-ground.ts';
 
-/** A key is known everywhere, and in use, after so long. */
+/** The time for all nodes to start using a new key. */
 const KEY_MS = 50;
 
-/** A node that was away while the others changed their keys still has one in common with them. */
+/** A node that was down during a key rotation must be able to rejoin with the old key that the others still accept. */
 function missesAChangeOfKeys(ground: TrialGround): void {
   const { world } = ground;
   const node = ground.anyNode;
@@ -29,7 +29,9 @@ function missesAChangeOfKeys(ground: TrialGround): void {
   });
 }
 
-/** Answers that take longer than a silence may last prove no link: nobody can be in a ring with such a peer. */
+/**
+ * Replies that arrive after the suspicion timeout must not keep a link up, so every node must end up in its own ring.
+ */
 function answersTooLate(ground: TrialGround): void {
   const { world } = ground;
   const { character } = world.network;

@@ -1,5 +1,5 @@
 /**
- * Trials of messages that take many frames: what cuts them, and what they are cut into, must not show in them.
+ * Timed trials of messages that span many frames. They must arrive intact despite fragmentation, loss and ring changes.
  */
 import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
 import type { SimulatedNode } from '../world/simulated-node.ts';
@@ -15,25 +15,28 @@ import {
   type TrialGround,
 } from './trial-ground.ts';
 
-/** A message of so many visits of the token, and how long after it began a member dies at most. */
+/** How many token visits a long message takes, and the maximum delay from its start until a member crashes. */
 const LONG_VISITS = 12;
 const LONG_LEAD_MS = 3;
 const FOLLOWING_MESSAGES = 4;
-/** So much of what is longer than a token does not reach a member that hears badly. */
+/** The loss rate of packets larger than a token, for a member with a lossy connection. */
 const DEAF_LOSS = 0.6;
 const TOKEN_BYTES = 300;
-/** Datagrams longer than this carry parts of long frames. */
+/** Datagrams larger than this carry fragments of long frames. */
 const PART_BYTES = 900;
 const PART_LOSS = 0.1;
-/** A length of datagrams that no longer arrives is given up in this time. */
+/** The time for the link layer to stop using a datagram size that no longer arrives. */
 const LENGTH_GIVEN_UP_MS = 2000;
-/** What passes the path after it has become narrow, and for how long long messages go before. */
+/** The path MTU after it shrinks, the size of the test messages, and how long they are sent before it shrinks. */
 const NARROW_BYTES = 1300;
 const LONG_BYTES = 10_000;
 const WIDE_MS = 1200;
 const STREAM_BYTES = 30_000;
 
-/** The ring changes in the middle of a message: whoever is left starts it again, and the others are given it whole. */
+/**
+ * Crashes a node in the middle of another node's long message. The sender must restart the message on the new ring, and
+ * the survivors must receive it whole.
+ */
 function diesInALongMessage(ground: TrialGround): void {
   const { world, random } = ground;
   const node = ground.anyNode;
@@ -48,8 +51,8 @@ function diesInALongMessage(ground: TrialGround): void {
 }
 
 /**
- * A node starts twice and says the same both times, while parts of it are lost: of what was left unfinished by the former
- * start nothing may come up in the next.
+ * Restarts a node twice and sends a long message each time while fragments are lost. Leftover fragments of the previous
+ * incarnation must not mix with new ones.
  */
 function repeatsItself(ground: TrialGround): void {
   const { world, random } = ground;
@@ -68,7 +71,7 @@ function repeatsItself(ground: TrialGround): void {
   }
 }
 
-/** The path to a node carries long datagrams, and then no longer. */
+/** Shrinks the path MTU to a node while long messages are being sent. */
 function findsAPathNarrower(ground: TrialGround): void {
   const { world } = ground;
   const [node, other] = ground.random.shuffled(world.hosts);
@@ -85,7 +88,7 @@ function findsAPathNarrower(ground: TrialGround): void {
   world.network.swallow(node.id, null);
 }
 
-/** More comes in parts than a member keeps of unfinished frames, as it does in any session that is long enough. */
+/** Sends more fragmented data than the reassembly buffer holds, as happens in any long session. */
 function goesOnInParts(ground: TrialGround, sender: SimulatedNode, bytes: number): void {
   const { world } = ground;
   for (let sent = 0; sent < bytes; sent += STREAM_BYTES) {
@@ -96,8 +99,8 @@ function goesOnInParts(ground: TrialGround, sender: SimulatedNode, bytes: number
 }
 
 /**
- * The first of several messages is lost, and its sender with it: nobody may be given the others, which may depend on it,
- * and all are given what a survivor has sent after them.
+ * Loses the first of several messages and then crashes its sender. The sender's later messages must not be delivered,
+ * because they may depend on the lost one. A survivor's later message must be delivered.
  */
 function diesWithItsMessage(ground: TrialGround): void {
   const { world } = ground;
@@ -112,7 +115,7 @@ function diesWithItsMessage(ground: TrialGround): void {
     if (from === node.id) lostSeq ||= frame.seq;
     return from === node.id && frame.seq === lostSeq;
   };
-  // Agreed and safe messages share no frame.
+  // Alternating agreed and safe messages forces each into its own frame.
   for (let turn = 0; turn < FOLLOWING_MESSAGES; turn++) world.clients.multicast(node, 100, turn % 2 === 1);
   const untilMs = world.queue.nowMs + DISTURBED_DELIVERY_MS;
   while (lostSeq === 0 && world.queue.runNext(untilMs));
@@ -126,7 +129,7 @@ function diesWithItsMessage(ground: TrialGround): void {
   comeBack(ground, node);
 }
 
-/** A member has missed a part of a message when another one dies: those that go on make it up to it. */
+/** Crashes a node while another member is missing part of a message. The survivors must retransmit the missing part. */
 function diesWhileAnotherLacksMessages(ground: TrialGround): void {
   const { world, random } = ground;
   const [node, sender, deaf] = random.shuffled(world.hosts);

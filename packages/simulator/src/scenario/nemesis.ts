@@ -1,4 +1,4 @@
-/** Strikes a world with the faults that its scenario foresees, and heals it in the end. */
+/** Injects the scenario's faults into a ring simulation, and repairs everything at the end. */
 import type { NodeId } from '@nyx/foundation';
 import type { ClusterWorld } from '../world/cluster-world.ts';
 import { PERFECT_NETWORK } from '../world/network.ts';
@@ -10,7 +10,7 @@ import { bytesOfVisits, expectedVotesMin, type FaultWeights, STORM_DELAY_MAX_MS 
 
 export type FaultName = keyof FaultWeights | 'sever';
 
-/** One fault as it struck, for the trace and for making a failing list shorter. */
+/** A record of one injected fault, used for the trace and for minimization. */
 export interface Fault {
   readonly index: number;
   readonly atMs: number;
@@ -18,7 +18,10 @@ export interface Fault {
   readonly words: string;
 }
 
-/** A burst begins so long before its fault at most, and takes so many visits of the token, if not more. */
+/**
+ * The possible maximum delays from the start of a burst to its fault, and the range of token visits that a burst
+ * message takes.
+ */
 const BURST_LEADS_MS = [0.5, 3, 12];
 const BURST_VISITS = [2, 12] as const;
 
@@ -32,7 +35,7 @@ export class Nemesis {
   #rekeying = false;
   #relinking = false;
 
-  /** Faults whose number is in `skipped` do not strike; the others are the same as without it. */
+  /** Faults whose index is in `skipped` are not injected. Skipping a fault does not change the others. */
   constructor(
     world: ClusterWorld,
     random: SeededRandom,
@@ -52,7 +55,7 @@ export class Nemesis {
     this.#scheduleNext();
   }
 
-  /** No more faults; everything that was broken is made whole, and everybody starts who is down. */
+  /** Ends the fault phase: repairs everything and starts all nodes that are down. */
   healAll(): void {
     this.#over = true;
     this.#world.network.healAll();
@@ -67,7 +70,7 @@ export class Nemesis {
     }
   }
 
-  /** Makes everything whole but one or two connections between pairs, drawn anew. */
+  /** Repairs everything, then permanently cuts one or two random pairs of nodes. */
   healAllBut(): void {
     this.healAll();
     const random = this.#random.stream('what stays cut');
@@ -92,7 +95,7 @@ export class Nemesis {
     });
   }
 
-  /** At once, or while a long message is on its way. */
+  /** Injects a fault either immediately or while a long message is in flight. */
   #strikeSoon(index: number, name: keyof FaultWeights, random: SeededRandom): void {
     const { queue, scenario } = this.#world;
     const burst = random.stream('burst');
@@ -105,7 +108,7 @@ export class Nemesis {
     });
   }
 
-  /** Some node sends messages that one visit of the token is not enough for, so that a change of rings cuts them. */
+  /** Makes a random node send messages that need several token visits, so that a ring change interrupts them. */
   #burst(random: SeededRandom): void {
     const { scenario } = this.#world;
     const node = random.pick(this.#world.hosts);
@@ -187,7 +190,10 @@ export class Nemesis {
     return `node ${node.id} ${reboot ? 'loses power' : 'crashes'}`;
   }
 
-  /** Sometimes so soon that nobody has noticed. When the faults end everybody starts, and who is down after that is not ours. */
+  /**
+   * Restarts a node after a random delay, sometimes before any peer has detected the crash. A restart still pending
+   * when the fault phase ends is dropped, because `healAll` starts every node.
+   */
   #restartLater(node: SimulatedNode, random: SeededRandom): void {
     const isOver = this.#over;
     const delayMs = isOver ? 0 : random.pick([5, 60, 400, 2500]) * (0.5 + random.unit());
@@ -198,7 +204,8 @@ export class Nemesis {
 
   #stall(node: SimulatedNode, random: SeededRandom): string {
     const durationMs = random.pick([10, 40, 120, 500]) * (0.5 + random.unit());
-    // Up to a little longer than the running countdown, so that some late feeds take effect and others come too late.
+    // Stall for up to slightly longer than the remaining countdown, so that some late feeds succeed and others come too
+    // late.
     const share = random.stream('late feed').unit() * 2;
     if (share < 1.2 && this.#world.watchdogs.stallNextFeed(node, (leftMs) => (this.#over ? 0 : share * leftMs)))
       return `node ${node.id} stalls before its next feed, for ${share.toFixed(2)} of its watchdog's countdown`;
@@ -254,7 +261,10 @@ export class Nemesis {
     });
   }
 
-  /** An operator sets the expected votes; what cannot be is refused before it comes to the ring. */
+  /**
+   * Sets the expected votes as an operator would. Uses only valid values, because invalid ones are rejected before they
+   * reach the ring.
+   */
   #expectVotes(node: SimulatedNode, random: SeededRandom): string {
     const votes = expectedVotesMin(this.#world.scenario) + random.below(4);
     node.local({ type: 'expect-votes', votes });
@@ -267,11 +277,11 @@ export class Nemesis {
     return `node ${node.id} sends nonsense for ${durationMs.toFixed(0)} ms`;
   }
 
-  /** Large packets do not reach the node, small ones do: a path whose largest packet was not found out. */
+  /** Simulates a path MTU black hole: small packets reach the node, but large ones are silently dropped. */
   #blackHole(node: SimulatedNode, random: SeededRandom): string {
     const bytesMax = random.between(150, 400);
     this.#world.network.swallow(node.id, bytesMax);
-    // Long enough for a ring to find out: it takes thousands of rotations.
+    // Long enough for the ring to detect the problem, which takes thousands of token rotations.
     this.#world.queue.after(random.between(500, 4000), () => {
       if (!this.#over) this.#world.network.swallow(node.id, null);
     });
@@ -301,7 +311,7 @@ export class Nemesis {
     return `node ${node.id}'s disk hangs for ${durationMs.toFixed(0)} ms`;
   }
 
-  /** The node is cut off from power, and after that a member reports it. */
+  /** Powers the node off, and later makes a random member report it as fenced. */
   #fence(node: SimulatedNode, random: SeededRandom): string {
     const { incarnation } = node;
     if (incarnation === null) return 'nobody is fenced';
@@ -309,7 +319,7 @@ export class Nemesis {
     this.#restartLater(node, random);
     const reporter = random.pick(this.#world.hosts);
     this.#world.queue.after(random.unit() * 300, () => {
-      // Whoever isolates nodes knows of them what its ring has told: of a start that this one has not met, nothing.
+      // A manager only knows the incarnations that its ring has reported, so it cannot report any other as fenced.
       const view = reporter.body?.membership.view();
       const told = [...(view?.absent ?? []), ...(view?.configuration.members ?? [])];
       if (told.some((peer) => peer.node === node.id && peer.incarnation === incarnation)) {
@@ -345,7 +355,7 @@ export class Nemesis {
     }
   }
 
-  /** When the faults are over everything is whole, and what is cut after that is not theirs to heal. */
+  /** Restores the links between two nodes. Does nothing after the fault phase, when any cut link belongs to a trial. */
   #healBoth(left: NodeId, right: NodeId): void {
     if (this.#over) return;
     for (const link of this.#links()) {

@@ -1,14 +1,14 @@
-/** A change of the shared key while the cluster runs. */
+/** Rotates the cluster key while the cluster is running. */
 import type { ClusterWorld } from '../world/cluster-world.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 
-/** Within a step the nodes follow one after the other. */
+/** The maximum delay between the first and the last node performing the same step. */
 const SKEW_MS = 250;
 const STEP_MS = 400;
 
 /**
- * As an operator does it: everybody learns the new key, then seals with it, then forgets the old one. `onDone` is
- * called when nobody holds the old one any more. Returns what happens, in words.
+ * Rotates the key as an operator would: all nodes add the new key, then encrypt with it, then remove the old key. Calls
+ * `onDone` when no node has the old key. Returns a description for the trace.
  */
 export function rekey(world: ClusterWorld, random: SeededRandom, onDone: () => void): string {
   const [host] = world.hosts;

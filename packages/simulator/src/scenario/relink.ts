@@ -1,17 +1,16 @@
-/** A change of the links while the cluster runs. */
+/** Reconfigures the links while the cluster is running. */
 import type { ClusterWorld } from '../world/cluster-world.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 
-/** Within a step the nodes follow one after the other. */
+/** The maximum delay between the first and the last node performing the same step. */
 const SKEW_MS = 100;
 const STEP_MS = 300;
-/** More than there are links: the subnet that a link moves to, and back from. */
+/** The offset between a link's two alternative subnets. It exceeds the number of links, so subnets never collide. */
 const SUBNETS_APART = 10;
 
 /**
- * As an operator does it, node after node: the last link moves to another subnet, or is taken away and given back.
- * The other links stay as they are. `onDone` is called when all nodes have the links that they are to keep. Returns what
- * happens, in words.
+ * Changes the last link node by node, as an operator would: either moves it to another subnet, or removes it and adds
+ * it again. Calls `onDone` when all nodes have their final links. Returns a description for the trace.
  */
 export function relink(world: ClusterWorld, random: SeededRandom, onDone: () => void): string {
   const [first] = world.hosts;

@@ -1,4 +1,7 @@
-/** Runs the world of one seed: a phase of faults, then a healed world that must converge. */
+/**
+ * Runs the ring simulation for one seed: a fault phase, then a repair of all faults, after which the cluster must
+ * converge.
+ */
 
 import { allCheckers } from '../checkers/all-checkers.ts';
 import { Violation } from '../checkers/checker.ts';
@@ -11,31 +14,37 @@ import { makeScenario, type Scenario } from './scenario.ts';
 import { runSupervision } from './supervision.ts';
 import { runTrials } from './trials.ts';
 
-/** How long a healed cluster may take until everybody is in one ring and has nothing left to say. */
+/** The time limit for a repaired cluster to form one ring and become idle. */
 export const CONVERGENCE_MS = 6000;
-/** What waited until then is said after so long at the latest: rings with few numbers, which give way to new ones all the time, are slow. */
+/**
+ * The extended limit for delivering the message backlog once there is one ring. Rings with a low frame limit roll over
+ * constantly and are slow.
+ */
 const BACKLOG_MS = 20_000;
 
-/** What a member at fault has garbled may hold a ring up until it gives up whoever seems not to receive. */
+/**
+ * Extra time after a member sent corrupted frames. They can block the ring until it evicts a member for failing to
+ * receive.
+ */
 const AFTERMATH_MS = 8000;
 
-/** How long it is watched after that: nothing may happen to its ring any more. */
+/** How long the ring must stay unchanged after converging. */
 const STABILITY_MS = 1000;
 
-/** Trials that a healed world is put to. */
+/** The number of timed trials run on the repaired cluster. */
 const TRIALS = 8;
 
-/** How often a world must settle with a part of its connections before it is healed, and how long that may take. */
+/** The probability that the rings must first settle with some links still cut, and the time limit for that. */
 const PARTIAL_PROBABILITY = 0.25;
 const SETTLING_MS = 4000;
-/** Longer than the longest wait before a ring asks a neighbour again. */
+/** Longer than a ring's maximum backoff between merge attempts. */
 const PARTIAL_STABILITY_MS = 4000;
 
 export interface RunOptions {
   readonly seed: number;
-  /** A named scenario, or `null` for one that is drawn altogether. */
+  /** The name of a predefined scenario, or `null` for a fully random one. */
   readonly scenario?: string | null;
-  /** Faults, by number, that do not strike. */
+  /** The indexes of faults that are not injected. */
   readonly skippedFaults?: ReadonlySet<number>;
   /** Called with each line of the trace. */
   readonly onTrace?: (line: string) => void;
@@ -62,7 +71,7 @@ export function runSeed(options: RunOptions): RunResult {
   });
   const checkers = allCheckers(world);
   world.addChecker(coverage);
-  // Beside a member that lies nobody can promise order, but nothing may break for good.
+  // Ordering is not guaranteed when a member sends corrupted frames. Such runs only check that the cluster recovers.
   if (scenario.faults.nonsense === 0) for (const checker of checkers) world.addChecker(checker);
   const nemesis = new Nemesis(world, random.stream('nemesis'), options.skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
@@ -110,7 +119,7 @@ function runPhases(world: ClusterWorld, nemesis: Nemesis, random: SeededRandom):
   scheduleLoad(world, random, scenario.faultPhaseMs);
   nemesis.begin();
   while (queue.runNext(scenario.faultPhaseMs));
-  // A host that is cut off and guarded does not settle: it is reset.
+  // A partitioned host with a watchdog is reset instead of settling.
   const maySettle = world.hosts.length > 2 && scenario.watchdogTimeoutMs === null;
   if (maySettle && random.chance(PARTIAL_PROBABILITY)) settlePartially(world, nemesis);
   nemesis.healAll();
@@ -132,7 +141,7 @@ function runPhases(world: ClusterWorld, nemesis: Nemesis, random: SeededRandom):
     throw new Violation('a healed cluster stays in its ring', `${rings} became ${ringsOf(world)}`);
 }
 
-/** Whether what must be so in the end is so already: some member may still lack what the others have. */
+/** True if the checkers' final conditions already hold. They fail while a member is still catching up. */
 function hasSettled(world: ClusterWorld): boolean {
   try {
     world.checkEnd();
@@ -143,7 +152,9 @@ function hasSettled(world: ClusterWorld): boolean {
   }
 }
 
-/** All is well but a pair or two that cannot hear each other: the rings must come to rest. */
+/**
+ * Repairs everything except one or two node pairs that cannot reach each other, and checks that the rings stabilize.
+ */
 function settlePartially(world: ClusterWorld, nemesis: Nemesis): void {
   nemesis.healAllBut();
   runFor(world, SETTLING_MS);

@@ -1,4 +1,4 @@
-/** One seed's world: its size, its character and its load. Everything follows from the seed. */
+/** Generates the ring scenario for a seed: cluster size, network behavior, faults and load. */
 import type { LinkPolicy } from '@nyx/membership/core/links/links-io';
 import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
 import type { QuorumOptions, RingLimits, RingTiming } from '@nyx/membership/core/ring/options';
@@ -7,7 +7,7 @@ import { type NetworkCharacter, PERFECT_NETWORK } from '../world/network.ts';
 import { FAST_LINKS, type ModelledLinks } from '../world/ring-body.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 
-/** How often each fault strikes, as a weight among the others. */
+/** The relative frequency of each fault. */
 export interface FaultWeights {
   readonly cutLink: number;
   readonly relink: number;
@@ -33,24 +33,24 @@ export interface FaultWeights {
 
 export interface Scenario {
   readonly nodeCount: number;
-  /** Links between two nodes; 0 runs the ring alone, over links that are modelled. */
+  /** The number of links between two nodes. With 0, only the ring protocol runs, over modeled links. */
   readonly linkCount: number;
-  /** Where {@link linkCount} is 0. */
+  /** Used only if {@link linkCount} is 0. */
   readonly modelledLinks: ModelledLinks;
   readonly policy: LinkPolicy;
   readonly heartbeatIntervalMs: number;
   readonly suspicionTimeoutMs: number;
-  /** Probability that a start of a node is of the next version, which speaks one more format. */
+  /** The probability that a starting node runs the next software version, which supports one more wire format. */
   readonly nextVersionProbability: number;
   readonly quorum: QuorumOptions;
-  /** The timeout of every host's watchdog, which then counts as a method of fencing; `null` without watchdogs. */
+  /** The timeout of every host's watchdog, or `null` without watchdogs. Setting it enables watchdog fencing. */
   readonly watchdogTimeoutMs: number | null;
-  /** By node, in the order of ids. */
+  /** Each node's votes, in order of node ID. */
   readonly votes: readonly number[];
   readonly network: NetworkCharacter;
   readonly timing: RingTiming;
   readonly limits: RingLimits;
-  /** The bytes of unfinished frames that a node keeps of one peer. */
+  /** The size in bytes of a node's reassembly buffer for one peer. */
   readonly openBytesMax: number;
   readonly faults: FaultWeights;
   readonly faultIntervalMs: readonly [low: number, high: number];
@@ -58,9 +58,9 @@ export interface Scenario {
   readonly messagesPerSecond: number;
   readonly safeProbability: number;
   readonly largeProbability: number;
-  /** Probability that a fault strikes while a message is under way that takes several visits of the token. */
+  /** The probability that a fault is injected while a message that needs several token visits is in flight. */
   readonly burstProbability: number;
-  /** Ring sequence numbers begin here. */
+  /** The initial ring sequence number. */
   readonly firstRingSeq: number;
 }
 
@@ -75,13 +75,13 @@ export const SIMULATED_TIMING: RingTiming = {
   mergeIntervalMs: 50,
 };
 
-/** In a storm some packets are delayed by so much at most. */
+/** The maximum extra packet delay during a `storm` fault. */
 export const STORM_DELAY_MAX_MS = 60;
 
-/** What a named scenario holds fast of what is otherwise drawn. */
+/** Overrides parts of a randomly generated scenario to produce a named scenario. */
 type Narrowed = (drawn: Scenario) => Scenario;
 
-/** Nothing strikes. */
+/** Fault weights that disable every fault. */
 export const NO_FAULTS: FaultWeights = {
   cutLink: 0,
   relink: 0,
@@ -134,16 +134,19 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   'faulty-member': (drawn) => ({ ...drawn, faults: { ...drawn.faults, nonsense: 6 } }),
 };
 
-/** The scenarios that can be asked for by name; without a name everything is drawn. */
+/** The names of the predefined scenarios. Without a name, the whole scenario is random. */
 export const SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 
-/** Draws a scenario, within the bounds of a named one unless `name` is `null`. */
+/** Generates a random scenario, restricted to the named scenario unless `name` is `null`. */
 export function makeScenario(random: SeededRandom, name: string | null): Scenario {
   const drawn = drawScenario(random);
   return name === null ? drawn : (NAMED[name]?.(drawn) ?? drawn);
 }
 
-/** Mostly one vote each; else some nodes with more or none, and now and then more votes expected than there are. */
+/**
+ * Usually gives each node one vote. Otherwise nodes get zero to three votes, and the expected votes sometimes exceed
+ * the total.
+ */
 function drawQuorum(random: SeededRandom, nodeCount: number, twoNode: boolean): Pick<Scenario, 'quorum' | 'votes'> {
   const waitForAll = twoNode || random.chance(0.3);
   const alike = Array.from({ length: nodeCount }, () => 1);
@@ -154,9 +157,9 @@ function drawQuorum(random: SeededRandom, nodeCount: number, twoNode: boolean): 
   return { quorum: { twoNode, waitForAll, expectedVotes }, votes };
 }
 
-/** Beyond so many nodes two links are the most: of more nothing is to be learned that three nodes do not teach. */
+/** Clusters larger than this get at most two links. More links would test nothing that small clusters do not. */
 const NODES_OF_MANY_LINKS = 4;
-/** With more paths heartbeats come half as often, or there would be nothing else. */
+/** With more paths than this, the heartbeat rate is halved, so that heartbeats do not dominate the simulation. */
 const PATHS_OF_FAST_HEARTBEATS = 12;
 
 function drawHeartbeats(
@@ -169,7 +172,7 @@ function drawHeartbeats(
   return { heartbeatIntervalMs: isFast ? 10 : 20, suspicionTimeoutMs };
 }
 
-/** What the faults depend on. */
+/** The scenario properties that determine which faults are possible. */
 interface FaultGround {
   readonly linkCount: number;
   readonly twoNode: boolean;
@@ -183,7 +186,7 @@ function drawFaults(random: SeededRandom, { linkCount, twoNode, isFaulty, hasWat
     cutLink: linkCount > 1 ? weight() : 0,
     relink: linkCount > 1 ? weight() : 0,
     expectVotes: !twoNode && random.chance(0.4) ? random.between(1, 3) : 0,
-    // A clock that a host alone reads faster than its peers would make it wait less long for their watchdogs.
+    // No clock jumps with watchdogs: a jump would shorten the node's wait for a peer's watchdog reset.
     clockStep: !hasWatchdogs && random.chance(0.5) ? random.between(1, 3) : 0,
     rekey: linkCount > 0 ? weight() : 0,
     staleSettings: linkCount > 0 && random.chance(0.2) ? 1 : 0,
@@ -218,7 +221,7 @@ function drawNetwork(random: SeededRandom, lossy: boolean): NetworkCharacter {
   };
 }
 
-/** What the limits that are drawn depend on. */
+/** The scenario properties that the random ring limits depend on. */
 interface LimitsGround extends Pick<RingLimits, 'frameBytesMax' | 'ringFramesMax'> {
   readonly nodeCount: number;
 }
@@ -235,7 +238,8 @@ function drawLimits(random: SeededRandom, { nodeCount, frameBytesMax, ringFrames
     stuckRotationsMax: random.stream('rotations').chance(0.3)
       ? random.stream('stuck rotations').between(150, 500)
       : DEFAULT_RING_LIMITS.stuckRotationsMax,
-    // Where all send a message at once, a ring must have the numbers for all of them, or each begins anew in the next for ever.
+    // A ring must have enough sequence numbers for one message from every node at once. Otherwise each message restarts
+    // on the next ring forever.
     messageBytesMax: Math.min(
       250_000,
       Math.max(30_000, frameBytesMax * Math.min(250, Math.floor(ringFramesMax / (4 * nodeCount)))),
@@ -244,7 +248,7 @@ function drawLimits(random: SeededRandom, { nodeCount, frameBytesMax, ringFrames
   };
 }
 
-/** What is under way between two nodes at once is never more than so many frames. */
+/** The maximum number of frames in flight between two nodes. */
 const OPEN_FRAMES = 32;
 
 function drawScenario(random: SeededRandom): Scenario {
@@ -257,7 +261,7 @@ function drawScenario(random: SeededRandom): Scenario {
   const frameBytesMax = random.pick([700, 1500, 8000]);
   const policy = random.pick(['passive', 'active', 'round-robin'] as const);
   const heartbeats = drawHeartbeats(random, nodeCount, linkCount);
-  // As the ring demands it of real ones (docs/internals/membership/watchdog.md).
+  // Respects the minimum timeout that production requires (docs/internals/membership/watchdog.md).
   const watchdogTimeoutMs =
     watchdogShare && watchdogShare * (heartbeats.suspicionTimeoutMs + SIMULATED_TIMING.consensusTimeoutMs);
   const ringFramesMax = random.stream('numbers').chance(0.25)
@@ -275,7 +279,7 @@ function drawScenario(random: SeededRandom): Scenario {
     network: drawNetwork(random, lossy),
     timing: SIMULATED_TIMING,
     limits: drawLimits(random, { nodeCount, frameBytesMax, ringFramesMax }),
-    // What a node counts over hours must come to its bound in seconds here.
+    // Usually shrink the reassembly limit, so that a leak that would take hours in production hits it within seconds.
     openBytesMax: random.stream('unfinished frames').chance(0.8)
       ? OPEN_FRAMES * frameBytesMax * Math.max(1, linkCount)
       : OPEN_BYTES_MAX,
@@ -294,14 +298,14 @@ function drawScenario(random: SeededRandom): Scenario {
   };
 }
 
-/** The length of a message that takes `visits` of the token, as far as messages may be so long. */
+/** Returns the size of a message that needs `visits` token visits, capped at the maximum message size. */
 export const bytesOfVisits = ({ limits }: Scenario, visits: number): number =>
   Math.min(
     limits.messageBytesMax,
     Math.min(limits.frameBytesMax * limits.framesPerVisitMax, limits.bytesPerVisitMax) * visits,
   );
 
-/** The fewest votes that may be expected: those of all nodes, or the larger number of the configuration. */
+/** Returns the minimum valid expected votes: the sum of all nodes' votes, or the configured value if that is larger. */
 export const expectedVotesMin = ({ votes, quorum }: Scenario): number =>
   Math.max(
     votes.reduce((sum, each) => sum + each, 0),

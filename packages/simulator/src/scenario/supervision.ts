@@ -1,4 +1,7 @@
-/** A few minutes of a host whose programs hang, end, take leave and come back, beside a ring that comes and goes. */
+/**
+ * Simulates a few minutes of process supervision on one host. Programs hang, crash, exit and return while the node
+ * gains and loses quorum.
+ */
 import { WatchdogCore } from '@nyx/membership/core/guard/watchdog-core';
 import type { SupervisionTerms } from '@nyx/membership/core/supervision/terms';
 import { SupervisionKeepsItsPromises } from '../checkers/supervision.ts';
@@ -10,9 +13,9 @@ const DURATION_MS = 150_000;
 const PROGRAMS = 4;
 const LOOK_MS = 50;
 const WATCHDOG_MS = 5000;
-/** A node of which nothing can be said but what its programs do. */
+/** Watchdog inputs for a healthy node, so that only the supervised programs affect feeding. */
 const WELL = { isOperational: true, quorate: true, twoNode: false, answeredMs: 0, runsResources: true } as const;
-/** Something happens to a program so often, at least and at most. */
+/** The minimum and maximum interval between faults. */
 const FAULT_INTERVAL_MS = [300, 6000] as const;
 
 function drawTerms(random: SeededRandom, index: number): SupervisionTerms {
@@ -26,7 +29,7 @@ function drawTerms(random: SeededRandom, index: number): SupervisionTerms {
   };
 }
 
-/** Runs it, and returns the property that was put to the test. Throws a violation. */
+/** Runs the supervision simulation and returns the checked property. Throws a `Violation` on failure. */
 export function runSupervision(random: SeededRandom): { readonly property: string; readonly evaluations: number } {
   const queue = new EventQueue();
   const judge = new SupervisionKeepsItsPromises(() => queue.nowMs);
@@ -60,7 +63,7 @@ function strike(host: SupervisedPrograms, judge: SupervisionKeepsItsPromises, ra
   const fault = random.pick(['hang', 'hang', 'die', 'die', 'break', 'leave', 'give up', 'stall', 'quorum', 'quorum']);
   if (fault === 'stall') host.stall(random.pick([10, 100, 1500]));
   else if (fault === 'quorum') {
-    // What the ring tells waits for nothing: it is the same loop.
+    // Quorum changes come from the same event loop, so none can happen during a stall.
     if (host.isStalled) return;
     judge.onQuorum(!judge.isQuorate);
     host.give({ type: 'quorum', quorate: judge.isQuorate });
@@ -69,7 +72,7 @@ function strike(host: SupervisedPrograms, judge: SupervisionKeepsItsPromises, ra
   else if (program.client !== null && !program.isHung) harm(host, judge, program, fault);
 }
 
-/** Whom the ring does not start again somebody else does. */
+/** Restarts a program that supervision will not restart, as an operator would. */
 function startAgain(host: SupervisedPrograms, program: Program): void {
   if (program.terms.recovery !== 'restart' || program.isGivenUp) host.launch(program);
 }

@@ -1,5 +1,5 @@
 /**
- * A healed world that is put to trials: what a trial may wait for, and for how long at the most.
+ * The context for timed trials on a repaired cluster: the conditions that a trial can wait for, and the time limits.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
@@ -10,40 +10,46 @@ import type { SeededRandom } from '../world/seeded-random.ts';
 import type { SimulatedNode } from '../world/simulated-node.ts';
 import { areOneRing, describeRings, hasConverged, ringsOf, runFor } from './convergence.ts';
 
-/** Beyond the detection of a death: a new ring of those who still answer, and its groups. */
+/** The time limit, after a crash is detected, for the survivors to form a ring and synchronize their groups. */
 export const FORMATION_MS = 30;
-/** From the start of a node, or the healing of a cut, to one ring of all, a consensus or two that fail included. */
+/**
+ * The time limit for all nodes to form one ring after a node starts or a link is restored. Allows for one or two failed
+ * consensus rounds.
+ */
 export const RETURN_MS = 1500;
-/** Where all meet all at once several consensuses may fail one after the other: then a cluster has what it has after any fault. */
+/**
+ * The time limit when all nodes meet at once and several consensus rounds can fail. It equals the general convergence
+ * limit.
+ */
 export const SETTLED_MS = 6000;
-/** All links of a healed cluster rise in this time. */
+/** The time limit for all links of a repaired cluster to come up. */
 const LINKS_RISE_MS = 1000;
-/** While something is amiss that is made good: a token or a message that must be sent again. */
+/** The time limit for a delivery that needs a token or message to be retransmitted. */
 export const DISTURBED_DELIVERY_MS = 250;
-/** What is more than a client may have waiting is sent, and the client let go. */
+/** The time limit for sending a backlog that exceeds a client's limit and unthrottling the client. */
 export const FLOOD_MS = 500;
 
-/** One trial: whether a world allows it, and how it is run. It throws a violation. */
+/** One timed trial. `isPossible` says whether a scenario supports it, and `run` throws a `Violation` on failure. */
 export interface Trial {
   readonly name: string;
   readonly isPossible: (world: ClusterWorld) => boolean;
-  /** Few worlds allow it: those that do are always put to it. */
+  /** True if few scenarios support the trial. Those that do always run it. */
   readonly isRare?: boolean;
   readonly run: (ground: TrialGround) => void;
 }
 
 type Trace = BodyEffects['trace'][number];
 
-/** A healed world, and the means to try it. */
+/** A repaired cluster, with the methods that trials use to act on it and check it. */
 export class TrialGround implements Checker {
   readonly property = 'a healed cluster does in time what it must';
   evaluations = 0;
   readonly world: ClusterWorld;
   readonly random: SeededRandom;
   tokens = 0;
-  /** Why members have sought another ring, behind the state that they left: `operational: token-lost`. */
+  /** Why members entered the gather state, prefixed with the previous state: `operational: token-lost`. */
   readonly gathers = new Set<string>();
-  /** By member that is gone: the reasons for which groups were told that it left. */
+  /** By departed node: the leave reasons that groups received. */
   readonly reasons = new Map<NodeId, Set<string>>();
   #hears: (trace: Trace) => void = () => {};
   /** By message: the nodes that have delivered it. */
@@ -85,7 +91,7 @@ export class TrialGround implements Checker {
     return this.world.hosts.filter((host) => host !== node);
   }
 
-  /** After so long at the latest a node that runs, and did not suffer of late, calls a dead peer dead. */
+  /** The maximum time for a running node to detect that a peer has crashed, given the current suspicion timeouts. */
   get detectionMs(): number {
     const { world } = this;
     const widened = world.hosts.map((host) => world.suspicionTimeoutMs(host.id) ?? world.suspicionCapMs);
@@ -98,8 +104,8 @@ export class TrialGround implements Checker {
   }
 
   /**
-   * Lets time pass until `isReached`, and fails after `boundMs`. Bounds rest on the suspicion timeout in force, and move with it: a link that was
-   * silent in the trial before widens it with its next proof.
+   * Advances time until `isReached` returns true, and fails after `boundMs`. The limit grows if the suspicion timeout
+   * does, which happens when a link that was silent in the previous trial answers again.
    */
   within(boundMs: number, words: string, isReached: () => boolean): void {
     const startMs = this.world.queue.nowMs;
@@ -113,7 +119,7 @@ export class TrialGround implements Checker {
     this.evaluations++;
   }
 
-  /** Lets time pass until a node traces what is awaited, and fails after `boundMs`. */
+  /** Advances time until a node emits a matching trace event, and fails after `boundMs`. */
   traces(boundMs: number, words: string, isAwaited: (trace: Trace) => boolean): void {
     let isTraced = false;
     this.#hears = (trace) => {
@@ -123,26 +129,26 @@ export class TrialGround implements Checker {
     this.#hears = () => {};
   }
 
-  /** A ring needs one link between two nodes; to do without that one takes the others. */
+  /** Waits until every link is up. A ring forms over one link, but surviving the loss of that link needs the others. */
   awaitsEveryLink(): void {
     const { world } = this;
     this.within(LINKS_RISE_MS, 'every link is up', () => world.hosts.every(({ id }) => world.areLinksUp(id)));
   }
 
-  /** Sends an agreed message of `bytes`; the function that is returned tells whether all `recipients` have delivered it. */
+  /** Sends a message of `bytes` bytes. Returns a function that is true once all `recipients` have delivered it. */
   sends(node: SimulatedNode, bytes: number, recipients: readonly SimulatedNode[], safe = false): () => boolean {
     this.world.clients.multicast(node, bytes, safe);
     const id = this.#submitted;
     return () => recipients.every((recipient) => this.#delivered.get(id)?.has(recipient.id) === true);
   }
 
-  /** A message of `node` reaches everybody within `boundMs`. */
+  /** Checks that a message from `node` is delivered on all nodes within `boundMs`. */
   delivers(node: SimulatedNode, safe: boolean, boundMs: number): void {
     const isDelivered = this.sends(node, 100, this.world.hosts, safe);
     this.within(boundMs, `a ${safe ? 'safe' : 'agreed'} message of node ${node.id} is delivered`, isDelivered);
   }
 
-  /** While `act` and `durationMs` after it nobody leaves its ring. */
+  /** Checks that no node changes its ring during `act` and for `durationMs` afterward. */
   undisturbed(durationMs: number, words: string, act: () => void): void {
     const rings = ringsOf(this.world);
     act();
@@ -151,7 +157,7 @@ export class TrialGround implements Checker {
     this.evaluations++;
   }
 
-  /** The token is lost, and the members go on in another ring. */
+  /** Forces a ring change by dropping the token. */
   changesRing(): void {
     const { world } = this;
     const { tokenTimeoutMs, tokenCoefficientMs } = world.scenario.timing;
@@ -166,7 +172,7 @@ export class TrialGround implements Checker {
   }
 }
 
-/** The survivors are a ring, and then the one that is gone returns. */
+/** Checks that all nodes except `node` form one ring within `boundMs`. */
 export function survive(ground: TrialGround, node: SimulatedNode, boundMs: number, words: string): void {
   ground.within(boundMs, words, () => areOneRing(ground.world, ground.others(node)));
 }
@@ -180,7 +186,7 @@ export function absentState(observer: SimulatedNode, node: SimulatedNode): strin
   return observer.body?.membership.view().absent.find((peer) => peer.node === node.id)?.state;
 }
 
-/** The start of an absent node that `observer` has met last. */
+/** Returns the incarnation of an absent node that `observer` last saw. */
 export function absentStart(observer: SimulatedNode, node: SimulatedNode): Incarnation | null | undefined {
   return observer.body?.membership.view().absent.find((peer) => peer.node === node.id)?.incarnation;
 }

@@ -63,13 +63,13 @@ function scenarioOf(nodeCount: number, twoNode: boolean, ringFramesMax: number):
 }
 
 export interface ScriptResult {
-  /** The trace, one line an event, without what was forgotten. */
+  /** The trace, one line per event, starting at the last `forget` command. */
   readonly lines: readonly string[];
-  /** The exits of states that were taken, under the names that the coverage has for them. */
+  /** The state transitions that occurred, by their coverage names. */
   readonly exits: ReadonlySet<string>;
 }
 
-/** Runs the commands of a script. */
+/** Runs a ring script and returns its trace. */
 export function runScript(commands: readonly string[]): ScriptResult {
   const script = new ScriptRun();
   for (const command of commands) script.execute(command.split('#')[0]?.trim() ?? '');
@@ -209,7 +209,7 @@ class ScriptRun implements Checker {
     this.#incarnations.set(process.node, process.incarnation);
     const words = wordsFor(trace);
     if (words === null || this.#isQuiet) return;
-    // What repeats itself at every turn of the token is said once.
+    // Events that repeat on every token rotation are shown only once per command.
     const isRoutine = plainWords(trace.type) !== null;
     if (
       isRoutine &&
@@ -231,7 +231,7 @@ function describe(world: ClusterWorld, node: NodeId): string {
   return `${membership.state()} in ring ${ringName(membership.ring())} of ${members.join(' ')}`;
 }
 
-/** What a script shows of a trace event, or `null` for what would only make it long. */
+/** Formats a trace event for a script's output. Returns `null` for events that are left out. */
 function wordsFor(event: Trace): string | null {
   const trace = event as
     | Extract<Trace, { type: 'state' | 'gather' | 'recovery' | 'merge' | 'consensus-timeout' }>

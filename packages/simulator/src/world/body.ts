@@ -1,8 +1,9 @@
 /**
- * What runs on a simulated node: production cores behind the inputs and effects of a node's shell.
+ * The protocol stack of a simulated node: production state machines behind the inputs and effects of the node's I/O
+ * shell.
  *
- * Two bodies exist: the whole node, with sealed datagrams over several links, and the ring alone over
- * links that are modelled. The world treats them alike.
+ * There are two implementations: the full stack with encrypted datagrams over several links, and the ring protocol
+ * alone over modeled links. The simulator treats both alike.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { LinksTrace } from '@nyx/membership/core/links/links-io';
@@ -23,7 +24,7 @@ import type {
 } from '@nyx/membership/core/ring/inputs';
 import type { MembershipStepper } from '@nyx/membership/core/ring/membership-core';
 
-/** What the world does to a node beside sending it packets. */
+/** An input to a node other than a packet or a timer. */
 export type LocalEvent =
   | RingSeqReserved
   | VotesExpected
@@ -38,26 +39,26 @@ export type LocalEvent =
   | GivenUp
   | LeaveRequested;
 
-/** Bytes that a node hands to the network, for another node, over one link. */
+/** A packet that a node sends to another node over one link. */
 export interface OutgoingPacket {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly link: number;
-  /** The sender's start; only modelled links look at it. */
+  /** The sender's incarnation. Among the receiving stacks, only the one with modeled links reads it. */
   readonly incarnation: Incarnation;
-  /** The address at the recipient. */
+  /** The destination address. */
   readonly address: string;
-  /** The address that it leaves from. */
+  /** The source address. */
   readonly sourceAddress: string;
   readonly bytes: Uint8Array;
 }
 
-/** Bytes on their way. */
+/** A packet in flight. */
 export interface Packet extends OutgoingPacket {
-  /** Numbers what was sent; what is doubled or recorded on the way keeps its number. */
+  /** The sequence number of the send. Duplicated and replayed copies keep the same ID. */
   readonly id: number;
   readonly sentMs: number;
-  /** An attacker has sent it elsewhere than its sender meant it for, as from somebody else, or changed. */
+  /** True if an attacker redirected the packet, spoofed its source or modified it. */
   readonly isMisdirected?: boolean;
 }
 
@@ -76,12 +77,14 @@ export interface BodyEffects {
 
 export interface Body {
   readonly membership: MembershipStepper;
-  /** Whether there is a socket that the packet comes to. */
+  /** True if the node has a socket bound to the packet's destination. */
   listensFor(packet: Packet): boolean;
   start(nowMs: number): BodyEffects;
   receive(packet: Packet, nowMs: number): BodyEffects;
   fire(timer: string, nowMs: number): BodyEffects;
-  /** The loop stood still for `stalledMs`; waiting packets have been received meanwhile. */
+  /**
+   * Reports that the event loop stalled for `stalledMs`. Packets queued during the stall have already been passed in.
+   */
   stalled(stalledMs: number, nowMs: number): BodyEffects;
   local(event: LocalEvent, nowMs: number): BodyEffects;
 }

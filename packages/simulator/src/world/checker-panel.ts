@@ -1,15 +1,15 @@
 /**
- * The checkers of a world, listed by what they want to be told of.
+ * The checkers of a simulation, indexed by the hooks that they implement.
  *
- * A world has dozens of checkers and tells them of hundreds of thousands of things, of which each wants to hear a
- * few: asking every checker every time would cost more than what they do.
+ * A run has dozens of checkers and hundreds of thousands of events, and each checker needs only a few kinds. Visiting
+ * every checker for every event would cost more than the checks themselves.
  */
 import type { Checker } from '../checkers/checker.ts';
 
-/** What a checker may be told of. */
+/** The name of a checker hook. */
 type Hook = Exclude<keyof Checker, 'property' | 'evaluations'>;
 
-/** The checkers that want to hear of `Name`, in the order in which they were added. */
+/** The checkers that implement the hook `Name`, in the order they were added. */
 type Listeners<Name extends Hook> = Required<Pick<Checker, Name>>[];
 
 const hears = <Name extends Hook>(checker: Checker, hook: Name): checker is Checker & Required<Pick<Checker, Name>> =>
@@ -38,7 +38,7 @@ export class CheckerPanel {
   readonly isQuiet: Listeners<'isQuiet'> = [];
   readonly atEnd: Listeners<'atEnd'> = [];
 
-  /** From now on the checker is told of all that it has a method for, after those that were added before it. */
+  /** Registers the checker for every hook that it implements. Checkers are called in the order they were added. */
   add(checker: Checker): void {
     if (hears(checker, 'onConfiguration')) this.onConfiguration.push(checker);
     if (hears(checker, 'onGroupConfiguration')) this.onGroupConfiguration.push(checker);

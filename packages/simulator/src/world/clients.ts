@@ -1,4 +1,7 @@
-/** The clients on the simulated nodes: on each a witness, which sends and is given everything, and a guest that comes and goes. */
+/**
+ * The simulated clients. Each node has a permanent client that sends and receives all test messages, and a guest client
+ * that repeatedly joins and leaves.
+ */
 import type { NodeId } from '@nyx/foundation';
 import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
 import { type ClientsTruth, entryOf, type SimulatedProcess, type WorkloadMessage } from '../checkers/checker.ts';
@@ -12,24 +15,24 @@ export class Clients implements ClientsTruth {
   readonly #lives: LifeBook;
   readonly #checkers: CheckerPanel;
   readonly #messages = new Map<string, WorkloadMessage>();
-  /** By process: how many messages its witness has sent. */
+  /** By process: how many messages its permanent client has sent. */
   readonly #submitted = new Map<string, number>();
   readonly #throttled = new Set<string>();
   readonly #guests = new Set<string>();
 
-  /** `running` has the process of each node that runs, at any time. */
+  /** `running` is a live map of the current process on each running node. */
   constructor(running: ReadonlyMap<NodeId, SimulatedProcess>, lives: LifeBook, checkers: CheckerPanel) {
     this.#running = running;
     this.#lives = lives;
     this.#checkers = checkers;
   }
 
-  /** The node's witness joins its group, as it does with each start. */
+  /** Makes the node's permanent client join its group. Called on every start. */
   witnessJoins(node: SimulatedNode): void {
     node.local({ type: 'client-join', client: WITNESS, group: GROUP });
   }
 
-  /** The node's witness sends a message, unless it is held back. */
+  /** Sends a message from the node's permanent client, unless the client is throttled. */
   multicast(node: SimulatedNode, bytes: number, safe: boolean): void {
     const process = this.#running.get(node.id);
     if (process === undefined || this.isThrottled(process)) return;
@@ -67,19 +70,19 @@ export class Clients implements ClientsTruth {
     return this.#throttled.has(process.name);
   }
 
-  /** Whether the node's witness is held back now. */
+  /** True if the node's permanent client is currently throttled. */
   isHeldBack(node: SimulatedNode): boolean {
     const process = this.#running.get(node.id);
     return process !== undefined && this.isThrottled(process);
   }
 
-  /** The process holds its clients back, or lets them go on. */
+  /** Records that the process has started or stopped throttling its clients. */
   onThrottled(process: SimulatedProcess, throttled: boolean): void {
     if (throttled) this.#throttled.add(process.name);
     else this.#throttled.delete(process.name);
   }
 
-  /** A client of the process is given something of its group. */
+  /** Passes a group event that was delivered to the process's clients on to the checkers. */
   onGroupDelivery(process: SimulatedProcess, delivery: GroupDelivery): void {
     for (const checker of this.#checkers.onGroupDelivery) checker.onGroupDelivery(process, delivery);
     if (delivery.group !== GROUP) return;

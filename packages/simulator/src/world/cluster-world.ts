@@ -1,6 +1,6 @@
 /**
- * The simulated cluster: nodes, network and clients, the truth about all of them, and the checkers that
- * compare what processes are told with that truth, step by step.
+ * A simulated ring cluster: nodes, network and clients, their true state, and the checkers that compare each process's
+ * output with that state at every step.
  */
 import { type Incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import type { RingId } from '@nyx/membership';
@@ -39,7 +39,7 @@ import { SpiedMembership } from './spied-membership.ts';
 import { suspicionAfterStallMs, suspicionCapMs } from './suspicion-bounds.ts';
 import { Watchdogs } from './watchdogs.ts';
 
-/** How often the checkers look at the state of the world beside its events. */
+/** The interval of the checkers' periodic `onTick` hook. */
 const TICK_MS = 10;
 const NO_FRAMES: readonly RingFrame[] = [];
 const NO_EFFECTS: BodyEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
@@ -55,16 +55,16 @@ export class ClusterWorld implements WorldTruth {
   readonly scenario: Scenario;
   readonly twoNode: boolean;
   readonly pace = new Pace();
-  /** Frames for which it is true are lost on their way, whatever the links do. */
+  /** If set, frames for which this returns true are dropped regardless of the link state. */
   losesFrame: LosesFrame | null = null;
-  /** Called when a node has taken leave in order and its process has ended. */
+  /** Called when a node has shut down gracefully and its process has exited. */
   onLeft: (node: SimulatedNode) => void = () => {};
-  /** Called when a node that ran was reset by its watchdog. */
+  /** Called when a running node is reset by its watchdog. */
   onReset: (node: SimulatedNode) => void = () => {};
   readonly #random: SeededRandom;
   readonly #truth = new MessageTruth();
   readonly #running = new Map<NodeId, SimulatedProcess>();
-  /** Who runs, by node; `null` where that has changed since it was last asked for. */
+  /** The running processes, cached in node order. `null` when the cache is invalid. */
   #runningInOrder: readonly SimulatedProcess[] | null = null;
   readonly #lives = new LifeBook();
   readonly #checkers = new CheckerPanel();
@@ -169,7 +169,7 @@ export class ClusterWorld implements WorldTruth {
     return body instanceof NodeBody ? body.suspicionTimeoutMs(clockMs) : null;
   }
 
-  /** Whether every link of a node is up; modelled links always are. */
+  /** True if every link of the node is up. Modeled links always are. */
   areLinksUp(id: NodeId): boolean {
     const { body, clockMs } = this.node(id);
     return !(body instanceof NodeBody) || body.areLinksUp(clockMs);
@@ -183,7 +183,7 @@ export class ClusterWorld implements WorldTruth {
     return this.node(node).bootCount;
   }
 
-  /** Takes leave in order. */
+  /** Shuts a node down gracefully. */
   leave(node: SimulatedNode): void {
     if (!node.isUp) return;
     this.#leaving.add(node.id);
@@ -212,19 +212,19 @@ export class ClusterWorld implements WorldTruth {
     if (process) for (const checker of this.#checkers.onEnded) checker.onEnded(process, 'crashed');
   }
 
-  /** Whether the node runs with local settings that its peers do not have. */
+  /** True if the node is running with local settings that differ from its peers'. */
   isStale(node: SimulatedNode): boolean {
     const process = this.#running.get(node.id);
     return process !== undefined && this.#lives.of(process.name)?.isStale === true;
   }
 
-  /** Gives a node shared keys; it keeps them over restarts. */
+  /** Sets a node's cluster keys. They persist across restarts. */
   giveKeys(node: SimulatedNode, keys: readonly string[]): void {
     this.settings.setKeys(node.id, keys);
     node.act((body, nowMs) => (body instanceof NodeBody ? body.rekey(keys, nowMs) : NO_EFFECTS));
   }
 
-  /** Gives a node other links, each in a subnet; it keeps them over restarts. */
+  /** Sets the subnet of each of a node's links. They persist across restarts. */
   giveSubnets(node: SimulatedNode, subnets: readonly number[]): void {
     this.settings.setSubnets(node.id, subnets);
     const process = this.#running.get(node.id);
@@ -252,19 +252,19 @@ export class ClusterWorld implements WorldTruth {
     return this.#running.get(process.node)?.incarnation === process.incarnation;
   }
 
-  /** Whether the node has heard from all members of its present ring which groups their clients are in. */
+  /** True if the node has received the group memberships of all members of its current ring. */
   hasSynchronised(node: SimulatedNode): boolean {
     const process = this.#running.get(node.id);
     const ring = node.body?.membership.ring();
     return process !== undefined && ring !== undefined && this.#synchronised.get(process.name) === ringName(ring);
   }
 
-  /** Whether every running process has delivered what it submitted. */
+  /** True if no shutdown is in progress and no checker is waiting for pending work, such as undelivered messages. */
   get isQuiet(): boolean {
     return this.#leaving.size === 0 && this.#checkers.isQuiet.every((checker) => checker.isQuiet(this.running()));
   }
 
-  /** The faults have ended and the world had time to settle. */
+  /** Runs the checkers' final checks. Call this after the faults have ended and the cluster has had time to settle. */
   checkEnd(): void {
     const groupsOf = (process: SimulatedProcess): readonly GroupsAtAMoment[] =>
       this.node(process.node).body?.membership.groups() ?? [];
@@ -332,7 +332,7 @@ export class ClusterWorld implements WorldTruth {
     );
   }
 
-  /** The nodes as the configuration of `reader` has them. */
+  /** Returns the node list as configured on `reader`. */
   #linkedNodes(reader: NodeId): readonly LinkedNode[] {
     const subnets = this.settings.subnetsOf(reader);
     return this.nodes.map((id) => ({

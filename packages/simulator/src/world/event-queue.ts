@@ -1,4 +1,7 @@
-/** Virtual time: what happens when, in the order of time and, at one time, of being put down. */
+/**
+ * The event queue that drives virtual time. Events run in time order, and events with the same time in the order they
+ * were scheduled.
+ */
 
 interface Entry {
   readonly atMs: number;
@@ -15,7 +18,7 @@ export class EventQueue {
     return this.#nowMs;
   }
 
-  /** Runs `run` in `delayMs`, never before what was put down for the same time earlier. */
+  /** Schedules `run` after `delayMs`, behind any events already scheduled for the same time. */
   after(delayMs: number, run: () => void): void {
     this.at(this.#nowMs + Math.max(0, delayMs), run);
   }
@@ -25,7 +28,7 @@ export class EventQueue {
     this.#rise(this.#heap.length - 1);
   }
 
-  /** Lets the next thing happen; false where nothing is left up to `untilMs`. */
+  /** Runs the next event. If none is due by `untilMs`, advances the clock to that time and returns false. */
   runNext(untilMs: number): boolean {
     const [first] = this.#heap;
     if (first === undefined || first.atMs > untilMs) {

@@ -1,4 +1,4 @@
-/** Who lived when: every start of every node in the simulated world, and how it ended. */
+/** Records every incarnation of every simulated node: when it started, and when and how it ended. */
 import { type Incarnation, incarnation, type NodeId } from '@nyx/foundation';
 import type { SimulatedProcess } from '../checkers/checker.ts';
 import type { SeededRandom } from './seeded-random.ts';
@@ -7,13 +7,13 @@ const INCARNATION_BOUND = 2 ** 47;
 
 export interface ProcessLife {
   readonly process: SimulatedProcess;
-  /** 1 for the first start of all nodes, 2 for the second. Incarnations say nothing of it. */
+  /** The start order across all nodes, beginning at 1. Incarnation numbers are random and imply no order. */
   readonly order: number;
   readonly startedMs: number;
   readonly endedMs: number | null;
-  /** Whether it asked to take leave in order. */
+  /** True if the process was asked to shut down gracefully. */
   readonly tookLeave: boolean;
-  /** Whether it ran with local settings that its peers do not have. */
+  /** True if the process ran with local settings that differ from its peers'. */
   readonly isStale: boolean;
 }
 
@@ -22,7 +22,7 @@ export const processName = (node: NodeId, started: Incarnation): string => `${no
 export class LifeBook {
   readonly #lives = new Map<string, ProcessLife>();
 
-  /** Writes down a start; `isStale` as {@link ProcessLife.isStale}. */
+  /** Records the start of a process. See {@link ProcessLife.isStale} for `isStale`. */
   started(node: NodeId, drawn: Incarnation, isStale: boolean, nowMs: number): SimulatedProcess {
     const process = { node, incarnation: drawn, name: processName(node, drawn) };
     const order = this.#lives.size + 1;
@@ -38,12 +38,12 @@ export class LifeBook {
     this.#change(name, { tookLeave: true });
   }
 
-  /** The life of that start, or `null` where there never was one. */
+  /** Returns the record of the named process, or `null` if it never existed. */
   of(name: string): ProcessLife | null {
     return this.#lives.get(name) ?? null;
   }
 
-  /** As in production: any number that was never used before. */
+  /** Draws a random, previously unused incarnation number, as production does. */
   drawIncarnation(random: SeededRandom): Incarnation {
     for (;;) {
       const drawn = incarnation(1 + random.below(INCARNATION_BOUND));

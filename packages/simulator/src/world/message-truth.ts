@@ -1,7 +1,7 @@
 /**
- * The truth about messages: in which frames each one travels, and which processes hold which frames.
+ * Tracks which frames carry each message, and which processes have which frames.
  *
- * It is read from the frames that go in and out of the cores, never from what a core believes.
+ * This is derived from the frames that enter and leave the state machines, never from their internal state.
  */
 import type { NodeId } from '@nyx/foundation';
 import type { RingId } from '@nyx/membership';
@@ -15,7 +15,7 @@ import { readMessageId } from './workload.ts';
 
 interface Place {
   readonly ring: RingId;
-  /** All frames that hold a part of the message; the last one completes it. */
+  /** The sequence numbers of all frames that carry a fragment of the message, in order. */
   readonly frames: readonly number[];
 }
 
@@ -23,7 +23,7 @@ interface Sending {
   ring: string;
   highestSeq: number;
   assembler: EntryAssembler;
-  /** Frames of the entry that is not complete yet. */
+  /** The frames of the entry that is still incomplete. */
   parts: number[];
 }
 
@@ -31,12 +31,12 @@ const ENTRY_BYTES_MAX = 2 ** 26;
 
 export class MessageTruth {
   readonly #places = new Map<string, Place>();
-  /** By ring: its messages in the order of their places. */
+  /** By ring: its messages in sequence order. */
   readonly #sequences = new Map<string, string[]>();
   readonly #received = new Map<string, Set<string>>();
   readonly #sendings = new Map<string, Sending>();
 
-  /** A core has taken one step: what it sent, and what it was given. */
+  /** Records the frames that a state machine sent and received in one step. */
   onStep(
     process: SimulatedProcess,
     sent: readonly RingFrame[],
@@ -53,7 +53,7 @@ export class MessageTruth {
     return place ? { ring: place.ring, seq: place.frames.at(-1) ?? 0 } : null;
   }
 
-  /** The messages of a ring in the order of their places, as far as they were sent. */
+  /** Returns the messages sent on a ring so far, in sequence order. */
   sequenceOf(ring: RingId): readonly string[] {
     return this.#sequences.get(ringName(ring)) ?? [];
   }

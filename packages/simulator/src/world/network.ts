@@ -1,16 +1,16 @@
-/** The simulated network: which packets arrive, when, and how often. */
+/** The simulated network, which delays, drops, duplicates and replays packets. */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { OutgoingPacket, Packet } from './body.ts';
 import type { EventQueue } from './event-queue.ts';
 import { addressOf } from './node-settings.ts';
 import type { SeededRandom } from './seeded-random.ts';
 
-/** How the network treats packets while nothing is cut. Probabilities are of one packet. */
+/** How the network treats packets on links that are not cut. Probabilities are per packet. */
 export interface NetworkCharacter {
   readonly latencyMs: readonly [low: number, high: number];
   readonly dropProbability: number;
   readonly duplicateProbability: number;
-  /** A packet that is delayed takes up to this much longer, so that others overtake it. */
+  /** The probability that a packet gets an extra delay of up to `delayMaxMs`, which reorders packets. */
   readonly delayProbability: number;
   readonly delayMaxMs: number;
 }
@@ -23,39 +23,42 @@ export const PERFECT_NETWORK: NetworkCharacter = {
   delayMaxMs: 0,
 };
 
-/** Packets that an eavesdropper keeps, and how rarely it keeps another. */
+/** How many packets the simulated attacker keeps for replay, and its sampling interval in packets. */
 const RECORDED_MAX = 60;
 const RECORD_INTERVAL = 17;
-/** Of each start of a sender and each recipient the eavesdropper keeps the first packets for ever: with them sessions begin. */
+/**
+ * The attacker permanently keeps this many initial packets per sender incarnation and recipient, because those packets
+ * establish sessions.
+ */
 const FIRST_PACKETS_MAX = 3;
 const ARCHIVE_MAX = 400;
-/** How often a recorded packet is sent elsewhere than where it was meant for. */
+/** The probability that a replayed packet is redirected. */
 const MISDIRECT_PROBABILITY = 0.3;
-/** How often one that is not is changed on the way. */
+/** The probability that a replayed packet that is not redirected is modified. */
 const FORGE_PROBABILITY = 0.15;
-/** Where the header of a datagram holds its counter. */
+/** The byte offset of the counter in a datagram header. */
 const COUNTER_AT = 32;
 
 export class Network {
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
-  /** Ways over one link that carry nothing. */
+  /** The cut directions of individual links. */
   readonly #cuts = new Set<number>();
-  /** Ways that carry nothing over any link. */
+  /** The directions that are cut on all links. */
   readonly #severed = new Set<number>();
   readonly #bytesMax = new Map<NodeId, number>();
   readonly #recorded: Packet[] = [];
   readonly #archive: Packet[] = [];
-  /** By start of a sender, and recipient: how many packets were kept for ever. */
+  /** By sender incarnation and recipient: how many packets have been archived. */
   readonly #firstCounts = new Map<Incarnation, number[]>();
-  /** By pair: since when no round trip succeeds. */
+  /** By pair of nodes: since when no round trip has been possible. */
   readonly #closedSinceMs = new Map<string, number>();
   #sentCount = 0;
   #replayedMs = Number.NEGATIVE_INFINITY;
   readonly #linkCount: number;
   readonly #arrive: (packet: Packet) => void;
   character: NetworkCharacter = PERFECT_NETWORK;
-  /** Packets for which it is true are lost, whatever the character. */
+  /** Packets for which this returns true are always dropped. */
   loses: (packet: Packet) => boolean = () => false;
 
   constructor(queue: EventQueue, random: SeededRandom, linkCount: number, arrive: (packet: Packet) => void) {
@@ -65,7 +68,7 @@ export class Network {
     this.#arrive = arrive;
   }
 
-  /** Nothing goes from `from` to `to` over `link` any more. */
+  /** Drops all further packets from `from` to `to` on `link`. */
   cut(from: NodeId, to: NodeId, link: number): void {
     this.#cuts.add(linkKey(from, to, link));
     this.#noteRoundTrip(from, to);
@@ -76,32 +79,33 @@ export class Network {
     this.#noteRoundTrip(from, to);
   }
 
-  /** Nothing goes between the two, on any link, whatever is healed, until {@link healAll}. */
+  /** Cuts all links between two nodes in both directions. Only {@link healAll} undoes this. */
   sever(left: NodeId, right: NodeId): void {
     this.#severed.add(wayKey(left, right)).add(wayKey(right, left));
     this.#noteRoundTrip(left, right);
   }
 
-  /** Since when no heartbeat between the two can be answered on the link that it came on, or `null` where one can. */
+  /** Returns since when no single link between the two nodes has worked in both directions, or `null` if one does. */
   closedSinceMs(left: NodeId, right: NodeId): number | null {
     return this.#closedSinceMs.get(pairKey(left, right)) ?? null;
   }
 
-  /** When the eavesdropper last sent what it had recorded: a packet that had been lost until then is an answer, only late. */
+  /**
+   * When the attacker last replayed packets. A replayed packet whose original was lost counts as a valid late reply.
+   */
   get replayedMs(): number {
     return this.#replayedMs;
   }
 
-  /** Packets of more than `bytesMax` do not arrive at `to`; `null` ends that. */
+  /** Drops packets to `to` that are larger than `bytesMax`. `null` removes the limit. */
   swallow(to: NodeId, bytesMax: number | null): void {
     if (bytesMax === null) this.#bytesMax.delete(to);
     else this.#bytesMax.set(to, bytesMax);
   }
 
   /**
-   * An eavesdropper sends again what it has recorded, old and young, some of it changed, to another of `nodes` or as
-   * from another.
-   * Returns how many packets.
+   * Replays recorded packets as an attacker would. Some are modified, redirected to another of `nodes`, or given a
+   * false source. Returns the number of packets.
    */
   replay(nodes: readonly NodeId[], random: SeededRandom): number {
     this.#replayedMs = this.#queue.nowMs;
@@ -131,7 +135,7 @@ export class Network {
     this.#closedSinceMs.clear();
   }
 
-  /** Whether packets go that way on any link. */
+  /** True if at least one link carries packets from `from` to `to`. */
   passes(from: NodeId, to: NodeId): boolean {
     if (this.#severed.has(wayKey(from, to))) return false;
     for (let link = 0; link < this.#linkCount; link++) if (!this.#cuts.has(linkKey(from, to, link))) return true;
@@ -166,7 +170,7 @@ export class Network {
     return false;
   }
 
-  /** Keeps the first packets of each start, and a sample of all packets so far. */
+  /** Records the first packets of each incarnation, and a sample of all packets. */
   #record(packet: Packet): void {
     if (this.#archive.length < ARCHIVE_MAX) this.#archiveFirst(packet);
     if (this.#recorded.length < RECORDED_MAX) this.#recorded.push(packet);
@@ -191,7 +195,10 @@ export class Network {
   }
 }
 
-/** A copy with a byte changed, mostly where the header counts: what is not authentic must leave no trace. */
+/**
+ * Returns a copy with one byte changed, usually in the header's counter. A packet that fails authentication must not
+ * affect the receiver's state.
+ */
 function forge(packet: Packet, random: SeededRandom): Packet {
   const bytes = Uint8Array.from(packet.bytes);
   const offset = random.chance(0.7) ? random.between(COUNTER_AT, COUNTER_AT + 7) : random.below(bytes.length);
@@ -200,7 +207,7 @@ function forge(packet: Packet, random: SeededRandom): Packet {
   return { ...packet, bytes, isMisdirected: true };
 }
 
-/** More than there are nodes, and links between two of them. */
+/** Upper bounds on the number of nodes and of links, used to pack them into one numeric key. */
 const NODES_BOUND = 2 ** 16;
 const LINKS_BOUND = 2 ** 8;
 

@@ -1,4 +1,7 @@
-/** The whole node: links with their heartbeats, sessions and sealed datagrams, and the ring above them. */
+/**
+ * The full protocol stack of a node: the link layer with heartbeats, sessions and encryption, and the ring protocol on
+ * top.
+ */
 import { assert, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
 import { LinksCore } from '@nyx/membership/core/links/links-core';
 import type { LinkedNode, LinkPolicy, OutgoingDatagram } from '@nyx/membership/core/links/links-io';
@@ -19,7 +22,7 @@ export interface NodeBodyOptions {
   readonly keys: readonly string[];
   readonly random: Random;
   readonly onSealed: OnSealed;
-  /** Whether a lost peer counts as fenced once its own watchdog must have reset it. */
+  /** True if a lost peer counts as fenced once its own watchdog must have reset it. */
   readonly selfFencing: boolean;
 }
 
@@ -31,7 +34,7 @@ export class NodeBody implements Body {
   readonly #options: NodeBodyOptions;
   /** This node's own addresses, by link. */
   #ownAddresses: readonly string[] = [];
-  /** By link: whose each address is. */
+  /** By link: the node that owns each address. */
   #byAddress: readonly ReadonlyMap<string, NodeId>[] = [];
 
   constructor(options: NodeBodyOptions, membership: MembershipStepper, nowMs: number) {
@@ -68,7 +71,7 @@ export class NodeBody implements Body {
     return this.#step({ type: 'timer', timer: timer as NodeTimer }, nowMs);
   }
 
-  /** The node core sees a stall by itself, from timers that fire late. */
+  /** Does nothing: the node's state machine detects a stall from timers that fire late. */
   stalled(): BodyEffects {
     return NOTHING;
   }
@@ -77,19 +80,19 @@ export class NodeBody implements Body {
     return this.#step(event, nowMs);
   }
 
-  /** Datagrams turned away so far, and those of them that were taken for repeated. */
+  /** Counts the datagrams rejected so far, in total and as replays. */
   turnedAway(): { readonly all: number; readonly replayed: number } {
     const drops = this.#core.links.drops();
     const all = Object.values(drops).reduce((sum, count) => sum + count, 0);
     return { all, replayed: drops.replayed ?? 0 };
   }
 
-  /** How long a peer may be silent now before this node suspects it. */
+  /** Returns how long a peer can currently be silent before this node suspects it. */
   suspicionTimeoutMs(nowMs: number): number {
     return this.#core.links.suspicionTimeoutMs(nowMs);
   }
 
-  /** Whether every link to every peer is up. */
+  /** True if every link to every peer is up. */
   areLinksUp(nowMs: number): boolean {
     return this.#core.links.view(nowMs).links.every(({ state }) => state === 'up');
   }
@@ -99,14 +102,14 @@ export class NodeBody implements Body {
     return this.#translate(this.#core.adopt(effects, nowMs));
   }
 
-  /** Takes other links into use; the nodes are the same. */
+  /** Applies new link addresses for the same set of nodes. */
   relink(nodes: readonly LinkedNode[], nowMs: number): BodyEffects {
     const effects = this.#core.links.reconfigure(nodes, this.#options.settings, nowMs);
     this.#listAddresses(nodes);
     return this.#translate(this.#core.adopt(effects, nowMs));
   }
 
-  /** When what `node` has last answered was sent, by the clock of this node. */
+  /** Returns when this node sent the last heartbeat that `node` answered, on this node's clock. */
   answeredSentAtMs(node: NodeId): number {
     return this.#core.links.answeredSentAtMs(node);
   }

@@ -1,10 +1,10 @@
-/** What the nodes of a simulated world are set up with; a node keeps it over its restarts. */
+/** The keys and link settings of the simulated nodes. They persist across restarts. */
 import type { NodeId } from '@nyx/foundation';
 
-/** The shared key that every node begins with. */
+/** The initial cluster key of every node. */
 const FIRST_KEY = 'key 1';
 
-/** Where a node listens on the link of that subnet. */
+/** Returns a node's address in a subnet. */
 export const addressOf = (node: NodeId, subnet: number): string => `10.${subnet}.0.${node}`;
 
 export class NodeSettings {
@@ -13,12 +13,12 @@ export class NodeSettings {
   readonly #staleStarts = new Set<NodeId>();
   readonly #firstSubnets: readonly number[];
 
-  /** Each of `linkCount` links begins in a subnet of its number. */
+  /** Initially, link N is in subnet N. */
   constructor(linkCount: number) {
     this.#firstSubnets = Array.from({ length: linkCount }, (_, link) => link);
   }
 
-  /** The shared keys that the node holds, the one that seals first. */
+  /** Returns the node's cluster keys. The first is used for encryption. */
   keysOf(node: NodeId): readonly string[] {
     return this.#keys.get(node) ?? [FIRST_KEY];
   }
@@ -27,7 +27,7 @@ export class NodeSettings {
     this.#keys.set(node, keys);
   }
 
-  /** The subnets of the links, as the node's configuration has them, by link. */
+  /** Returns the subnet of each link, as configured on the node. */
   subnetsOf(node: NodeId): readonly number[] {
     return this.#subnets.get(node) ?? this.#firstSubnets;
   }
@@ -36,17 +36,17 @@ export class NodeSettings {
     this.#subnets.set(node, subnets);
   }
 
-  /** The next start of the node finds local settings that its peers do not have. */
+  /** Makes the node's next start use local settings that differ from its peers'. */
   makeNextStartStale(node: NodeId): void {
     this.#staleStarts.add(node);
   }
 
-  /** Whether the start that happens now is stale. It is asked once a start. */
+  /** Returns whether this start uses stale settings, and clears the flag. Call it once per start. */
   takeStaleStart(node: NodeId): boolean {
     return this.#staleStarts.delete(node);
   }
 
-  /** From now on every start finds the local settings of its peers. */
+  /** Makes all future starts use the correct local settings. */
   endStaleStarts(): void {
     this.#staleStarts.clear();
   }

@@ -1,4 +1,4 @@
-/** What a member at fault sends: its own frames, changed here and there, beside the right ones. */
+/** Simulates a faulty member that sends corrupted copies of its frames along with the correct ones. */
 import type { NodeId } from '@nyx/foundation';
 import type { FrameToSend } from '@nyx/membership/core/boundary';
 import type { RingEffects } from '@nyx/membership/core/ring/effects';
@@ -6,7 +6,7 @@ import type { SeededRandom } from './seeded-random.ts';
 
 const NONSENSE_PROBABILITY = 0.3;
 
-/** Which members send nonsense, and until when. */
+/** Tracks which members send corrupted frames, and until when. */
 export class FaultyMembers {
   readonly #random: SeededRandom;
   readonly #untilMs = new Map<NodeId, number>();
@@ -15,12 +15,12 @@ export class FaultyMembers {
     this.#random = random;
   }
 
-  /** Whether there has been any: then order and agreement are not promised, only that nothing breaks for good. */
+  /** True if any member has been faulty. Ordering and agreement are then not guaranteed; only eventual recovery is. */
   get hasBeenAny(): boolean {
     return this.#untilMs.size > 0;
   }
 
-  /** Until then the node sends, beside its own frames, changed ones that are well sealed. */
+  /** Makes the node also send corrupted, but correctly encrypted, frames until `untilMs`. */
   make(node: NodeId, untilMs: number): void {
     this.#untilMs.set(node, untilMs);
   }
@@ -29,14 +29,14 @@ export class FaultyMembers {
     for (const node of this.#untilMs.keys()) this.#untilMs.set(node, 0);
   }
 
-  /** What the node does in a step, with nonsense where it is at fault. */
+  /** Returns the effects of a step, with corrupted frames added if the node is faulty. */
   distort(node: NodeId, nowMs: number, effects: RingEffects): RingEffects {
     if ((this.#untilMs.get(node) ?? 0) <= nowMs) return effects;
     return { ...effects, send: withNonsense(effects.send, this.#random) };
   }
 }
 
-/** The frames and, among them, changed copies of some. */
+/** Returns the frames mixed with corrupted copies of some of them. */
 function withNonsense(frames: readonly FrameToSend[], random: SeededRandom): readonly FrameToSend[] {
   return frames.flatMap((each) => {
     if (!random.chance(NONSENSE_PROBABILITY)) return [each];

@@ -1,17 +1,17 @@
-/** Sees that a simulated cluster does not run wild: what goes on without time passing would never end. */
+/** Detects livelocks. A loop that runs without advancing virtual time would never end. */
 import { Violation } from '../checkers/checker.ts';
 
-/** More steps than this in a tenth of a second of virtual time are a cluster that runs wild. */
+/** More steps than this in 100 ms of virtual time count as a livelock. */
 const STEPS_PER_WINDOW_MAX = 200_000;
 const WINDOW_MS = 100;
 
 export class Pace {
-  /** Steps that nodes took. */
+  /** The total number of steps taken by all nodes. */
   stepCount = 0;
   #windowAtMs = 0;
   #windowSteps = 0;
 
-  /** Counts a step; throws a violation where there were too many of late. */
+  /** Counts a step. Throws a `Violation` if the current time window has too many. */
   step(nowMs: number): void {
     this.stepCount++;
     this.#windowSteps++;

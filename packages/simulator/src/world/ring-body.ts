@@ -1,6 +1,6 @@
 /**
- * The ring alone, over links that are modelled: whether a peer can be reached follows from the world's
- * truth, seen at intervals, with the delay of a heartbeat detector. Frames travel unsealed.
+ * The ring protocol alone, over modeled links. Reachability is polled from the true network state, with the delay of a
+ * heartbeat failure detector. Frames are not encrypted.
  */
 import { type Incarnation, type NodeId, nodeId } from '@nyx/foundation';
 import type { LinkEvent } from '@nyx/membership/core/boundary';
@@ -11,19 +11,19 @@ import type { MembershipStepper } from '@nyx/membership/core/ring/membership-cor
 import type { MembershipOptions } from '@nyx/membership/core/ring/options';
 import type { Body, BodyEffects, LocalEvent, Packet, TimerRequest } from './body.ts';
 
-/** The world's truth about a pair: the peer's present incarnation if a round trip succeeds now, else `null`. */
+/** Returns the peer's current incarnation if a round trip to it would succeed now, and otherwise `null`. */
 export type RoundTrip = (peer: NodeId) => Incarnation | null;
 
 const HEARTBEAT = 'heartbeat';
 
-/** How modelled links find out who can be reached. */
+/** The failure detection timing of modeled links. */
 export interface ModelledLinks {
   readonly heartbeatIntervalMs: number;
-  /** A peer whose round trip fails for so long is suspected. */
+  /** A peer is suspected after round trips have failed for this long. */
   readonly suspicionTimeoutMs: number;
 }
 
-/** Faster than real ones, so that much happens in little time. */
+/** Timing that is faster than production, so that a short run covers many events. */
 export const FAST_LINKS: ModelledLinks = { heartbeatIntervalMs: 10, suspicionTimeoutMs: 60 };
 
 interface Observed {
@@ -66,7 +66,7 @@ export class RingBody implements Body {
     return true;
   }
 
-  /** Rougher than real links: frames of former starts come through, and so do those of peers that cannot be reached. */
+  /** Unlike real links, also passes on frames from earlier incarnations and from unreachable peers. */
   receive(packet: Packet, nowMs: number): BodyEffects {
     const { from, incarnation, bytes: frame } = packet;
     if (packet.isMisdirected) return joined([]);
@@ -87,7 +87,7 @@ export class RingBody implements Body {
     return event.type === 'give-up' ? this.#giveUp(event, nowMs) : this.#step(event, nowMs);
   }
 
-  /** When `node` last answered, or when this one began to listen to it. */
+  /** Returns when `node` last answered, or when this node started if that is later. */
   heardAtMs(node: NodeId): number {
     return Math.max(this.#startedMs, this.#peers.get(node)?.lastAnswerMs ?? 0);
   }
@@ -110,7 +110,7 @@ export class RingBody implements Body {
     return joined([beat, ...events.map((event) => this.#step(event, nowMs))]);
   }
 
-  /** What real links tell of a peer as soon as a heartbeat is missing, and when it answers again. */
+  /** Reports a peer as silent after one missed heartbeat, and again when it answers, as real links do. */
   #listen(node: NodeId, observed: Observed, nowMs: number): readonly SilenceDelivery[] {
     const { incarnation, reachable, lastAnswerMs, isCalledSilent } = observed;
     const answering = this.#roundTrip(node);

@@ -1,8 +1,8 @@
 /**
- * The simulator's own source of chance.
+ * The simulator's deterministic random number generator.
  *
- * One seed gives everything. Each subsystem draws from a stream of its own, derived by name, so that one
- * more draw in one of them does not reshuffle the others.
+ * One seed determines everything. Each subsystem uses its own stream, derived from a name, so that an extra draw in one
+ * subsystem does not change the others.
  */
 import type { Random } from '@nyx/foundation';
 
@@ -29,7 +29,7 @@ export class SeededRandom implements Random {
     for (let round = 0; round < 12; round++) this.#next();
   }
 
-  /** An independent stream; the same name gives the same stream. */
+  /** Returns an independent stream. The same name always gives the same stream. */
   stream(name: string): SeededRandom {
     return new SeededRandom(`${this.#name}/${name}`);
   }
@@ -42,12 +42,12 @@ export class SeededRandom implements Random {
     return Math.floor(this.unit() * bound);
   }
 
-  /** From `low` to `high`, both included. */
+  /** Returns an integer from `low` to `high`, inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1);
   }
 
-  /** At least 0 and less than 1. */
+  /** Returns a number in the range [0, 1). */
   unit(): number {
     return ((this.#next() >>> 5) * 0x4000000 + (this.#next() >>> 6)) / 2 ** 53;
   }
@@ -60,7 +60,7 @@ export class SeededRandom implements Random {
     return items[this.below(items.length)] as Item;
   }
 
-  /** The items in a random order. */
+  /** Returns a copy of the items in random order. */
   shuffled<Item>(items: readonly Item[]): Item[] {
     const left = [...items];
     const order: Item[] = [];

@@ -1,8 +1,8 @@
 /**
- * A keyring for the simulated world: the shape of real protection at a fraction of the time.
+ * A fast stand-in for the real keyring.
  *
- * It keeps nothing secret. A datagram that was changed, or sealed with another key or in another session,
- * does not open: that is what the protocol relies on. The real cipher has tests of its own.
+ * It provides no confidentiality, only the authentication that the protocol relies on: a datagram is rejected if it was
+ * modified, or sealed with another key or in another session. The real cipher has its own tests.
  */
 import type { NodeId } from '@nyx/foundation';
 import { KEY_ID_BYTES, type Keyring, type SessionKey, TAG_BYTES } from '@nyx/membership/core/protection/keyring';
@@ -11,10 +11,10 @@ const FNV_OFFSET = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
 const WORD_BYTES = 4;
-/** Of a text longer than this whole words are looked at, where they lie so that they can be read as such. */
+/** Inputs longer than this are read as 32-bit words if they are aligned. */
 const SHORT_BYTES = 256;
 
-/** Four bytes a turn: probes of a path are long, and nearly all time would be spent on them. */
+/** Hashes four bytes at a time, because the large path MTU probes would otherwise dominate the run time. */
 function mix(hash: number, bytes: Uint8Array): number {
   let value = hash;
   let index = 0;
@@ -42,7 +42,7 @@ function mixText(hash: number, text: string): number {
   return value;
 }
 
-/** `length` bytes that follow from `hash`. */
+/** Derives `length` pseudorandom bytes from `hash`. */
 function spread(hash: number, length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   let value = hash;
@@ -53,7 +53,7 @@ function spread(hash: number, length: number): Uint8Array {
   return bytes;
 }
 
-/** Is told of each datagram that a key seals. */
+/** Called for each datagram that is sealed with a key. */
 export type OnSealed = (key: string, nonce: Uint8Array) => void;
 
 class SimulatedSessionKey implements SessionKey {
@@ -61,7 +61,7 @@ class SimulatedSessionKey implements SessionKey {
   readonly #seed: number;
   readonly #onSealed: OnSealed;
 
-  /** `name` tells the key from every other one. */
+  /** `name` uniquely identifies the key. */
   constructor(name: string, seed: number, onSealed: OnSealed) {
     this.#name = name;
     this.#seed = seed;
@@ -96,7 +96,7 @@ class SimulatedSessionKey implements SessionKey {
   }
 }
 
-/** A shared key of the simulated world is a word; the first one seals. */
+/** A keyring whose cluster keys are plain strings. The first key is used for sealing. */
 export class SimulatedKeyring implements Keyring {
   readonly keyIds: readonly string[];
   readonly clusterTag = spread(mixText(FNV_OFFSET, 'cluster'), 4);

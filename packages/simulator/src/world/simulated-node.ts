@@ -1,6 +1,6 @@
 /**
- * One host of the simulated world: its disk, its timers, its loop that may stand still, and the production
- * cores that run on it from a start to a crash.
+ * One host in a ring simulation: its disk, its timers, an event loop that can stall, and the production state machines
+ * of its current process.
  */
 import { assert, type Incarnation, type NodeId } from '@nyx/foundation';
 import type { SetVotes } from '@nyx/membership/core/quorum/expected-votes';
@@ -9,29 +9,29 @@ import type { Body, BodyEffects, LocalEvent, OutgoingPacket, Packet } from './bo
 import type { EventQueue } from './event-queue.ts';
 import type { SeededRandom } from './seeded-random.ts';
 
-/** A stall that a node must notice by itself. */
+/** A node must detect its own stalls of at least this length. */
 const NOTABLE_STALL_MS = 40;
 
-/** How often a write that hangs looks whether the disk works again. */
+/** How often a hung write checks whether the disk has recovered. */
 const HUNG_DISK_POLL_MS = 20;
 
-/** A host may have been up for so long when the world begins. */
+/** The maximum uptime of a host at the start of the simulation. */
 const CLOCK_START_MAX_MS = 1e7;
 
-/** What survives a crash. */
+/** The node state that survives a crash. */
 export interface Disk {
   reservedRingSeq: number;
   setVotes: SetVotes | null;
-  /** All expected votes that it has held. */
+  /** Every value of expected votes that the disk has ever stored. */
   readonly votesHeld: Set<number>;
-  /** Survives a crash of the process, neither one of the host nor an orderly leave. */
+  /** Survives a process crash, but not a reboot or a graceful shutdown. */
   waitForAllSatisfied: boolean;
-  /** Writes end only after this moment. */
+  /** No write completes before this time. */
   hungUntilMs: number;
 }
 
 export interface NodeObserver {
-  /** Everything that a node did in one step. Called after the effects were carried out. */
+  /** Called with the effects of each step, after they have been executed. */
   onStep(node: SimulatedNode, effects: BodyEffects): void;
 }
 
@@ -69,7 +69,7 @@ export class SimulatedNode {
   #bootCount = 1;
   #stalledSinceMs: number | null = null;
   #timerOrder = 0;
-  /** The host's monotonic clock begins anywhere, and may step forward. */
+  /** The offset of the host's monotonic clock. It starts at a random value and can jump forward. */
   #clockAheadMs: number;
   #clockReadMs = 0;
   #lastClockStepMs = Number.NEGATIVE_INFINITY;
@@ -84,7 +84,7 @@ export class SimulatedNode {
     return this.#process !== null;
   }
 
-  /** Up, and its loop runs. */
+  /** True if the node is running and not stalled. */
   get answers(): boolean {
     return this.#process !== null && this.#stalledSinceMs === null;
   }
@@ -97,17 +97,17 @@ export class SimulatedNode {
     return this.#process?.body ?? null;
   }
 
-  /** Since when the loop has stood still, or `null` where it runs. */
+  /** When the current stall began, or `null` if the node is not stalled. */
   get silentSinceMs(): number | null {
     return this.#stalledSinceMs;
   }
 
-  /** When the loop last went on after it had stood still for longer than a few heartbeats, or `null`. */
+  /** When the event loop last resumed after a stall of more than a few heartbeats, or `null`. */
   get lastResumeMs(): number | null {
     return this.#lastResumeMs;
   }
 
-  /** When the clock last stepped forward, or minus infinity. */
+  /** When the clock last jumped forward, or minus infinity. */
   get lastClockStepMs(): number {
     return this.#lastClockStepMs;
   }
@@ -124,7 +124,7 @@ export class SimulatedNode {
     this.#carryOut(process, body.start(this.clockMs));
   }
 
-  /** Ends the process without a farewell. With `reboot` the host forgets what only a boot remembers. */
+  /** Kills the process. With `reboot`, the host also loses the state that lasts only until the next boot. */
   crash(reboot: boolean): void {
     if (this.#process) this.#process.ended = true;
     this.#process = null;
@@ -135,7 +135,7 @@ export class SimulatedNode {
     this.#bootCount++;
   }
 
-  /** The loop stands still for `durationMs`: packets and timers wait. */
+  /** Stalls the event loop for `durationMs`. Packets and timers are queued meanwhile. */
   stall(durationMs: number): void {
     const process = this.#process;
     if (process === null || this.#stalledSinceMs !== null) return;
@@ -145,13 +145,15 @@ export class SimulatedNode {
     });
   }
 
-  /** What the host's monotonic clock reads. It never goes back. */
+  /** The host's monotonic clock, which never goes backward. */
   get clockMs(): number {
     this.#clockReadMs = Math.max(this.#clockReadMs, this.#ports.queue.nowMs + this.#clockAheadMs);
     return this.#clockReadMs;
   }
 
-  /** The host's clock steps forward, as after a suspension: to the node it is a stall in which nothing arrived. */
+  /**
+   * Moves the host's clock forward, as after a suspend. The node sees this as a stall during which no packets arrived.
+   */
   stepClock(byMs: number): void {
     this.#clockAheadMs += byMs;
     this.#lastClockStepMs = this.#ports.queue.nowMs;
@@ -177,7 +179,10 @@ export class SimulatedNode {
     else this.#carryOut(process, process.body.local(event, this.clockMs));
   }
 
-  /** Makes the body do something of which the shell has no event: now, or when its loop runs again. */
+  /**
+   * Runs an action on the protocol stack that has no corresponding event. If the node is stalled, the action runs when
+   * it resumes.
+   */
   act(work: Act): void {
     const process = this.#process;
     if (process === null) return;
@@ -185,7 +190,10 @@ export class SimulatedNode {
     else this.#carryOut(process, work(process.body, this.clockMs));
   }
 
-  /** As a shell must: first what waits in the sockets, then the stall, then the timers that ran out. */
+  /**
+   * Ends a stall in the order required of an I/O shell: queued packets first, then the stall notification, then expired
+   * timers.
+   */
   #resume(process: Process): void {
     const stalledMs = this.#ports.queue.nowMs - (this.#stalledSinceMs ?? this.#ports.queue.nowMs);
     const nowMs = this.clockMs;
@@ -202,7 +210,7 @@ export class SimulatedNode {
       if (!process.ended) this.#carryOut(process, work(process.body, nowMs));
   }
 
-  /** The body is told of the stall, then of the timers that ran out meanwhile. */
+  /** Reports the stall to the protocol stack, then fires the timers that expired during it. */
   #catchUp(process: Process, stalledMs: number): void {
     const nowMs = this.clockMs;
     this.#carryOut(process, process.body.stalled(stalledMs, nowMs));
@@ -232,7 +240,7 @@ export class SimulatedNode {
     process.timers.set(name, timer);
     this.#ports.queue.at(atMs - this.#clockAheadMs, () => {
       if (process.ended || this.#stalledSinceMs !== null || process.timers.get(name) !== timer) return;
-      // A timer does not fire before its time, be it by the inexactness of a sum.
+      // Keeps floating-point error from making a timer appear to fire early.
       this.#clockReadMs = Math.max(this.#clockReadMs, atMs);
       this.#fire(process, name);
     });
@@ -243,7 +251,10 @@ export class SimulatedNode {
     this.#carryOut(process, process.body.fire(name, this.clockMs));
   }
 
-  /** Writes come to the disk in the order in which they were asked for, and none of a process that has a successor. */
+  /**
+   * Stores expected votes. An older version never overwrites a newer one, and writes of a process that has been
+   * replaced are dropped.
+   */
   #storeVotes(process: Process, set: SetVotes): void {
     if (process.ended && this.#process !== null) return;
     const { disk } = this;
@@ -262,7 +273,7 @@ export class SimulatedNode {
       return;
     }
     const { queue, random } = this.#ports;
-    // The bytes may reach the disk before anyone is told, or never, if the process ends meanwhile.
+    // If the process exits before the write completes, the data may or may not reach the disk.
     const tornButWritten = random.chance(0.5);
     const write = (): void => {
       if (queue.nowMs < this.disk.hungUntilMs) {

@@ -1,4 +1,4 @@
-/** A membership core that is watched: each step is shown to a listener, who may make its node send more than it should. */
+/** Wraps the membership state machine so that a listener can observe each step and alter its effects. */
 import type { MembershipView, RingId } from '@nyx/membership';
 import type { RingEffects, RingState } from '@nyx/membership/core/ring/effects';
 import type { RingInput } from '@nyx/membership/core/ring/inputs';
@@ -9,7 +9,7 @@ import {
 } from '@nyx/membership/core/ring/membership-core';
 import type { MembershipOptions } from '@nyx/membership/core/ring/options';
 
-/** Sees a step and returns what the node does in it: the same effects, or those of a faulty member. */
+/** Observes a step and returns the effects to execute: the original ones, or those of a faulty member. */
 export type MembershipListener = (input: RingInput, effects: RingEffects) => RingEffects;
 
 export class SpiedMembership implements MembershipStepper {

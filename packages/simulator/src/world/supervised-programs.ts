@@ -1,6 +1,7 @@
 /**
- * The programs of one host that its ring supervises, and the shell between them and the production core: it passes pings,
- * signals and starts on, as slowly as a kernel may, and its loop stands still now and then.
+ * Simulates the programs that a host's ring daemon supervises, and the I/O shell around the production supervision
+ * state machine. The shell delivers pings, signals and starts with realistic delays, and its event loop sometimes
+ * stalls.
  */
 import { SupervisionCore } from '@nyx/membership/core/supervision/supervision-core';
 import type {
@@ -13,25 +14,25 @@ import type { EventQueue } from './event-queue.ts';
 import { Pace } from './pace.ts';
 import type { SeededRandom } from './seeded-random.ts';
 
-/** One program, as it truly is. */
+/** The true state of one supervised program. */
 export interface Program {
   readonly terms: SupervisionTerms;
   isAlive: boolean;
   processId: number;
-  /** Alive, and answering nothing, not even a request to end. */
+  /** True if the process is alive but ignores everything, including requests to exit. */
   isHung: boolean;
-  /** Its connection to the ring while it is registered. */
+  /** The program's client ID while it is registered with the ring daemon. */
   client: number | null;
-  /** It will not register after its next start. */
+  /** True if the program will fail to register after its next start. */
   isBroken: boolean;
-  /** It has taken leave, or declared itself beyond recovery. */
+  /** True if the program has exited cleanly or declared itself unrecoverable. */
   isGivenUp: boolean;
-  /** What it has stored last, and how often it was started again by the ring. */
+  /** The state that the program last stored. `instance` counts its restarts by the ring daemon. */
   stored: number | null;
   instance: number;
 }
 
-/** Is shown what the core asks for, and how registrations end, before it is carried out. */
+/** Observes each supervision action before it is executed, and each program's launch, registration and exit. */
 export interface SupervisionListener {
   onWork(work: SupervisionWork, program: Program | null): void;
   onRegistered(program: Program, state: Uint8Array | null, instance: number): void;
@@ -41,12 +42,12 @@ export interface SupervisionListener {
 
 type LocalEvent = Exclude<SupervisionEventIn, { type: 'register' }>;
 
-/** A program registers so long after its start at most, and dies so long after a signal. */
+/** The maximum delays from a program's start to its registration, and from a signal to its exit. */
 const REGISTRATION_MS = 300;
 const DEATH_MS = 60;
-/** A process that has ended is found to be no more within this time. */
+/** The maximum time for polling to detect that a process has exited. */
 export const WATCH_MS = 50;
-/** The end of a child is told within this time. */
+/** The maximum time until a child process's exit is reported. */
 const EXIT_MS = 60;
 const RETRY_MS = 200;
 
@@ -57,9 +58,9 @@ export class SupervisedPrograms {
   readonly #random: SeededRandom;
   readonly #listener: SupervisionListener;
   readonly #watched = new Set<number>();
-  /** By program: the process that the core supervises, which may have been followed by another that is still strange to it. */
+  /** By program: the ID of the supervised process. A newer process that has not registered yet may have replaced it. */
   readonly #supervised = new Map<Program, number>();
-  /** Processes that the ring has started: it learns of their end by itself. */
+  /** The processes that the ring daemon started itself. It is notified when they exit. */
   readonly #children = new Set<number>();
   readonly #waiting: (() => void)[] = [];
   readonly #pace = new Pace();
@@ -67,7 +68,7 @@ export class SupervisedPrograms {
   #clients = 0;
   #processes = 1000;
   isStalled = false;
-  /** When the loop last stood still. */
+  /** When the event loop last resumed after a stall. */
   lastStallMs = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -92,7 +93,7 @@ export class SupervisedPrograms {
     }));
   }
 
-  /** Somebody starts the program, or the ring does. */
+  /** Starts the program, on behalf of either an operator or the ring daemon. */
   launch(program: Program): void {
     program.isAlive = true;
     program.isHung = false;
@@ -105,7 +106,7 @@ export class SupervisedPrograms {
     if (willRegister) this.#later(REGISTRATION_MS, () => this.#register(program, processId));
   }
 
-  /** The process ends, and its connection with it. */
+  /** Ends the program's process and closes its connection. */
   die(program: Program, withFarewell = false): void {
     if (!program.isAlive) return;
     program.isAlive = false;
@@ -118,12 +119,12 @@ export class SupervisedPrograms {
     if (client !== null) this.give({ type: 'gone', client, withFarewell });
   }
 
-  /** Something happens; while the loop stands still it waits. */
+  /** Passes an event to the state machine, or queues it during a stall. */
   give(event: LocalEvent): void {
     this.#soon(() => this.#perform(this.core.step({ ...event, nowMs: this.#queue.nowMs })));
   }
 
-  /** The loop stands still: what happens waits, and is looked at before any timer. */
+  /** Stalls the event loop. Events are queued, and handled before any timer when the loop resumes. */
   stall(durationMs: number): void {
     if (this.isStalled) return;
     this.isStalled = true;
@@ -173,7 +174,7 @@ export class SupervisedPrograms {
     if (program.terms.check === 'event' && program.terms.intervalMs > 0) this.#beat(program, client);
   }
 
-  /** A program that is not asked tells by itself that it is well. */
+  /** Sends periodic heartbeats for a program that is not pinged. */
   #beat(program: Program, client: number): void {
     if (program.client !== client) return;
     if (!program.isHung) this.give({ type: 'beat', client });
@@ -220,7 +221,7 @@ export class SupervisedPrograms {
     });
   }
 
-  /** Signals the process that is supervised, and tells when it is no more. */
+  /** Signals the supervised process and reports when it has exited. */
   #end(program: Program, how: 'warn' | 'kill'): void {
     const processId = this.#supervised.get(program) ?? program.processId;
     const obeys = isRunning(program, processId) && (how === 'kill' || !program.isHung);

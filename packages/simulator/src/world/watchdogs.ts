@@ -1,9 +1,9 @@
 /**
- * The watchdog devices of a simulated world, and what feeds them: the production core that decides it, in the loop of
- * each node. A device that is not fed in time resets its host.
+ * Simulated watchdog devices, fed by the production watchdog state machine in each node's event loop. A device that is
+ * not fed in time resets its host.
  *
- * The devices behave like the worst real ones: they reset between one and two timeouts after the last feed, and opening or closing them
- * feeds them too. A process can stall between its decision to feed and the write.
+ * The devices behave like the worst real ones: they reset the host between one and two timeouts after the last feed,
+ * and opening or closing them counts as a feed. A process can stall between deciding to feed and writing to the device.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import {
@@ -23,21 +23,24 @@ import { suspicionCapMs } from './suspicion-bounds.ts';
 
 const NO_EFFECTS: BodyEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
 
-/** The device of one host. */
+/** The watchdog device of one host. */
 interface Device {
-  /** The time from a feed to the reset, in timeouts. */
+  /** The time from a feed to the reset, as a multiple of the timeout. */
   readonly slowness: number;
-  /** When it resets the host, or `null` while it is not armed. */
+  /** When the device will reset the host, or `null` while it is not armed. */
   firesAtMs: number | null;
-  /** What feeds it, in the start of the node that opened it last. */
+  /** The state machine that feeds the device, in the node's current process. */
   core: WatchdogCore | null;
-  /** Whether that process has it open. */
+  /** True if the node's current process has the device open. */
   isOpen: boolean;
   /** How long the process will stall before its next feed, given the time until the reset. */
   stallMs: ((leftMs: number) => number) | null;
-  /** Remembered until the next boot or orderly leave. */
+  /** True if the node has been quorate since its last boot or graceful shutdown. */
   hasBeenQuorate: boolean;
-  /** The incarnation that was quorate last. Its resources may run until the host is reset or leaves: they outlive a crash of the process. */
+  /**
+   * The last incarnation that was quorate. Its resources outlive a process crash and may run until the host is reset or
+   * shuts down.
+   */
   runsFor: Incarnation | null;
 }
 
@@ -59,7 +62,10 @@ export class Watchdogs {
   readonly #devices = new Map<NodeId, Device>();
   #areInUse = false;
 
-  /** `reset` takes the power from a host for a moment; `onFed` is told of each decision to feed one that runs what must run once. */
+  /**
+   * `reset` power-cycles a host. `onFed` is called for each decision to feed the watchdog of a host that may run
+   * exclusive resources.
+   */
   constructor(
     scenario: Scenario,
     queue: EventQueue,
@@ -74,7 +80,10 @@ export class Watchdogs {
     this.#onFed = onFed;
   }
 
-  /** From now on a node that runs opens its device. Nothing happens in a world without watchdogs. */
+  /**
+   * Enables the watchdogs: every running or starting node opens its device. Does nothing in a scenario without
+   * watchdogs.
+   */
   begin(hosts: readonly SimulatedNode[]): void {
     this.#areInUse = this.#scenario.watchdogTimeoutMs !== null;
     for (const node of hosts) {
@@ -83,7 +92,7 @@ export class Watchdogs {
     }
   }
 
-  /** The operator takes the watchdogs out of use: they are disarmed, and all members are told. */
+  /** Disables the watchdogs as an operator would: disarms them and notifies all members. */
   end(hosts: readonly SimulatedNode[]): void {
     if (!this.#areInUse) return;
     this.#areInUse = false;
@@ -101,7 +110,7 @@ export class Watchdogs {
     node.act((body, nowMs) => this.#look(node, core, body, nowMs));
   }
 
-  /** The node was told that it is quorate: from now on something may run there that must run once. */
+  /** Records that the node is quorate, so it may run exclusive resources from now on. */
   onQuorate(node: SimulatedNode): void {
     const device = this.#deviceOf(node);
     if (device.core === null) return;
@@ -109,7 +118,7 @@ export class Watchdogs {
     if (device.core.step({ type: 'quorate' }).rememberQuorate) device.hasBeenQuorate = true;
   }
 
-  /** The process has ended. A crash closes the device, which feeds it once more. */
+  /** Handles the end of a node's process. A crash closes the device, which feeds it once more. */
   onEnd(node: SimulatedNode, how: 'crash' | 'power-loss' | 'leave'): void {
     const device = this.#deviceOf(node);
     if (how !== 'crash') this.#disarm(device);
@@ -134,7 +143,7 @@ export class Watchdogs {
     return (this.#deviceOf(node).firesAtMs ?? Number.POSITIVE_INFINITY) - this.#queue.nowMs;
   }
 
-  /** Whether resources that this incarnation started may still run on its host. */
+  /** True if resources started by this incarnation may still be running on its host. */
   mayRunResources(node: NodeId, incarnation: Incarnation): boolean {
     return this.#devices.get(node)?.runsFor === incarnation;
   }
@@ -176,7 +185,7 @@ export class Watchdogs {
     });
   }
 
-  /** In the loop of the node: where that stands still nothing is fed. */
+  /** Decides whether to feed. This runs in the node's event loop, so a stalled node does not feed. */
   #look(node: SimulatedNode, core: WatchdogCore, body: unknown, nowMs: number): BodyEffects {
     const device = this.#deviceOf(node);
     if (device.core !== core || !(body instanceof NodeBody)) return NO_EFFECTS;

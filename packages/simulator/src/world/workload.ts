@@ -1,19 +1,21 @@
-/** What clients do in the simulated world, and messages that can be told apart. */
+/** The client workload of ring simulations, and unique, verifiable message payloads. */
 
 const SEPARATOR = '|'.charCodeAt(0);
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** The client that every node has; it joins {@link GROUP} when the node starts and sees every message. */
+/** The permanent client on every node. It joins {@link GROUP} when the node starts and receives every message. */
 export const WITNESS = 1;
 export const GROUP = 'witnesses';
-/** A client that comes and goes. */
+/** The guest client, which repeatedly joins and leaves its group. */
 export const GUEST = 2;
 export const GUEST_GROUP = 'guests';
 
-/** What payloads are filled with. It begins again after a prime number of bytes, so that no two parts of one are alike. */
+/**
+ * The filler bytes for payloads. The pattern's length is prime, so that no two fragments of a payload are identical.
+ */
 const FILLING = filling(65_521);
-/** Of a payload every so many-th byte is compared: nothing that is cut or put together on the way is so short. */
+/** Payloads are verified at every Nth byte. No fragment is shorter than this. */
 const SAMPLE = 61;
 
 function filling(length: number): Uint8Array {
@@ -26,14 +28,14 @@ function filling(length: number): Uint8Array {
   return bytes;
 }
 
-/** Where in the filling the payload of a message begins. */
+/** Returns the offset in the filler at which a message's payload begins. */
 function fillingAt(id: string): number {
   let value = 0;
   for (let index = 0; index < id.length; index++) value = (value * 31 + id.charCodeAt(index)) % FILLING.length;
   return value;
 }
 
-/** A payload of `bytes`, or as many as its id takes, that is unlike all others. */
+/** Returns a unique payload of `bytes` bytes, or longer if the ID does not fit. */
 export function makePayload(id: string, bytes: number): Uint8Array {
   const head = encoder.encode(id);
   const payload = new Uint8Array(Math.max(bytes, head.length + 1));
@@ -48,7 +50,7 @@ export function makePayload(id: string, bytes: number): Uint8Array {
   return payload;
 }
 
-/** Whether this is what {@link makePayload} made of `id` and `bytes`. */
+/** True if the payload matches what {@link makePayload} returns for `id` and `bytes`. */
 export function isAsMade(payload: Uint8Array, id: string, bytes: number): boolean {
   const headLength = id.length + 1;
   if (payload.length !== Math.max(bytes, headLength)) return false;

@@ -1,4 +1,4 @@
-/** Attributes that agents write: what they can rely on, whatever happens to nodes and managers. */
+/** Tests the guarantees for node attributes written by agents, under node and manager failures. */
 import type { AttributeChange } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
@@ -41,7 +41,7 @@ describe('attributes of agents', () => {
     expect(seen('node-1')).toEqual([null, null, 'LATEST']);
   });
 
-  /** Three nodes, of which the last has been cut off and not isolated. */
+  /** Returns a three-node cluster whose last node is partitioned and cannot be fenced. */
   const withNodeApart = (...written: readonly AttributeChange[]): Scene => {
     const cluster = Scene.started({ nodeCount: 3 });
     cluster.write('node-3', ...written);
@@ -96,7 +96,7 @@ describe('attributes of agents', () => {
     const hidden = attribute('private', 'gtid', '1');
     cluster.write('node-1', score, hidden);
     cluster.settle();
-    // Devices are checked, and the state is written, a while after the start.
+    // Wait for the device checks and state writes that follow startup.
     cluster.runFor(10_000);
     const { revision, lastSeq } = cluster.core('node-1').state;
     const { plans } = cluster;

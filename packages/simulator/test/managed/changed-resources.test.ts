@@ -1,4 +1,7 @@
-/** What runs is stopped with what it was started with, whatever the configuration says by then. */
+/**
+ * Tests that a running resource is stopped with the parameters it was started with, even after the configuration has
+ * changed.
+ */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
@@ -116,7 +119,10 @@ describe('a resource that is taken out of the configuration', () => {
 });
 
 describe('resources that are taken out together', () => {
-  /** What is done once a service on a promoted disk is taken out: each stop and demotion, with the members that ran on its node when it began. */
+  /**
+   * Removes a service on a promoted disk. Returns each stop and demote, with the group members that were running on its
+   * node when it began.
+   */
   function removal(meanwhile: (cluster: Scene) => void = () => {}) {
     const begun: { readonly operation: OperationInFlight; readonly active: readonly string[] }[] = [];
     let cluster: Scene | null = null;
