@@ -1,6 +1,4 @@
-/**
- * A temporary OCF root, a directory of fence agents and a run directory, with the executors on top of them.
- */
+/** A test fixture with a temporary OCF root, fence agent directory and run directory, and executors that use them. */
 import {
   chmodSync,
   existsSync,
@@ -35,7 +33,7 @@ export class AgentBed {
   readonly ocfRoot = join(this.directory, 'ocf');
   readonly fenceDirectory = join(this.directory, 'fence');
   readonly initScripts = join(this.directory, 'init.d');
-  /** The name of this bed's own control group, so that beds side by side do not share one. */
+  /** The name of this fixture's cgroup, unique so that parallel tests do not share one. */
   readonly controlGroup = `nyx-test-${basename(this.directory)}`;
   readonly #opened: Agents[] = [];
   #nextOperation = 1;
@@ -55,7 +53,7 @@ export class AgentBed {
     return agents;
   }
 
-  /** A shell script as the agent `ocf:test:NAME`. */
+  /** Installs a shell script as the agent `ocf:test:NAME`. */
   ocfAgent(name: string, script: string, mode = 0o755): string {
     return this.#program(join(this.ocfRoot, 'resource.d', 'test', name), script, mode);
   }
@@ -64,12 +62,12 @@ export class AgentBed {
     return this.#program(join(this.fenceDirectory, name), script, 0o755);
   }
 
-  /** A shell script as the agent `lsb:NAME`. */
+  /** Installs a shell script as the agent `lsb:NAME`. */
   initScript(name: string, script: string): string {
     return this.#program(join(this.initScripts, name), script, 0o755);
   }
 
-  /** A shell script in the bed's own directory. */
+  /** Installs a shell script in the fixture's directory. */
   program(name: string, script: string, mode = 0o755): string {
     return this.#program(this.path(name), script, mode);
   }
@@ -124,7 +122,7 @@ export class AgentBed {
   }
 }
 
-/** Kills what is left in the groups below `directory` and removes them and it. */
+/** Kills the processes in the cgroups below `directory`, then removes those cgroups and `directory`. */
 async function removeGroups(directory: string): Promise<void> {
   const groups = readdirSync(directory, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   for (const { name } of groups) {
@@ -138,7 +136,7 @@ async function removeGroups(directory: string): Promise<void> {
 
 const DEADLINE_MS = 20_000;
 
-/** Waits until `condition` holds. Fails after a deadline far beyond what it should take. */
+/** Waits until `condition` is true. Fails after a generous deadline. */
 export async function until(what: string, condition: () => boolean): Promise<void> {
   const startMs = performance.now();
   while (!condition()) {

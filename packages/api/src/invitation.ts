@@ -1,6 +1,6 @@
 /**
- * An invitation as one text: the fingerprint of the certificate of whoever invites, and the secret that lets its bearer in. So a new
- * host knows whom it talks to before it trusts anybody.
+ * The text form of an invitation: the certificate fingerprint of the inviting node, and the secret that authorizes the
+ * join. The fingerprint lets the new host authenticate the node before sending it anything.
  */
 import { NyxError } from '@nyx/foundation';
 
@@ -9,7 +9,7 @@ const FINGERPRINT_BYTES = 32;
 export const INVITATION_SECRET_BYTES = 16;
 
 export interface Invitation {
-  /** SHA-256 of the certificate in hexadecimal; colons may stand between its bytes. */
+  /** The SHA-256 of the certificate in hexadecimal, with or without colons. */
   readonly fingerprint: string;
   readonly secret: string;
 }
@@ -19,7 +19,10 @@ export function formatInvitation({ fingerprint, secret }: Invitation): string {
   return PREFIX + Buffer.concat(bytes).toString('base64url');
 }
 
-/** Throws `NYX_API_INVITATION_INVALID` for a text that is none, such as one that was copied in part. */
+/**
+ * Parses an invitation. Throws `NYX_API_INVITATION_INVALID` if the text is invalid, for example because it was only
+ * partly copied.
+ */
 export function parseInvitation(text: string): Invitation {
   const trimmed = text.replaceAll(/\s/g, '');
   const bytes = Buffer.from(trimmed.slice(PREFIX.length), 'base64url');

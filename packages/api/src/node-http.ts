@@ -1,5 +1,5 @@
 /**
- * Node's HTTP, by the way that loads nothing else. An `import` of `node:http` reads all that the module exports, and one of its getters loads a second
- * HTTP client: 6 MB for each thread, and a third of the time that a command takes to start.
+ * Loads `node:http` without side effects. An `import` reads every export of the module, and one of its getters loads a
+ * second HTTP client, which costs 6 MB per thread and a third of a command's startup time.
  */
 export const { createServer, request } = process.getBuiltinModule('node:http');

@@ -1,6 +1,6 @@
 /**
- * What the API says beside the resource manager's own documents: answers to changes, lists, tokens,
- * problems. Each is a schema once; its type, its validation and its place in the OpenAPI document follow from it.
+ * The API's own schemas, in addition to those of the resource manager: command responses, lists, tokens and errors.
+ * Each schema provides the TypeScript type, the validation and the entry in the OpenAPI document.
  */
 
 import type { StatusView } from '@nyx/crm/contract';
@@ -17,7 +17,7 @@ import { PASSWORD_LENGTH_MIN } from './password-length.ts';
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);
 
-/** What an error looks like, after RFC 9457. */
+/** An error response, following RFC 9457. */
 export const Problem = Type.Object(
   {
     type: Type.String({ description: '`urn:nyx:error:` and the code.' }),
@@ -39,7 +39,7 @@ export const Problem = Type.Object(
 );
 export type Problem = Static<typeof Problem>;
 
-/** The answer to a change. `outcome` is null where the request did not wait. */
+/** The response to a change request. `outcome` is null if the request did not wait. */
 export const CommandAnswer = Type.Object(
   {
     acceptance: Type.Ref('CommandAcceptance'),
@@ -52,7 +52,7 @@ export interface CommandAnswer {
   readonly outcome: CommandOutcome | null;
 }
 
-/** What came of a rehearsal, as whoever watched it saw it. */
+/** The result of a failover test, as measured by the client that ran it. */
 export const FailoverTestReport = Type.Object(
   {
     downtimeMs: Nullable(Type.Integer({ minimum: 0, description: 'For how long clients were without the services.' })),
@@ -118,9 +118,9 @@ export const CreatedInvitation = Type.Object(
 );
 export type CreatedInvitation = Static<typeof CreatedInvitation>;
 
-/** A password that is to be kept. */
+/** A password that is being set. */
 export const NewPassword = Type.String({ minLength: PASSWORD_LENGTH_MIN, maxLength: 1024 });
-/** One that somebody shows. */
+/** A password that is presented for verification. */
 export const TakenPassword = Type.String({ maxLength: 1024 });
 
 export const CreatedSession = Type.Object(
@@ -188,7 +188,7 @@ export const PeerAddresses = Type.Object(
 );
 export type PeerAddresses = Static<typeof PeerAddresses>;
 
-/** What another node says of the cluster, or why that is not known. */
+/** The cluster status as seen by another node, or the reason why it is unavailable. */
 export const PeerView = Type.Object(
   {
     node: Type.String(),

@@ -1,6 +1,6 @@
 /**
- * The token of a session. It names the user and its end, and is signed with a secret that every node has of the user: so each of them can
- * check it without asking anybody, and a new secret ends all sessions of that user.
+ * Session tokens. A token contains the user name and expiry time, and is signed with the user's session secret. Every
+ * node has that secret and can verify the token locally. Replacing the secret ends all sessions of the user.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { UserCredentials } from '@nyx/crm/contract';
@@ -17,10 +17,10 @@ export function formatSessionToken(user: Signer, endMs: number): string {
   return `nyxs_${endS}.${signatureOf(user, endS).toString('base64url')}.${user.name}`;
 }
 
-/** Whether a text is meant to be the token of a session, be it good or not. */
+/** True if the text has the prefix of a session token, whether or not it is valid. */
 export const isSessionToken = (text: string): boolean => text.startsWith('nyxs_');
 
-/** Whose session the token is and when that ends; `null` where it has ended, or never was. */
+/** Returns the token's user and expiry time, or `null` if the token is expired or invalid. */
 export function readSessionToken<User extends Signer>(
   token: string,
   users: readonly User[],

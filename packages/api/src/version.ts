@@ -1,2 +1,2 @@
-/** The version of Nyx that the API and its clients report. A test holds it to the root package.json. */
+/** The Nyx version that the API and its clients report. A test checks that it matches the root package.json. */
 export const VERSION = '0.1.0';

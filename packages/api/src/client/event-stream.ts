@@ -1,18 +1,23 @@
-/** Reads server-sent events, by the parsing rules of the HTML standard, from the body of an answer. */
+/** Parses server-sent events from a response body, following the HTML standard. */
 import { NyxError } from '@nyx/foundation';
 import type { Transport } from './transport.ts';
 
 export interface StreamMessage {
-  /** `message` where the server named none. */
+  /** The event type; `message` if the server sent none. */
   readonly event: string;
   readonly data: string;
   readonly id: string;
 }
 
-/** One message is a journal entry or a status; a server that never ends one is not ours. */
+/**
+ * The size limit of one message. A real message is an event log entry or a status, so anything larger is not from Nyx.
+ */
 const MESSAGE_CHARACTERS_MAX = 16 * 1024 * 1024;
 
-/** Turns pieces of text into messages. A message counts once the empty line after it has arrived. */
+/**
+ * Creates a parser that turns text chunks into messages. A message is complete once the empty line after it has
+ * arrived.
+ */
 export function createStreamParser(): { feed(text: string): StreamMessage[] } {
   let rest = '';
   let event = '';
@@ -50,7 +55,10 @@ export function createStreamParser(): { feed(text: string): StreamMessage[] } {
   };
 }
 
-/** The messages of one stream. Ends when `signal` aborts; throws `NYX_API_UNREACHABLE` when the server ends it. */
+/**
+ * Yields the messages of one stream. Returns when `signal` aborts; throws `NYX_API_UNREACHABLE` if the server closes
+ * the stream.
+ */
 export async function* followStream(
   transport: Transport,
   path: string,

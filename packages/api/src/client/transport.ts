@@ -1,8 +1,8 @@
 /**
- * One HTTP exchange with the API, over the unix socket or over TLS.
+ * Sends one HTTP request to the API, over the Unix socket or over TLS.
  *
- * Over TLS the server is known by a pinned fingerprint: that of the authority of its cluster, or that of its own certificate. Nothing
- * else is trusted, no time of validity is looked at, and nothing is sent before it was compared.
+ * Over TLS the server is authenticated only by a pinned fingerprint, of either the cluster's CA certificate or the
+ * server's own certificate. Validity periods are not checked, and nothing is sent before the fingerprint has matched.
  */
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -12,7 +12,10 @@ import { request as sendRequest } from '../node-http.ts';
 import { CALLER_HEADER } from '../proxy/messages.ts';
 import type { Problem } from '../schemas.ts';
 
-/** Where the API is. `user`: who asks over the socket, for the journal. `fingerprint` is SHA-256 of a certificate in hexadecimal, with or without colons: the node's, or that of the authority that has issued it. */
+/**
+ * The address of the API. Over the socket, `user` is the name recorded in the event log. Over TLS, `fingerprint` is the
+ * SHA-256 of the node's certificate or of the issuing CA certificate, in hexadecimal with or without colons.
+ */
 export type Endpoint =
   | { readonly socketPath: string; readonly user?: string }
   | { readonly url: string; readonly token: string; readonly fingerprint: string };
@@ -21,23 +24,26 @@ export interface RequestOptions {
   readonly query?: Readonly<Record<string, string>>;
   /** Sent as JSON. */
   readonly body?: unknown;
-  /** How long the whole exchange may take; 10 s where it is not given. */
+  /** The timeout for the request and its response. Defaults to 10 s. */
   readonly timeoutMs?: number;
 }
 
 export interface Transport {
-  /** The JSON of a successful answer; `null` where it has no body. */
+  /** Returns the parsed JSON of a successful response, or `null` if it has no body. */
   request(method: string, path: string, options: RequestOptions): Promise<unknown>;
-  /** A successful answer of server-sent events, whose body arrives bit by bit. */
+  /** Returns a successful response whose body is a stream of server-sent events. */
   stream(path: string, query: Readonly<Record<string, string>>, signal?: AbortSignal): Promise<IncomingMessage>;
 }
 
 const REQUEST_TIMEOUT_MS = 10_000;
 const DEFAULT_PORT = 2224;
-/** A status of a very large cluster is some hundred KiB; more than this is not our server. */
+/**
+ * The size limit of a response. The status of a very large cluster is a few hundred KiB, so anything larger is not from
+ * Nyx.
+ */
 const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
 
-/** The digits of a fingerprint alone, so that every way to write one compares equal. */
+/** Reduces a fingerprint to its hexadecimal digits, so that all notations compare equal. */
 const normalizeFingerprint = (text: string): string =>
   text
     .trim()
@@ -45,7 +51,7 @@ const normalizeFingerprint = (text: string): string =>
     .replaceAll(':', '')
     .toUpperCase();
 
-/** The authority that vouches for the certificate, where it came with it. */
+/** Returns the CA certificate that signed `certificate`, if the server sent it. */
 function authorityOf(certificate: X509Certificate): X509Certificate | null {
   const issuer = certificate.issuerCertificate;
   return issuer && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey) ? issuer : null;
@@ -61,7 +67,7 @@ const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   ECONNRESET: 'the connection was closed before the answer',
 };
 
-/** What helps better than the remedy of every unreachable API. */
+/** Returns a remedy that is more specific than the default one for an unreachable API, if there is one. */
 function remedyOf(errno: string): { readonly remedy?: string } {
   if (errno === 'EACCES' || errno === 'EPERM') return { remedy: 'Run the command as root, or use --url with a token.' };
   if (errno !== 'ENOENT') return {};
@@ -82,7 +88,7 @@ function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   });
 }
 
-/** A connection on which a request may be sent: over TLS, one whose certificate was compared. */
+/** Opens a connection to the API. Over TLS, it resolves only after the fingerprint has matched. */
 function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const open = (): Socket => {
@@ -122,7 +128,7 @@ function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
   });
 }
 
-/** What tells the API who asks. A header takes no letters but those of ASCII. */
+/** Returns the headers that identify the caller. Header values must be ASCII. */
 function identification(endpoint: Endpoint): Readonly<Record<string, string>> {
   if (!('socketPath' in endpoint)) return { authorization: `Bearer ${endpoint.token}` };
   const { user } = endpoint;
@@ -176,7 +182,10 @@ async function readBody(endpoint: Endpoint, answer: IncomingMessage): Promise<st
   return Buffer.concat(parts).toString('utf8');
 }
 
-/** The error that a problem document describes; a code that this version does not know keeps its words. */
+/**
+ * Converts a problem document (RFC 9457) to an error. An error code that this version does not know is kept in the
+ * message.
+ */
 function errorOfProblem(endpoint: Endpoint, status: number, text: string): NyxError {
   try {
     const problem = JSON.parse(text) as Partial<Problem>;
@@ -192,7 +201,7 @@ function errorOfProblem(endpoint: Endpoint, status: number, text: string): NyxEr
       );
     }
   } catch {
-    // No JSON: said below.
+    // The body is not JSON; fall through to the generic error.
   }
   return new NyxError(
     'NYX_API_UNEXPECTED_ANSWER',

@@ -1,11 +1,11 @@
 /**
- * What the cluster's key makes of the authority that vouches for its nodes: every node has the same authority, because every node has that key.
+ * Derives the cluster's CA from the cluster key. Every node has that key, so every node derives the same CA.
  *
- * A new key is a new authority: whoever had the former key could vouch in its name.
+ * Rotating the key changes the CA, because anyone with the old key could issue certificates in the old CA's name.
  */
 import { hkdfSync } from 'node:crypto';
 
-/** The key of the cluster, which the ring seals with, and the name of the cluster. */
+/** The inputs of the CA: the cluster name, and the cluster key that also encrypts ring traffic. */
 export interface AuthoritySecret {
   readonly cluster: string;
   readonly clusterKey: Uint8Array;
@@ -14,12 +14,15 @@ export interface AuthoritySecret {
 const derived = ({ cluster, clusterKey }: AuthoritySecret, purpose: string, byteCount: number): Uint8Array =>
   new Uint8Array(hkdfSync('sha256', clusterKey, 'nyx authority 1', `${purpose} ${cluster}`, byteCount));
 
-/** From which the private key of the authority is made. */
+/** Returns the seed of the CA's private key. */
 export const authoritySeed = (secret: AuthoritySecret): Uint8Array => derived(secret, 'key', 48);
 
-/** The serial number of the authority's certificate in hexadecimal: by it the authority is known without being made. */
+/**
+ * Returns the serial number of the CA certificate in hexadecimal. It identifies the CA without generating the
+ * certificate.
+ */
 export function authoritySerial(secret: AuthoritySecret): string {
   const digits = Buffer.from(derived(secret, 'serial number', 15)).toString('hex');
-  // Neither negative nor with zeros in front, which some programs leave out.
+  // The fixed first byte keeps the number positive and avoids leading zeros, which some programs drop.
   return `4e${digits}`.toUpperCase();
 }

@@ -1,8 +1,8 @@
 /**
- * The invitations of one node: which hosts may join the cluster through it, for a while.
+ * Stores one node's invitations, which allow a host to join the cluster through this node for a limited time.
  *
- * An invitation is shown once and kept by its digest. It is good for one host: the first that uses it may use it again, so that a try
- * that broke off can go on. For how long, `joining-routes.ts` decides.
+ * An invitation is displayed once, and only its digest is stored. It is valid for one host: the first host to use it
+ * may use it again, so that an interrupted join can be resumed. `joining-routes.ts` decides for how long.
  */
 import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
@@ -11,7 +11,7 @@ import type { KnownCaller } from '../proxy/messages.ts';
 import { digestOfSecret, openListFile } from './list-file.ts';
 
 const VALID_MS = 3_600_000;
-/** Whoever comes too late is told so for another while; then the invitation is as unknown as any other text. */
+/** How long an expired invitation is kept, so that a late join gets an "expired" error and not "unknown token". */
 const REMEMBERED_MS = 24 * VALID_MS;
 const INVITATIONS_MAX = 64;
 const NAME_BYTES = 4;
@@ -20,28 +20,28 @@ const StoredInvitation = Type.Object({
   name: Type.String(),
   by: Type.String(),
   expires: Type.String(),
-  /** The host that has used it, or `null`. */
+  /** The host that has used the invitation, or `null`. */
   node: Type.Union([Type.String(), Type.Null()]),
-  /** The version of the document that the host was given with the files of a node, once it was. */
+  /** The configuration version that the host received with its node files; absent until then. */
   given: Type.Optional(Type.Integer()),
   sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
 });
 
 export interface InvitationStore {
   stored(): readonly KnownCaller[];
-  /** Resolves once the invitation is on disk and lets its bearer in. `by`: who invites. */
+  /** Creates an invitation, and resolves once it is on disk and usable. `by` is the inviting user. */
   create(by: string): Promise<{ readonly secret: string; readonly expires: string }>;
   /**
-   * Notes that `node` uses the invitation `name`. Rejects with `NYX_API_INVITATION_OVER` where it has
-   * expired, or another host has used it.
+   * Records that `node` is using the invitation `name`. Rejects with `NYX_API_INVITATION_OVER` if the invitation has
+   * expired or another host has used it.
    */
   use(name: string, node: string): Promise<Pick<Static<typeof StoredInvitation>, 'by' | 'given'>>;
-  /** Resolves once it is on disk that the bearer is given the document of that version. The first version stays. */
+  /** Durably records the configuration version sent to the invited host. Only the first recorded version is kept. */
   noteGiven(name: string, version: number): Promise<void>;
   onChange(listener: () => Promise<void>): void;
 }
 
-/** Opens the invitations at `path`; a file that is not there has none. Throws `NYX_API_STORED_FILE_INVALID`. */
+/** Opens the invitation store at `path`; a missing file is an empty store. Throws `NYX_API_STORED_FILE_INVALID`. */
 export async function openInvitationStore(
   path: string,
   { random, wallClock }: { readonly random: Random; readonly wallClock: WallClock },

@@ -1,10 +1,12 @@
 /**
- * Issues the certificate of a node in the name of the cluster's authority.
+ * Issues a node's certificate, signed by the cluster's CA.
  *
- * The authority's own certificate is made anew each time and is the same to the last bit on every node and for good: its times are fixed, and
- * its signature is deterministic (RFC 6979), which Node's own are not. So it has one fingerprint, and is imported once.
+ * The CA certificate is regenerated each time and is always byte-identical on every node: its validity dates are fixed
+ * and its signature is deterministic (RFC 6979), unlike those of Node.js. It therefore has one fingerprint, and clients
+ * import it only once.
  *
- * Large libraries are behind this file, and signing takes its time: it is done by a thread that ends with it, so that nobody who decides waits.
+ * This file loads large libraries and signing is slow, so it runs in a short-lived worker thread and does not block the
+ * manager.
  */
 import { generateKeyPairSync, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
@@ -17,18 +19,18 @@ import * as x509 from '@peculiar/x509';
 import { type AuthoritySecret, authoritySeed, authoritySerial } from './authority-secret.ts';
 
 const DAY_MS = 86_400_000;
-/** Browsers refuse what is valid for longer than 398 days. */
+/** Browsers reject certificates that are valid for more than 398 days. */
 const VALID_DAYS = 397;
 const AUTHORITY_BEGINS = new Date('2025-01-01T00:00:00Z');
 const AUTHORITY_ENDS = new Date('2049-12-31T23:59:59Z');
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-/** The longest common name. */
+/** The maximum length of an X.509 common name. */
 const COMMON_NAME_LENGTH_MAX = 64;
 
-/** What the thread is started with. */
+/** The input of the worker thread. */
 export interface IssueTask {
   readonly secret: AuthoritySecret;
-  /** Host names and addresses by which the node is known, the first one its own. */
+  /** The node's host names and addresses, with its own name first. */
   readonly names: readonly string[];
   readonly nowMs: number;
 }
@@ -77,7 +79,7 @@ async function authorityOf(secret: AuthoritySecret): Promise<Authority> {
   };
 }
 
-/** A certificate with a key of its own. */
+/** Generates a new key and a certificate for it. */
 async function issueCertificate({ secret, names, nowMs }: IssueTask): Promise<IssuedCertificate> {
   const { certificate: authority, signingKey } = await authorityOf(secret);
   const keys = generateKeyPairSync('ec', {
@@ -86,7 +88,7 @@ async function issueCertificate({ secret, names, nowMs }: IssueTask): Promise<Is
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
   });
   const publicKey = new Uint8Array(keys.publicKey);
-  // A day of slack for clients whose clocks are behind.
+  // Backdate by one day for clients whose clocks are behind.
   const beginsMs = nowMs - DAY_MS;
   const certificate = await x509.X509CertificateGenerator.create({
     subject: commonName(names[0] ?? ''),
@@ -114,7 +116,7 @@ async function issueCertificate({ secret, names, nowMs }: IssueTask): Promise<Is
   };
 }
 
-/** The thread's side: carries out its task and tells the manager, whose thread this is. */
+/** The worker thread's entry point: issues the certificate and posts it to the manager. */
 export async function serveIssue(): Promise<void> {
   assert(parentPort !== null, 'certificates are issued by a thread of the manager');
   parentPort.postMessage(await issueCertificate(workerData as IssueTask));

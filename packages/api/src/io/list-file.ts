@@ -1,4 +1,4 @@
-/** A file with a short list of entries, rewritten whole at each change. Secrets are kept in it by their digests. */
+/** A JSON file with a short list of entries, rewritten in full on each change. Secrets are stored only as digests. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
@@ -8,18 +8,24 @@ import { isMissing, writeStoredFile } from './stored-file.ts';
 
 const FORMAT_VERSION = 1;
 
-/** What is kept of a secret. It has so many random bits that it cannot be searched, and nothing slower is needed. */
+/**
+ * Returns the digest under which a secret is stored. The secrets are too random to guess, so a slow password hash is
+ * unnecessary.
+ */
 export const digestOfSecret = (secret: string): string => createHash('sha256').update(secret).digest('hex');
 
 export interface ListFile<Entry> {
   entries(): readonly Entry[];
-  /** One change after the other: what `next` makes of the entries holds once it is stored, and not at all where it cannot be. */
+  /**
+   * Replaces the entries with the result of `next`. Changes run one at a time, and each takes effect only after it has
+   * been written to disk.
+   */
   change(next: (now: readonly Entry[]) => readonly Entry[]): Promise<void>;
-  /** Calls `listener` after each change, which is done once all listeners are. */
+  /** Calls `listener` after each change. The change resolves only after all listeners have finished. */
   onChange(listener: () => Promise<void>): void;
 }
 
-/** How a kind of file is written: the key of its list, what an entry is, and how many there are at most. */
+/** The format of a list file: the JSON key of the list, the schema of an entry, and the maximum number of entries. */
 export interface ListFileForm<Schema extends TSchema> {
   readonly key: string;
   readonly entry: Schema;
@@ -59,7 +65,7 @@ async function readEntries(path: string, { key, entry, entriesMax }: ListFileFor
   return (value as Record<string, unknown[]>)[key] ?? [];
 }
 
-/** Opens the entries at `path`; a file that is not there has none. Throws `NYX_API_STORED_FILE_INVALID`. */
+/** Opens the list at `path`; a missing file is an empty list. Throws `NYX_API_STORED_FILE_INVALID`. */
 export async function openListFile<Schema extends TSchema>(
   path: string,
   form: ListFileForm<Schema>,

@@ -1,6 +1,4 @@
-/**
- * The two places where the API listens: a unix socket for root, and TLS for everybody with a token.
- */
+/** The API's two listeners: a Unix socket for root, and TLS for clients with a token. */
 
 import { mkdir, unlink } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
@@ -17,20 +15,20 @@ import { isMissing } from './stored-file.ts';
 export interface Listener {
   /** The path of the socket, or `address:port`. */
   readonly address: string;
-  /** Ends every connection and stops listening; a socket file is removed. */
+  /** Closes all connections, stops listening, and removes the socket file if there is one. */
   close(): Promise<void>;
 }
 
-/** The listener for everybody else. */
+/** The listener for remote clients. */
 export interface TlsListener extends Listener {
-  /** Shows another certificate to whoever connects from now on. */
+  /** Uses a different certificate for new connections. */
   renew(certificate: ShownCertificate): void;
 }
 
 const HANDSHAKE_TIMEOUT_MS = 10_000;
-/** How long an answer to a slow client may hold up the end of the manager. */
+/** How long a response to a slow client may delay the manager's shutdown. */
 const CLOSE_GRACE_MS = 500;
-/** A connection that says nothing for so long is closed. */
+/** A connection that has not sent its request headers within this time is closed. */
 const HEADERS_TIMEOUT_MS = 10_000;
 /** How long a whole request may take to arrive. */
 export const REQUEST_TIMEOUT_MS = 60_000;
@@ -40,16 +38,22 @@ const PATIENCE = {
   connectionsCheckingInterval: 1000,
 } as const;
 
-/** Of HTTP/2: so many requests may be under way on one connection. A browser shares one among its tabs, and each has a stream open. */
+/**
+ * The maximum number of concurrent requests on one HTTP/2 connection. A browser shares one connection among its tabs,
+ * and each tab keeps a stream open.
+ */
 const STREAMS_MAX = 100;
-/** An HTTP/2 connection that holds more than this in queued frames and headers gets no new streams. Node's default of 10 is too much for 256 connections. */
+/**
+ * An HTTP/2 connection with more than this in queued frames and headers gets no new streams. Node.js's default of 10 MB
+ * is too much for 256 connections.
+ */
 const SESSION_MEGABYTES_MAX = 2;
-/** A connection of HTTP/2 on which nothing has passed for so long is closed. */
+/** An HTTP/2 connection that is idle for this long is closed. */
 const SESSION_TIMEOUT_MS = 30_000;
 
 type AnyServer = Pick<NetServer, 'listen' | 'once' | 'off' | 'on' | 'close' | 'address'>;
 
-/** Answers what is no HTTP at all with a problem too, and ends the connection. */
+/** Responds to malformed HTTP with a problem document, and closes the connection. */
 function answerGarbage(server: AnyServer): void {
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     if (error.code === 'ECONNRESET' || !socket.writable) {
@@ -73,7 +77,7 @@ const listening = (server: AnyServer, begin: () => void): Promise<void> =>
     begin();
   });
 
-/** Stops listening at once, and lets answers that are on their way arrive before it ends every connection. */
+/** Stops listening immediately, gives responses in progress a short time to finish, then closes all connections. */
 const closing = (server: AnyServer, endIdle: () => void, endAll: () => void): Promise<void> =>
   new Promise((resolve) => {
     const impatience = setTimeout(endAll, CLOSE_GRACE_MS);
@@ -84,7 +88,7 @@ const closing = (server: AnyServer, endIdle: () => void, endAll: () => void): Pr
     endIdle();
   });
 
-/** Whether somebody accepts connections at a socket's path. */
+/** True if a process accepts connections on the socket at `path`. */
 const isAnswered = (path: string): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect({ path });
@@ -107,8 +111,8 @@ async function removeStaleSocket(path: string): Promise<void> {
 }
 
 /**
- * Listens on a unix socket that only this user may connect to. The file has mode 0600 from its first
- * moment. A socket that a dead process left is removed; one that is answered is `NYX_API_SOCKET_IN_USE`.
+ * Listens on a Unix socket that only this user can connect to; the file is created with mode 0600. A stale socket from
+ * a dead process is removed. Throws `NYX_API_SOCKET_IN_USE` if another process is listening on it.
  */
 export async function listenOnSocket(path: string, handle: RequestListener): Promise<Listener> {
   await mkdir(dirname(path), { recursive: true, mode: 0o755 });
@@ -116,7 +120,7 @@ export async function listenOnSocket(path: string, handle: RequestListener): Pro
   const server = createPlainServer(PATIENCE, handle);
   answerGarbage(server);
   await listening(server, () => {
-    // The file is made within `listen`, before it returns, so nothing else is made under this mask.
+    // `listen` creates the file synchronously, so no other file is created under this umask.
     const before = process.umask(0o177);
     try {
       server.listen({ path });
@@ -143,10 +147,11 @@ const secureContext = ({ keyPem, certificatePem }: ShownCertificate) =>
   ({ key: keyPem, cert: certificatePem, minVersion: 'TLSv1.2' }) as const;
 
 /**
- * Listens with TLS for HTTP/2 and HTTP/1.1, where each connection takes one of the seats. Throws `NYX_API_LISTENER_DOWN` where the address
- * cannot be used.
+ * Listens with TLS for HTTP/2 and HTTP/1.1. Each connection takes one connection slot. Throws `NYX_API_LISTENER_DOWN`
+ * if the address cannot be used.
  *
- * A browser opens six connections of HTTP/1.1 at most, and each page of the console keeps one: the seventh would not load.
+ * HTTP/2 is needed because a browser opens at most six HTTP/1.1 connections and each console tab keeps one open, so a
+ * seventh tab would not load.
  */
 export async function listenWithTls(
   bind: { readonly host: string; readonly port: number },
@@ -162,9 +167,9 @@ export async function listenWithTls(
     settings: { maxConcurrentStreams: STREAMS_MAX },
   });
   Object.assign(server, PATIENCE);
-  // Requests and answers of HTTP/2 are used as those of HTTP/1.1 are, which is what they are made for.
+  // The casts are safe: Node.js's HTTP/2 compatibility API is designed to be used like the HTTP/1.1 one.
   server.on('request', (request, response) => handle(request as never, response as never));
-  // Node would answer these two by itself, and leave their bodies unread and their streams uncounted.
+  // Without these two handlers, Node.js would respond by itself, leaving the bodies unread and the streams uncounted.
   server.on('checkExpectation', (request, response) => handle(request as never, response as never));
   server.on('connect', (_request, carrier: { destroy(): void }) => carrier.destroy());
   const connections = new Set<Socket>();
@@ -181,15 +186,15 @@ export async function listenWithTls(
     sessions.add(session);
     session.once('close', () => sessions.delete(session));
     session.setTimeout(SESSION_TIMEOUT_MS, () => session.close());
-    // What is wrong with a session ends it, and is the business of its client.
+    // A session error closes the session and affects only its client.
     session.on('error', () => {});
   });
-  // A handshake that fails is the business of whoever tried it.
+  // A failed TLS handshake affects only that client.
   server.on('tlsClientError', (_error, socket) => socket.destroy());
   answerGarbage(server);
   const shown = (port: number) => `${isIPv6(bind.host) ? `[${bind.host}]` : bind.host}:${port}`;
   try {
-    // Given no host, Node takes both families, and IPv4 alone where the kernel has no IPv6.
+    // Without a host, Node.js listens on IPv6 and IPv4, or only on IPv4 if the kernel has no IPv6.
     await listening(server, () => server.listen(bind.host === '::' ? { port: bind.port } : bind));
   } catch (cause) {
     const errno = (cause as NodeJS.ErrnoException).code ?? '';

@@ -1,4 +1,7 @@
-/** Keeps the stories of outages in a file of this node, for longer than the journal does. Which ones, `server/outages.ts` decides. */
+/**
+ * Stores the timelines of outages in a file on this node, for longer than the event log keeps them. `server/outages.ts`
+ * decides which ones to keep.
+ */
 import { type ClusterQueries, JournalEntry } from '@nyx/crm/contract';
 import type { Log } from '@nyx/foundation';
 import { Type } from 'typebox';
@@ -7,13 +10,15 @@ import { openListFile } from './list-file.ts';
 
 export interface OutageStore {
   entries(): JournalEntry[];
-  /** Follows the journal no more, and resolves once nothing is being written. */
+  /** Stops following the event log, and resolves once pending writes have finished. */
   close(): Promise<void>;
 }
 
 const FORM = { key: 'outages', entry: Type.Array(JournalEntry), entriesMax: OUTAGES_MAX };
 
-/** Never rejects: without its file the store has the outages that the journal has. */
+/**
+ * Opens the outage store. Never rejects: if the file is unusable, the store contains only the outages in the event log.
+ */
 export async function openOutageStore(
   path: string,
   service: Pick<ClusterQueries, 'eventsAfter' | 'onEvent'>,
@@ -40,7 +45,7 @@ export async function openOutageStore(
   keepWhatIsNew();
   const stop = service.onEvent(({ kind }) => {
     if (kind === 'service-back') keep();
-    // A node that joins has been given the journal of the time when it was away.
+    // A node that joins has just received the event log entries from the time it was away.
     if (kind === 'node-joined') keepWhatIsNew();
   });
   return {

@@ -1,8 +1,8 @@
 /**
- * Passwords as they are kept: digests by Argon2id, written as PHC strings, so that each says how it was made.
+ * Hashes and verifies passwords with Argon2id. Hashes are stored as PHC strings, which include their parameters.
  *
- * A digest takes 19 MiB and some 20 ms of a processor. They are made beside the thread that decides, two at a time, and whoever would have
- * to wait for long to sign in is sent away: so no number of sign-ins keeps the manager from its work.
+ * One hash takes 19 MiB and about 20 ms of CPU time. Hashing runs off the main thread, two at a time, and sign-ins are
+ * rejected when too many are queued, so a flood of sign-ins cannot stall the manager.
  */
 import { argon2, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
@@ -18,7 +18,7 @@ const WAITING_MAX = 16;
 
 const FORM = /^\$argon2id\$v=19\$m=(\d+),t=(\d+),p=(\d+)\$([A-Za-z0-9+/]+)\$([A-Za-z0-9+/]+)$/;
 
-/** One character may be typed in several ways, and keyboards differ in that. */
+/** Normalizes the password to NFC, because different keyboards can encode the same character differently. */
 const bytesOf = (password: string): Buffer => Buffer.from(password.normalize('NFC'), 'utf8');
 
 const withoutPadding = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64').replace(/=+$/, '');
@@ -26,7 +26,7 @@ const withoutPadding = (bytes: Uint8Array): string => Buffer.from(bytes).toStrin
 const phcOf = (salt: Uint8Array, made: Uint8Array): string =>
   `$argon2id$v=19$m=${COST.memory},t=${COST.passes},p=${COST.parallelism}$${withoutPadding(salt)}$${withoutPadding(made)}`;
 
-/** What is compared with where there is no such user, so that this takes as long. */
+/** A dummy hash that is checked for unknown users, so that the response time does not reveal whether a user exists. */
 const NOBODY = phcOf(Buffer.alloc(SALT_BYTES), Buffer.alloc(DIGEST_BYTES));
 
 export class Passwords {
@@ -38,7 +38,10 @@ export class Passwords {
     this.#random = random;
   }
 
-  /** The digest to be kept, with a salt of its own. It is never refused: guessers must not keep a password from being changed. */
+  /**
+   * Returns a salted hash of the password. It is never rejected for load, so that attackers cannot block a password
+   * change.
+   */
   digestOf(password: string): Promise<string> {
     const salt = this.#random.bytes(SALT_BYTES);
     return this.#inTurn(async () => {
@@ -52,7 +55,10 @@ export class Passwords {
     });
   }
 
-  /** Whether `kept` is a digest of the password. Takes as long where it is null, and is false then. Rejects with `NYX_API_SIGN_IN_BUSY` where too many wait. */
+  /**
+   * True if the password matches the stored hash `kept`. If `kept` is null, takes the same time and returns false.
+   * Rejects with `NYX_API_SIGN_IN_BUSY` if too many checks are queued.
+   */
   async matches(password: string, kept: string | null): Promise<boolean> {
     if (this.#waiting.length >= WAITING_MAX) {
       const detail = 'Too many people sign in at this moment.';

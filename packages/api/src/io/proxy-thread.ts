@@ -1,6 +1,6 @@
 /**
- * The proxy: a thread that takes what comes over TLS, so that the thread that decides is asked by nobody but the node's own
- * operator and, one whole request after the other, by whoever has a token.
+ * Runs the proxy, a worker thread that handles all TLS connections. The manager's main thread therefore sees only
+ * requests from the local operator, and complete, authenticated requests from the proxy.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -9,24 +9,30 @@ import type { KnownCaller, MessageFromProxy, MessageToProxy, ProxyTask } from '.
 import type { ShownCertificate } from './certificate.ts';
 import type { TlsListener } from './listener.ts';
 
-/** Who is let in. `onChange` calls its listener after each change, which is done once all listeners are. */
+/**
+ * The credentials that grant access. `onChange` calls its listener after each change, and the change resolves only
+ * after all listeners have finished.
+ */
 export interface KnownCallers {
   stored(): readonly KnownCaller[];
   onChange(listener: () => Promise<void>): void;
 }
 
-/** For what describes the connections; the bytes on their way lie outside of the heap. */
+/** The proxy's heap limit. It covers connection state; buffers for data in transit are outside the heap. */
 const HEAP_MEGABYTES = 256;
 const RESTART_AFTER_MS = 1000;
 
-/** The thread as the manager has it: kept up, and told of every change of the tokens. */
+/**
+ * The manager's handle on the proxy thread. It restarts the thread if it exits, and sends it every change of the
+ * tokens.
+ */
 class ProxyThread implements TlsListener {
   readonly #program: URL;
   #task: Omit<ProxyTask, 'tokens'>;
   readonly #tokens: KnownCallers;
   readonly #log: Log;
   #thread: Worker | null = null;
-  /** Who waits until the thread goes by what it was told, in the order of the telling. */
+  /** The callbacks waiting for the thread to acknowledge token updates, in the order the updates were sent. */
   #telling: (() => void)[] = [];
   #isClosed = false;
   address = '';
@@ -39,7 +45,7 @@ class ProxyThread implements TlsListener {
     tokens.onChange(() => this.#tellTokens());
   }
 
-  /** Resolves once it listens. */
+  /** Starts the thread, and resolves once it is listening. */
   begin(): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const thread = new Worker(this.#program, {
@@ -48,7 +54,7 @@ class ProxyThread implements TlsListener {
       workerData: { ...this.#task, tokens: this.#tokens.stored() } satisfies ProxyTask,
       resourceLimits: { maxOldGenerationSizeMb: HEAP_MEGABYTES },
     });
-    // What it is told before it listens waits for it, so a token that is revoked meanwhile is not forgotten.
+    // Set this before the thread listens. Messages are queued for it, so a token revoked during startup is not missed.
     this.#thread = thread;
     let isListening = false;
     let reason = 'its thread ended';
@@ -80,7 +86,7 @@ class ProxyThread implements TlsListener {
     await this.begin().catch((error: Error) => this.#restart(error.message));
   }
 
-  /** Resolves once nobody is let in by other tokens. */
+  /** Sends the current tokens to the proxy, and resolves once the proxy accepts only those. */
   async #tellTokens(): Promise<void> {
     if (this.#thread === null) return;
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -104,7 +110,7 @@ class ProxyThread implements TlsListener {
   }
 }
 
-/** Starts `program`, which calls `serveProxy`. Throws `NYX_API_LISTENER_DOWN` where it cannot listen. */
+/** Starts `program`, which calls `serveProxy`. Throws `NYX_API_LISTENER_DOWN` if the proxy cannot listen. */
 export async function startProxy(
   program: URL,
   task: Omit<ProxyTask, 'tokens'>,

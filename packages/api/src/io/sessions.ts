@@ -1,7 +1,8 @@
 /**
- * Sign-in: by the password of a user of the cluster, or by a code that this node has given out.
+ * Signs users in, by password or by a one-time code that this node has issued.
  *
- * Nothing is kept of a session. Its token says all, and whoever lets callers in knows the users' secrets: see `session-token.ts`.
+ * Sessions are not stored. A session token is self-contained and is verified with the user's session secret; see
+ * `session-token.ts`.
  */
 import type { ClusterService, UserCredentials } from '@nyx/crm/contract';
 import { type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
@@ -15,7 +16,7 @@ const SESSION_MS = 12 * 3_600_000;
 const SESSION_SECRET_BYTES = 32;
 const CODE_MS = 5 * 60_000;
 const CODE_BYTES = 16;
-/** The oldest is forgotten first. */
+/** The maximum number of outstanding sign-in codes. The oldest is dropped first. */
 const CODES_MAX = 64;
 
 export interface SessionOptions {
@@ -28,7 +29,7 @@ export interface SessionOptions {
 export class Sessions {
   readonly #options: SessionOptions;
   readonly #passwords: Passwords;
-  /** By the digests of the codes. */
+  /** The outstanding sign-in codes, keyed by digest. */
   readonly #codes = new Map<string, { readonly name: string; readonly endMs: number }>();
   readonly #listeners: (() => Promise<void>)[] = [];
   #told: Promise<unknown> = Promise.resolve();
@@ -41,17 +42,20 @@ export class Sessions {
     });
   }
 
-  /** The users, as whoever lets callers in knows them. */
+  /** Returns the users in the form that the proxy needs to verify their sessions. */
   stored(): readonly KnownCaller[] {
     return this.#users.map(({ name, scope, sessionSecret }) => ({ name, scope, sessionSecret }));
   }
 
-  /** Calls `listener` after each change of the users. */
+  /** Calls `listener` after each change to the users. */
   onChange(listener: () => Promise<void>): void {
     this.#listeners.push(listener);
   }
 
-  /** Resolves once nobody is let in here by what the latest change of the users has ended. */
+  /**
+   * Resolves once the proxy has applied the latest change to the users, so that revoked sessions are rejected on this
+   * node.
+   */
   async followed(): Promise<void> {
     await this.#told;
   }
@@ -60,7 +64,7 @@ export class Sessions {
     return this.#options.service.users.known();
   }
 
-  /** The user of that name. Throws `NYX_CLUSTER_UNKNOWN_USER`. */
+  /** Returns the user with that name. Throws `NYX_CLUSTER_UNKNOWN_USER`. */
   user(name: string): UserCredentials {
     const user = this.#users.find((each) => each.name === name);
     if (user) return user;
@@ -70,26 +74,33 @@ export class Sessions {
     });
   }
 
-  /** A user in whose name other nodes can be asked; the one who may do least comes first. */
+  /** Returns a user on whose behalf other nodes can be queried, preferring a read-only user. */
   anybody(): UserCredentials | null {
     return this.#users.find(({ scope }) => scope === 'read') ?? this.#users[0] ?? null;
   }
 
-  /** Rejects with `NYX_API_SIGN_IN_FAILED`, which does not say whether there is such a user, and `NYX_API_SIGN_IN_BUSY`. */
+  /**
+   * Signs in by password. Rejects with `NYX_API_SIGN_IN_FAILED`, which does not reveal whether the user exists, or with
+   * `NYX_API_SIGN_IN_BUSY`.
+   */
   async signIn(name: string, password: string): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
     if ((await this.isPasswordOf(user, password)) && user) return this.#welcome(user, 'password');
-    // The limit of guesses bounds these lines. A name that is nobody's may be a password in the wrong field.
+    // The sign-in rate limit bounds these log lines. Unknown names are not logged, because they may be a password typed
+    // into the wrong field.
     if (user) this.#options.log.log('warn', 'A wrong password is tried', { name: user.name });
     throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The name or the password is wrong.');
   }
 
-  /** Takes as long where there is no user, and is false then. Rejects with `NYX_API_SIGN_IN_BUSY`. */
+  /**
+   * True if the password is the user's. Without a user, takes the same time and returns false. Rejects with
+   * `NYX_API_SIGN_IN_BUSY`.
+   */
   isPasswordOf(user: UserCredentials | undefined, password: string): Promise<boolean> {
     return this.#passwords.matches(password, user?.passwordDigest ?? null);
   }
 
-  /** Uses a code up. Throws `NYX_API_SIGN_IN_FAILED`. */
+  /** Signs in with a one-time code and invalidates the code. Throws `NYX_API_SIGN_IN_FAILED`. */
   signInByCode(code: string): CreatedSession {
     const key = digestOfSecret(code);
     const known = this.#codes.get(key);
@@ -104,15 +115,15 @@ export class Sessions {
     return this.begin(user);
   }
 
-  /** A session of the user, who has shown that it is them. */
+  /** Creates a session for a user who has already been authenticated. */
   begin(user: UserCredentials): CreatedSession {
-    // The token names whole seconds.
+    // The token stores the expiry time in whole seconds.
     const endMs = Math.floor((this.#nowMs + SESSION_MS) / 1000) * 1000;
     const { name, scope } = user;
     return { token: formatSessionToken(user, endMs), name, scope, expires: new Date(endMs).toISOString() };
   }
 
-  /** A code by which somebody signs in here as that user, once. Throws `NYX_CLUSTER_UNKNOWN_USER`. */
+  /** Creates a one-time code for signing in as the user on this node. Throws `NYX_CLUSTER_UNKNOWN_USER`. */
   createCode(name: string): SignInCode {
     this.user(name);
     const code = this.#drawn(CODE_BYTES);
@@ -123,13 +134,16 @@ export class Sessions {
     return { code, expires: new Date(endMs).toISOString() };
   }
 
-  /** What the cluster is to keep of a user with this password. No session that there is goes on with it. */
+  /**
+   * Returns the credentials to store for a user with this password. They have a new session secret, which invalidates
+   * existing sessions.
+   */
   async credentials(name: string, password: string, scope: TokenScope): Promise<UserCredentials> {
     const passwordDigest = await this.#passwords.digestOf(password);
     return { name, scope, passwordDigest, sessionSecret: this.newSecret() };
   }
 
-  /** With it in the place of the old one, all sessions of a user are over. */
+  /** Returns a new session secret. Replacing a user's secret ends all of that user's sessions. */
   newSecret(): string {
     return this.#drawn(SESSION_SECRET_BYTES);
   }

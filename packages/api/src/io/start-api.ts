@@ -1,9 +1,8 @@
 /**
- * Starts the API of a node on its listeners.
+ * Starts a node's API and its listeners.
  *
- * The unix socket is what the node's own operator has, so it must come up or the start fails. The TLS
- * listener may fail by itself (a port in use, a broken certificate): the node goes on without it, and
- * the status carries a warning that says why.
+ * The Unix socket is the local operator's only access, so startup fails without it. If the TLS listener fails (port in
+ * use, invalid certificate), the node keeps running without it and the status shows a warning with the reason.
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -23,24 +22,27 @@ export interface StartApiOptions {
   readonly service: ClusterService;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
-  /** The replicated disks of this host, for its metrics. */
+  /** Returns this host's replicated volumes, for the metrics. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
-  /** What the certificate of the TLS listener follows from, as it is at the moment. */
+  /** Returns the current inputs for the TLS listener's certificate. */
   readonly certificateSource: () => Promise<CertificateSource>;
   readonly log: Log;
   readonly wallClock: WallClock;
   readonly random: Random;
   /** `/run/nyx/api.sock` by default. */
   readonly socketPath?: string;
-  /** Where the certificate and the tokens are kept; `/var/lib/nyx/api` by default. */
+  /** The directory for the certificate and the tokens; `/var/lib/nyx/api` by default. */
   readonly directory?: string;
-  /** Where the TLS listener is; port 2224 of `::`, which is every address of both families, by default, none with `null`. */
+  /**
+   * The address of the TLS listener, or `null` to disable it. Defaults to port 2224 on `::` (all IPv4 and IPv6
+   * addresses).
+   */
   readonly tls?: { readonly host: string; readonly port: number } | null;
-  /** The program of the thread that takes what comes over TLS; it calls `serveProxy`. */
+  /** The entry point of the proxy thread, which handles TLS connections. It calls `serveProxy`. */
   readonly proxyProgram: URL;
-  /** Where the files of the console are; without them there is none, and the API answers all the same. */
+  /** The directory of the web console's files. If omitted, the API runs without the console. */
   readonly consoleDirectory?: string;
-  /** The program of the thread that issues the certificate of this node; it calls `serveIssue`. */
+  /** The entry point of the thread that issues this node's certificate. It calls `serveIssue`. */
   readonly issuerProgram: URL;
 }
 
@@ -48,13 +50,14 @@ export interface StartedApi {
   readonly socketPath: string;
   certificate(): CertificateView;
   /**
-   * Looks whether another certificate has to be shown, and shows it to whoever connects from now on: a month before its end, where the node has
-   * another name or address, or the cluster another key, and where people have put one there. To be called every now and then. Never rejects.
+   * Switches to a new certificate for new connections if needed: a month before expiry, when the node has a new name or
+   * address, when the cluster key has changed, or when the operator has installed a custom certificate. Call this
+   * periodically. Never rejects.
    */
   renewCertificate(): Promise<void>;
-  /** What is wrong with the API itself; the status has it too. */
+  /** Returns warnings about the API itself. They also appear in the status. */
   warnings(): readonly Warning[];
-  /** Ends every request and stream, stops listening and removes the socket. */
+  /** Ends all requests and streams, stops listening and removes the socket. */
   close(): Promise<void>;
 }
 
@@ -62,7 +65,7 @@ export const API_SOCKET_PATH = '/run/nyx/api.sock';
 export const API_DIRECTORY = '/var/lib/nyx/api';
 export const API_PORT = 2224;
 
-/** Stands in for what cannot be read: knows nobody, and says why when that is to change. */
+/** A placeholder for a store whose file cannot be read. It is empty, and rejects every change with `reason`. */
 function unusable(reason: NyxError): TokenStore & InvitationStore {
   const refuse = async (): Promise<never> => {
     throw reason;
@@ -78,7 +81,7 @@ function unusable(reason: NyxError): TokenStore & InvitationStore {
   };
 }
 
-/** All who are let in, whichever file they are kept in. */
+/** Combines the credentials of several stores. */
 const knownCallers = (...stores: readonly KnownCallers[]): KnownCallers => ({
   stored: () => stores.flatMap((store) => store.stored()),
   onChange: (listener) => {
@@ -107,7 +110,7 @@ class ApiParts {
   }
 }
 
-/** The TLS listener with the certificate that it shows. */
+/** The TLS listener and its certificate. */
 class TlsPart {
   readonly #look: () => Promise<ServerCertificate>;
   readonly #parts: ApiParts;
@@ -123,14 +126,17 @@ class TlsPart {
     this.#log = log;
   }
 
-  /** Of files that cannot be used, while the former certificate is still shown: the next start would be without TLS. */
+  /**
+   * Warns about unusable certificate files while the previous certificate is still in use, because the next start would
+   * have no TLS.
+   */
   get warnings(): readonly Warning[] {
     const trouble = this.#trouble;
     if (!isNyxError(trouble) || trouble.code !== 'NYX_API_STORED_FILE_INVALID') return [];
     return [{ code: trouble.code, message: trouble.message, remedy: trouble.remedy }];
   }
 
-  /** Listens where it can; else the status says why not. */
+  /** Starts the TLS listener. On failure, adds a warning to the status. */
   async start(listen: (certificate: ServerCertificate) => Promise<TlsListener>): Promise<void> {
     try {
       const certificate = await this.#look();
@@ -141,7 +147,7 @@ class TlsPart {
     }
   }
 
-  /** Whoever asks while it looks is told with the others. */
+  /** Renews the certificate if needed. Concurrent calls share one renewal. */
   renew(): Promise<void> {
     this.#renewal ??= this.#renew().finally(() => {
       this.#renewal = null;
@@ -177,13 +183,16 @@ class TlsPart {
   }
 }
 
-/** Resolves once the socket listens, and TLS too where it could. Rejects with `NYX_API_SOCKET_IN_USE` among others. */
+/**
+ * Starts the API. Resolves once the socket is listening and the TLS listener has started or failed. Rejects with
+ * `NYX_API_SOCKET_IN_USE`, among other errors.
+ */
 export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const { service, log } = options;
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
-  /** A file that cannot be used costs what is in it, and nothing else. */
+  /** Opens a store. If its file is unusable, only that store is disabled. */
   const opened = async <Store>(open: () => Promise<Store>): Promise<Store | ReturnType<typeof unusable>> => {
     try {
       await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -196,7 +205,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessions = new Sessions(options);
-  // A store that cannot be read may have tokens, whose bearers know this node by its certificate.
+  // An unreadable token store may contain tokens, and their clients may have pinned this node's certificate.
   const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
   const look = async (): Promise<ServerCertificate> => {
     const source = await options.certificateSource();
@@ -212,7 +221,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     tokens,
     invitations,
     sessions,
-    // The socket answers a moment before anybody knows whether TLS does.
+    // The socket accepts requests before the TLS listener has started, so wait for that result.
     certificate: async () => {
       await tlsTried.promise;
       await tls.renew();
@@ -232,7 +241,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   }
   tlsTried.resolve();
   const close = async (): Promise<void> => {
-    // The application first: it ends the streams in order, so that their readers know.
+    // Close the application first. It ends event streams cleanly, so that clients notice.
     await app.close();
     await Promise.all([socket.close(), tls.close(), outages.close()]);
   };

@@ -1,8 +1,8 @@
-/** Small files of the API that must survive a power cut whole. */
+/** Writes the API's small files so that they survive a power failure intact. */
 import { NyxError } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 
-/** Replaces the file at `path` in one act, readable by its owner alone. Throws `NYX_API_NOT_STORED` where that cannot be. */
+/** Atomically replaces the file at `path`, readable only by its owner. Throws `NYX_API_NOT_STORED` on failure. */
 export async function writeStoredFile(path: string, text: string): Promise<void> {
   try {
     await replaceFile(path, text);
@@ -12,5 +12,5 @@ export async function writeStoredFile(path: string, text: string): Promise<void>
   }
 }
 
-/** Whether `error` says that a file is not there. */
+/** True if `error` is ENOENT. */
 export const isMissing = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'ENOENT';

@@ -1,7 +1,7 @@
 /**
- * The tokens of one node: who may use its API from elsewhere.
+ * Stores one node's API tokens, which grant remote access to its API.
  *
- * A token is 256 random bits. It is shown once and kept nowhere.
+ * A token is 256 random bits. It is displayed once, and only its digest is stored.
  */
 import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { Type } from 'typebox';
@@ -10,7 +10,7 @@ import { digestOfSecret, openListFile } from './list-file.ts';
 
 const TOKEN_PREFIX = 'nyx_';
 const TOKEN_BYTES = 32;
-/** Each request with a token is compared with every one that is kept. */
+/** The number of tokens is limited because each request is compared with every stored token. */
 const TOKENS_MAX = 256;
 
 const StoredToken = Type.Object({
@@ -19,24 +19,24 @@ const StoredToken = Type.Object({
   created: Type.String(),
   sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
 });
-/** A token as it is kept: by its digest. */
+/** A token in its stored form, with a digest instead of the secret. */
 export type StoredToken = Type.Static<typeof StoredToken>;
 
 const summaryOf = ({ name, scope, created }: StoredToken): TokenSummary => ({ name, scope, created });
 
 export interface TokenStore {
   list(): readonly TokenSummary[];
-  /** With the digests by which whoever lets callers in knows them. */
+  /** Returns the tokens with their digests, which the proxy needs to authenticate requests. */
   stored(): readonly StoredToken[];
-  /** Resolves once the token is on disk and lets its owner in. */
+  /** Creates a token, and resolves once it is on disk and accepted by the API. */
   create(name: string, scope: TokenScope): Promise<CreatedToken>;
-  /** Resolves once the token is gone from the disk and is refused. */
+  /** Revokes a token, and resolves once it is removed from disk and rejected by the API. */
   revoke(name: string): Promise<void>;
-  /** Calls `listener` after each change, which is done once all listeners are. */
+  /** Calls `listener` after each change. The change resolves only after all listeners have finished. */
   onChange(listener: () => Promise<void>): void;
 }
 
-/** Opens the tokens at `path`; a file that is not there has none. Throws `NYX_API_STORED_FILE_INVALID`. */
+/** Opens the token store at `path`; a missing file is an empty store. Throws `NYX_API_STORED_FILE_INVALID`. */
 export async function openTokenStore(
   path: string,
   ports: { readonly random: Random; readonly wallClock: WallClock },

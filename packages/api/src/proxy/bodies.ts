@@ -1,16 +1,24 @@
 /**
- * Reads request bodies and writes response bodies so that the memory a client can make the proxy retain has a fixed bound.
+ * Reads request bodies and writes response bodies with a fixed bound on the memory that a client can make the proxy
+ * retain.
  *
- * The proxy shares its process with the manager, and its heap limit does not count buffers. The number of requests is bounded in `seats.ts`.
+ * The proxy shares its process with the manager, and its heap limit does not cover buffers. The number of requests is
+ * limited in `seats.ts`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Writable } from 'node:stream';
 import { NyxError } from '@nyx/foundation';
 import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from './messages.ts';
 
-/** All request bodies of one token or user together. Without it, a token that may only read could hold 1 MiB in each of 256 requests. */
+/**
+ * The limit for all open request bodies of one token or user. Without it, even a read-only token could occupy 1 MiB in
+ * each of 256 requests.
+ */
 const CALLER_BYTES_MAX = 16 * CONFIGURATION_BYTES_MAX;
-/** TLS encrypts and queues everything that is written, even if the client reads nothing, so responses are written in pieces. */
+/**
+ * The size of the pieces in which responses are written. TLS encrypts and queues everything that is written, even if
+ * the client reads nothing.
+ */
 const PIECE_BYTES = 8 * 1024;
 
 export class RequestBodies {
@@ -18,10 +26,11 @@ export class RequestBodies {
   readonly #heldBytes = new Map<string, number>();
 
   /**
-   * Resolves with the whole body, which counts toward the limit of `caller` (`null`: no token) until `response` is closed.
+   * Resolves with the whole body, which counts toward the limit of `caller` (`null` without a token) until `response`
+   * is closed.
    *
-   * Rejects with `NYX_API_BODY_TOO_LARGE` or `NYX_API_BODIES_PENDING` as soon as a limit is exceeded, and with a plain error if the request is
-   * aborted. The rest of the body is discarded then.
+   * Rejects with `NYX_API_BODY_TOO_LARGE` or `NYX_API_BODIES_PENDING` as soon as a limit is exceeded, and with a plain
+   * error if the request is aborted. The rest of the body is then discarded.
    */
   read(request: IncomingMessage, response: ServerResponse, caller: string | null): Promise<Buffer> {
     const { promise, resolve, reject } = Promise.withResolvers<Buffer>();
@@ -33,7 +42,8 @@ export class RequestBodies {
       body = Buffer.alloc(0);
       reject(error);
     };
-    // An HTTP/2 chunk is a view of the whole buffer it arrived in: one byte that is kept instead of copied retains up to 64 KiB.
+    // Copy each chunk. An HTTP/2 chunk is a view of the whole buffer it arrived in, so keeping one byte could retain 64
+    // KiB.
     const append = (chunk: Buffer): void => {
       const needed = size + chunk.length;
       if (needed > body.length) {
@@ -73,9 +83,12 @@ export class RequestBodies {
   }
 }
 
-/** Runs writes one after the other, so that all responses that share the queue have only one piece on its way. */
+/** Serializes writes, so that all responses sharing the queue have only one piece in flight. */
 export class WriteQueue {
-  /** The first write is under way. A closed response leaves at once: a client could reset any number of streams behind one that it stalls. */
+  /**
+   * The queued writes; the first is in progress. A write is removed as soon as its response closes, or a client could
+   * stall one stream and pile up any number of reset streams behind it.
+   */
   readonly #writes = new Set<() => void>();
 
   /** Resolves when `piece` is written. Rejects if `response` fails or is closed first. */

@@ -1,8 +1,9 @@
 /**
- * The requests from elsewhere that are under way, and how each is handed on.
+ * Tracks the remote requests in progress and forwards them to the manager.
  *
- * The manager gets a request once it has arrived whole, framed anew and with nothing of the client's headers but what
- * the API reads: so nobody's slow body keeps it waiting, and nobody but the proxy says who asks.
+ * A request is forwarded only after it has arrived completely, as a new HTTP request with only the headers that the API
+ * reads. A slow client therefore cannot make the manager wait, and a client cannot forge the headers that identify the
+ * caller.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
@@ -18,30 +19,33 @@ import type { Pages } from './pages.ts';
 import { Seats } from './seats.ts';
 import type { AdmittedCaller, TokenGuard } from './token-guard.ts';
 
-/** So many requests are under way in all, streams included. */
+/** The maximum number of concurrent requests, including event streams. */
 const REQUESTS = 256;
-/** Node's limit for HTTP/1.1. The setting for HTTP/2 cannot replace this check: it holds only after the client has acknowledged it. */
+/**
+ * The header size limit, equal to that of Node.js for HTTP/1.1. The HTTP/2 setting cannot replace this check, because
+ * it applies only after the client has acknowledged it.
+ */
 const HEADER_BYTES_MAX = 16 * 1024;
 /** How long the body of a request without a valid token may take to arrive. */
 const ANONYMOUS_TIMEOUT_MS = 5000;
 
-/** What the API reads of a client's headers, besides the token. */
+/** The client headers that are forwarded to the API. */
 const HEADERS_READ = ['accept', 'content-type', 'last-event-id'] as const;
 
 type Carrier = Pick<Duplex, 'destroyed' | 'destroy'>;
 
-/** What a request ends with: its stream of HTTP/2, or its connection. */
+/** Returns the object to destroy in order to abort a request: its HTTP/2 stream or its connection. */
 const carrierOf = (request: IncomingMessage | Http2ServerRequest): Carrier =>
   'stream' in request ? request.stream : request.socket;
 
 interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** By which it was let in; `null` where it needs none. */
+  /** The authenticated caller; `null` if the route needs no token. */
   readonly token: AdmittedCaller | null;
 }
 
-/** Ends a request whose body has not arrived in time, whether the body is used or discarded. */
+/** Aborts a request whose body has not arrived in time, whether the body is being used or discarded. */
 function limitArrival(request: IncomingMessage, timeoutMs: number): NodeJS.Timeout {
   const timer = setTimeout(() => carrierOf(request).destroy(), timeoutMs);
   const cancel = (): void => clearTimeout(timer);
@@ -55,7 +59,8 @@ function answerProblem({ request, response }: Pick<Exchange, 'request' | 'respon
     return;
   }
   const problem = problemOf(error, pathOf(request.url ?? ''));
-  // Whoever is refused here pays for each try with a connection of its own, and keeps no seat. With HTTP/2 others may be served over the same one.
+  // Close an HTTP/1.1 connection after an error, so that a rejected client frees its slot and needs a new connection
+  // for each attempt. An HTTP/2 connection may be serving other requests.
   const ending = request.httpVersionMajor >= 2 ? {} : { connection: 'close' };
   response.writeHead(problem.status, { ...problemHeaders(problem), ...ending });
   response.end(JSON.stringify(problem));
@@ -66,12 +71,15 @@ export class Exchanges {
   readonly #guard: TokenGuard;
   readonly #pages: Pages;
   readonly #connections: Pick<Seats<Socket>, 'identify'>;
-  /** One connection of HTTP/2 carries many requests, so that seats for connections do not bound what the manager is asked at once. */
+  /**
+   * The slots for requests. One HTTP/2 connection carries many requests, so the connection limit alone does not bound
+   * the load on the manager.
+   */
   readonly #seats = new Seats<Carrier>(REQUESTS, (carrier) => carrier);
   readonly #bodies = new RequestBodies();
   readonly #anonymousQueues = new WeakMap<object, WriteQueue>();
   readonly #underWay = new Set<Exchange>();
-  /** What carries a request that has no whole answer yet. */
+  /** The streams and connections with a request whose response is not complete yet. */
   readonly #busy = new WeakSet<Carrier>();
 
   constructor(socketPath: string, guard: TokenGuard, pages: Pages, connections: Pick<Seats<Socket>, 'identify'>) {
@@ -81,12 +89,12 @@ export class Exchanges {
     this.#connections = connections;
   }
 
-  /** Answers a request: with a page, with what the manager says, or with why it is not asked. */
+  /** Handles a request by serving a console file, forwarding it to the manager, or responding with an error. */
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const carrier = carrierOf(request);
     if (carrier.destroyed) return;
     const headerBytes = request.rawHeaders.reduce((sum, text) => sum + text.length, 0);
-    // Whoever asks on without awaiting the answer could ask without bound.
+    // Reject HTTP pipelining, which would let a client queue an unlimited number of requests.
     if (this.#busy.has(carrier) || headerBytes > HEADER_BYTES_MAX) {
       carrier.destroy();
       return;
@@ -97,7 +105,7 @@ export class Exchanges {
       this.#busy.delete(carrier);
       this.#seats.leave(carrier);
     });
-    // A body that is not read would stay queued for as long as the client leaves the response unread.
+    // Always drain the body. Otherwise it would stay buffered for as long as the client does not read the response.
     request.resume();
     const arrival = limitArrival(request, ANONYMOUS_TIMEOUT_MS);
     if (this.#pages.answer(request, response, this.#anonymousQueue(request))) return;
@@ -109,7 +117,7 @@ export class Exchanges {
       }
       const body = await this.#bodies.read(request, response, exchange.token?.name ?? null);
       if (carrier.destroyed) return;
-      // A body may take its time, and its token may be revoked meanwhile.
+      // Check the token again, because it may have been revoked while the body was arriving.
       this.#guard.admit(request);
       await this.#handOn(exchange, body);
     } catch (error) {
@@ -119,7 +127,10 @@ export class Exchanges {
     }
   }
 
-  /** Ends what revoked tokens and sessions that are over read, streams above all. A change that was asked for is answered, were it the revocation. */
+  /**
+   * Aborts the GET requests, especially event streams, of revoked tokens and expired sessions. Requests that change
+   * something still get their response, even the one that revoked the token.
+   */
   endRevoked(): void {
     for (const { request } of this.#underWay) {
       if (request.method === 'GET' && !this.#guard.isStillAdmitted(request)) carrierOf(request).destroy();
@@ -127,8 +138,9 @@ export class Exchanges {
   }
 
   /**
-   * The queue for responses without a token on this request's connection. A reset stream frees its slot but not its encrypted bytes, so they
-   * are bounded for each connection. Responses with a token have their own queues: an unread event stream must not hold up other tabs.
+   * Returns the write queue for unauthenticated responses on this request's connection. Resetting a stream frees its
+   * slot but not its encrypted bytes, so those are bounded per connection. Each authenticated response has its own
+   * queue, so that an unread event stream cannot block other tabs.
    */
   #anonymousQueue(request: IncomingMessage | Http2ServerRequest): WriteQueue {
     const connection = ('stream' in request ? request.stream.session : null) ?? request.socket;
@@ -139,7 +151,8 @@ export class Exchanges {
 
   #begin(request: IncomingMessage, response: ServerResponse): Exchange {
     const { socket, url = '', method = '' } = request;
-    // HTTP/2 lets `put` through, and Node would hand it on as `PUT`: the manager must be asked what the guard has judged.
+    // HTTP/2 allows a lowercase `put`, which Node.js would forward as `PUT`. The manager must get exactly the request
+    // that the token guard checked.
     if (method !== method.toUpperCase())
       throw new NyxError('NYX_API_INVALID_REQUEST', 'The method must be written in capitals.');
     if (/[^\x21-\x7e]/.test(url))
@@ -155,7 +168,7 @@ export class Exchanges {
     return exchange;
   }
 
-  /** Resolves once the answer has begun. */
+  /** Forwards the request to the manager, and resolves once the response has started. */
   #handOn({ request, response, token }: Exchange, body: Buffer): Promise<void> {
     const read = HEADERS_READ.flatMap((name) => {
       const value = request.headers[name];

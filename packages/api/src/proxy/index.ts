@@ -1,2 +1,2 @@
-/** What the program of the proxy's thread calls. */
+/** The entry point of the proxy thread. */
 export { serveProxy } from './serve-proxy.ts';

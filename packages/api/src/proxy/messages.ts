@@ -1,29 +1,32 @@
-/** What the manager and its proxy tell each other. */
+/** The messages and headers exchanged between the manager and its proxy thread. */
 import type { UserCredentials } from '@nyx/crm/contract';
 import type { ShownCertificate } from '../io/certificate.ts';
 import type { TokenScope } from '../schemas.ts';
 
-/** Whoever bears a token may do what its scope says; an invited host may join, and nothing else. */
+/**
+ * An API token or an invitation. A token grants its scope; an invitation (scope `join`) allows only joining the
+ * cluster.
+ */
 export interface TokenBearer {
   readonly name: string;
   readonly scope: TokenScope | 'join';
-  /** By which the secret is known. */
+  /** The digest of the secret. */
   readonly sha256: string;
 }
 
-/** A user of the cluster may do what their scope says, by the token of a session. */
+/** A cluster user, whose session tokens grant the user's scope. */
 export type SessionOwner = Pick<UserCredentials, 'name' | 'scope' | 'sessionSecret'>;
 
 export type KnownCaller = TokenBearer | SessionOwner;
 
-/** What the proxy is started with. */
+/** The input of the proxy thread. */
 export interface ProxyTask {
   readonly bind: { readonly host: string; readonly port: number };
   readonly certificate: ShownCertificate;
-  /** The manager's own socket, which believes the proxy. */
+  /** The manager's Unix socket. The manager trusts the caller headers that the proxy sends there. */
   readonly socketPath: string;
   readonly tokens: readonly KnownCaller[];
-  /** Where the console's files are; empty where there is none. */
+  /** The directory of the web console's files; empty if there is no console. */
   readonly consoleDirectory: string;
 }
 
@@ -35,16 +38,25 @@ export type MessageToProxy =
 export type MessageFromProxy =
   | { readonly type: 'listening'; readonly address: string }
   | { readonly type: 'not-listening'; readonly reason: string }
-  /** From here on the tokens that it was told last are the only ones. */
+  /** Acknowledges a `tokens` message: the proxy now accepts only those tokens. */
   | { readonly type: 'tokens-taken' };
 
-/** How the proxy tells the manager who asks. A request without them comes from the node's own operator. */
+/**
+ * The headers with which the proxy passes the authenticated caller to the manager. A request without them comes from
+ * the local operator.
+ */
 export const CALLER_HEADER = 'nyx-caller';
 export const SCOPE_HEADER = 'nyx-scope';
-/** When the caller's session ends. Whoever bears a token of `nyxctl token` has none. */
+/** The header with the expiry time of the caller's session. It is absent for tokens created by `nyxctl token`. */
 export const SESSION_HEADER = 'nyx-session-expires';
 
-/** No body is larger than a configuration, and a cluster of hundreds of resources has one of some hundred KiB. */
+/**
+ * The size limit of the largest request body, a configuration. A cluster with hundreds of resources needs a few hundred
+ * KiB.
+ */
 export const CONFIGURATION_BYTES_MAX = 1024 * 1024;
-/** The limit of a body unless its route has another one. It holds for every request without a token, and fits the longest password. */
+/**
+ * The default size limit of a request body, and the limit for all unauthenticated requests. The longest password fits
+ * in it.
+ */
 export const BODY_BYTES_MAX = 16 * 1024;

@@ -1,5 +1,6 @@
 /**
- * The console's files, which anybody may load: they hold nothing of the cluster. They are read once and served from memory, by the proxy alone.
+ * Serves the web console's static files. They contain no cluster data, so they need no authentication. The proxy reads
+ * them once and serves them from memory without involving the manager.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -16,12 +17,12 @@ const TYPES: Readonly<Record<string, string>> = {
   '.json': 'application/json',
 };
 
-/** What is compressed lies beside its original, under its name and this. */
+/** The suffix of the Brotli-compressed version of a file, stored next to the original. */
 const COMPRESSED = '.br';
 
 /**
- * Nothing but these files runs, and nobody but this node is asked. No HSTS: a browser holds it for every port of a host, and the service
- * that the cluster runs may be without TLS.
+ * Security headers that let the console run only its own files and connect only to this node. HSTS is omitted because
+ * browsers apply it to every port of a host, and the clustered service may not use TLS.
  */
 const HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy': [
@@ -51,7 +52,7 @@ interface Page {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** The files below a directory by their paths; none where it is not there. */
+/** Returns the contents of all files below a directory, keyed by path; empty if the directory does not exist. */
 function filesIn(directory: string): ReadonlyMap<string, Buffer> {
   if (directory === '') return new Map();
   try {
@@ -66,7 +67,7 @@ function filesIn(directory: string): ReadonlyMap<string, Buffer> {
 export class Pages {
   readonly #pages = new Map<string, Page>();
 
-  /** `directory` has `index.html`, and in `assets/` what is named by its content and so never changes. */
+  /** `directory` contains `index.html` and `assets/`. Assets are named by their content hash and never change. */
   constructor(directory: string) {
     const files = filesIn(directory);
     for (const [path, body] of files) {
@@ -85,7 +86,7 @@ export class Pages {
     }
   }
 
-  /** Answers a request for one of the files; false where it is for something else. */
+  /** Serves a request for a console file. Returns false if the request is for something else. */
   answer({ method, url = '', headers }: IncomingMessage, response: ServerResponse, queue: WriteQueue): boolean {
     const page = this.#pages.get(pathOf(url));
     if (page === undefined || (method !== 'GET' && method !== 'HEAD')) return false;

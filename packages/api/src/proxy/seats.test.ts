@@ -1,11 +1,11 @@
-/** Who gives way when all seats are taken. */
+/** Tests which client is evicted when all slots are taken. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { neighbourhoodOf, Seats } from './seats.ts';
 
 const COUNT = 8;
 
-/** Seats with whoever was sent away, in order. */
+/** Creates a set of slots, and a list that records the evicted clients in order. */
 function room() {
   const seats = new Seats<{ destroy(): unknown }>(COUNT, (guest) => guest);
   const left: string[] = [];

@@ -1,19 +1,20 @@
 /**
- * Who gives way when more connect than the manager holds connections for, or ask than it answers at once.
+ * Limits concurrent connections or requests, and decides which one to evict when the limit is reached.
  *
- * A newcomer always gets a seat, from whoever has the most: an address as long as it has shown no token, and a token from
- * then on. So neither silent connections nor streams keep others out, and many of one party only push out each other.
- * An administrator gives way to other administrators alone.
+ * A new arrival always gets a slot, taken from the client that holds the most. A client is identified by its address
+ * until it authenticates, and by its token afterwards. Idle connections and event streams therefore cannot lock other
+ * clients out, and a flooding client evicts only itself. An administrator is evicted only if administrators hold all
+ * slots.
  */
 import type { Socket } from 'node:net';
 import type { KnownCaller } from './messages.ts';
 
-/** What takes a seat: a connection, or what carries a request. */
+/** The occupant of a slot: a connection, or the stream or connection that carries a request. */
 interface Guest {
   destroy(): unknown;
 }
 
-/** A connection has the same address and port in each of its layers. */
+/** Returns a key for a connection. The remote address and port are the same for its TCP and TLS sockets. */
 export const endpointOf = ({ remoteAddress, remotePort }: Pick<Socket, 'remoteAddress' | 'remotePort'>): string =>
   `${remoteAddress} ${remotePort}`;
 
@@ -23,7 +24,10 @@ interface Seat {
   readonly guest: Guest;
 }
 
-/** Whoever has an IPv6 address has all of its network of 64 bits. */
+/**
+ * Returns the unit by which clients are counted: an IPv4 address, or the /64 network of an IPv6 address, since one
+ * client can use all addresses in it.
+ */
 export function neighbourhoodOf(address: string): string {
   if (!address.includes(':') || address.includes('.')) return address;
   const [beforeZeros = ''] = address.split('::', 1);
@@ -37,23 +41,23 @@ export function neighbourhoodOf(address: string): string {
 export class Seats<Taker extends Guest> {
   readonly #count: number;
   readonly #keyOf: (guest: Taker) => unknown;
-  /** The oldest first. */
+  /** The occupied slots, oldest first. */
   readonly #taken = new Map<unknown, Seat>();
 
-  /** Guests with the same key are one. */
+  /** `count` is the number of slots. Objects for which `keyOf` returns the same key count as one occupant. */
   constructor(count: number, keyOf: (guest: Taker) => unknown) {
     this.#count = count;
     this.#keyOf = keyOf;
   }
 
-  /** Seats a newcomer from that address. Where all seats are taken, somebody else is destroyed for it. */
+  /** Gives a slot to a new arrival from `address`. If all slots are taken, another occupant is destroyed. */
   take(guest: Taker, address = ''): void {
     if (this.#taken.size >= this.#count) this.#makeRoom();
     const party = neighbourhoodOf(address);
     this.#taken.set(this.#keyOf(guest), { party, isAdmin: false, guest });
   }
 
-  /** From now on the guest counts for its token. */
+  /** Counts the slot toward the authenticated token from now on, instead of toward the address. */
   identify(guest: Taker, token: Pick<KnownCaller, 'name' | 'scope'>): void {
     const seat = this.#taken.get(this.#keyOf(guest));
     if (seat === undefined) return;

@@ -1,4 +1,4 @@
-/** The proxy's side of its thread: listens with TLS until it is told to close. */
+/** The main function of the proxy thread: listens with TLS until the manager asks it to close. */
 import type { Socket } from 'node:net';
 import { parentPort, workerData } from 'node:worker_threads';
 import { assert, type MonotonicClock, type WallClock } from '@nyx/foundation';
@@ -9,12 +9,15 @@ import { Pages } from './pages.ts';
 import { endpointOf, Seats } from './seats.ts';
 import { TokenGuard } from './token-guard.ts';
 
-/** Strangers can open connections before they show a token; this is how many are held in all. */
+/** The maximum number of connections, including those that have not authenticated yet. */
 const SEATS = 256;
-/** How long a session may go on reading after its end. */
+/**
+ * The interval for aborting the streams of expired sessions, and thus the longest time that they can outlive the
+ * session.
+ */
 const OVER_CHECK_MS = 10_000;
 
-/** Takes what comes from elsewhere for the manager whose thread this is. */
+/** Accepts remote requests and forwards them to the manager that started this thread. */
 export async function serveProxy(clock: MonotonicClock, wallClock: WallClock): Promise<void> {
   assert(parentPort !== null, 'the proxy is a thread of the manager');
   const port = parentPort;

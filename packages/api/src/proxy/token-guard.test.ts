@@ -1,4 +1,4 @@
-/** The hold-off for wrong tokens: when it begins, that it ends, and that it forgets. */
+/** Tests the rate limit for wrong tokens: when it starts, when it ends, and that its memory is bounded. */
 import type { IncomingMessage } from 'node:http';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -53,7 +53,7 @@ describe('passwords', () => {
   function guarded() {
     const { clock } = limitAt();
     const guard = new TokenGuard([], clock, { epochMs: () => 0 });
-    /** A sign-in from the network of that number, which the manager would answer with `status`. */
+    /** Attempts a sign-in from the given numbered network; the manager responds with `status`. */
     const signIn = (network: number, status: number, body = PASSWORD): void => {
       const request = { method: 'POST', url: '/api/v1/session', socket: { remoteAddress: `2001:db8:${network}::1` } };
       guard.awaitVerdict(request as IncomingMessage, Buffer.from(body))(status);

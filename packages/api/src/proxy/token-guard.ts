@@ -1,10 +1,11 @@
 /**
- * Who is let in from elsewhere: whoever shows a token of this node, or of a session that a user has at any node. What needs none is named
- * here.
+ * Authenticates remote requests by an API token of this node or by a session token from any node, and lists the routes
+ * that need no token.
  *
- * Addresses that keep sending wrong tokens are held off for a while; a right one is let in from there all the same, and
- * a request without any guesses nothing. Passwords can be guessed, so an address that keeps sending wrong ones is held off with right ones too,
- * and so are many addresses together. The code of a link cannot be guessed and is never held off: nobody can lock the operator out.
+ * An address that keeps sending wrong tokens is rate limited, but its valid tokens are still accepted, and requests
+ * without a token do not count. Passwords can be guessed, so an address that keeps sending wrong passwords is blocked
+ * even for correct ones, and there is also a limit across addresses. Sign-in codes cannot be guessed and are never
+ * blocked, so an attacker cannot lock the operator out.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -15,13 +16,19 @@ import type { KnownCaller, TokenBearer } from './messages.ts';
 import { neighbourhoodOf } from './seats.ts';
 
 const FAILURES_MAX = 10;
-/** Of all familiar addresses together, and of all others together. */
+/**
+ * The limit of wrong passwords per minute across addresses. Addresses with an earlier successful sign-in share one such
+ * limit, and all other addresses share another.
+ */
 const CROWD_FAILURES_MAX = 30;
 const HOLD_OFF_MS = 60_000;
-/** Bounds the memory that strangers can make this hold; the oldest address is forgotten first. */
+/** Bounds the memory that unauthenticated clients can consume. The oldest address is dropped first. */
 const ADDRESSES_MAX = 1024;
 
-/** Counts wrong tokens, or passwords, by address. After `failuresMax` within a minute the address waits for the rest of that minute. */
+/**
+ * Counts wrong tokens or passwords per address. After `failuresMax` failures within a minute, the address is blocked
+ * for the rest of that minute.
+ */
 export class FailureLimit {
   readonly #clock: MonotonicClock;
   readonly #failuresMax: number;
@@ -32,7 +39,7 @@ export class FailureLimit {
     this.#clock = clock;
   }
 
-  /** Milliseconds that `address` still has to wait; 0 where it may go on. */
+  /** Returns the milliseconds for which `address` is still blocked, or 0. */
   waitMs(address: string): number {
     const entry = this.#failures.get(address);
     if (entry === undefined || entry.count < this.#failuresMax) return 0;
@@ -52,7 +59,7 @@ export class FailureLimit {
     if (this.#failures.size > ADDRESSES_MAX && oldest !== undefined) this.#failures.delete(oldest);
   }
 
-  /** What was counted last was none, and has begun no minute. */
+  /** Undoes the last counted failure. If it was the only one, the one-minute window is reset too. */
   takeBack(address: string): void {
     const entry = this.#failures.get(address);
     if (entry !== undefined && entry.count > 1) entry.count -= 1;
@@ -60,22 +67,22 @@ export class FailureLimit {
   }
 }
 
-/** What is answered without a token: whether the node answers, and how to ask it. */
+/** The paths that need no token: the health check and the OpenAPI document. */
 export const OPEN_PATHS: readonly string[] = ['/healthz', '/openapi.json'];
 const SIGN_IN = 'POST /api/v1/session';
-/** Whoever asks for these shows a password. */
+/** The routes whose request body contains a password. */
 const WITH_PASSWORD: readonly string[] = [SIGN_IN, 'PUT /api/v1/session/password'];
-/** A body that no reader of JSON could find a password in. */
+/** Matches a body that contains only a sign-in code, so that no JSON parser could find a password in it. */
 const CODE_ALONE = /^\s*\{\s*"code"\s*:\s*"[\w-]*"\s*\}\s*$/;
 const routeOf = ({ method, url = '' }: IncomingMessage): string => `${method} ${pathOf(url)}`;
 
-/** Who asks, as the manager is told. */
+/** The authenticated caller, as passed to the manager. */
 export interface AdmittedCaller extends Pick<KnownCaller, 'name' | 'scope'> {
-  /** When the session ends, where it is one. */
+  /** The expiry time of the session; `null` for an API token. */
   readonly expires: string | null;
 }
 
-/** The token that `presented` is. Takes as long for a wrong one as for a right one. */
+/** Returns the stored token that matches `presented`, or `null`. Takes the same time for valid and invalid tokens. */
 export function tokenOf(presented: string, callers: readonly KnownCaller[]): TokenBearer | null {
   const digest = createHash('sha256').update(presented).digest();
   let found: TokenBearer | null = null;
@@ -87,15 +94,18 @@ export function tokenOf(presented: string, callers: readonly KnownCaller[]): Tok
 const presentedBy = ({ headers }: IncomingMessage): string | undefined =>
   /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '')?.[1];
 
-/** Says of each request from elsewhere whether it is let in, and by which token. */
+/** Authenticates each remote request. */
 export class TokenGuard {
-  /** The tokens of the node and the users of the cluster as they are now. */
+  /** The node's current tokens and the cluster's current users. */
   tokens: readonly KnownCaller[];
   readonly #wallClock: WallClock;
   readonly #wrongTokens: FailureLimit;
   readonly #wrongPasswords: FailureLimit;
   readonly #wrongOfCrowds: FailureLimit;
-  /** The addresses from which somebody has signed in, the latest last. Strangers cannot use up their tries. */
+  /**
+   * The addresses with a successful sign-in, most recent last. They have a separate limit that unknown addresses cannot
+   * use up.
+   */
   readonly #familiar = new Set<string>();
 
   constructor(tokens: readonly KnownCaller[], clock: MonotonicClock, wallClock: WallClock) {
@@ -106,7 +116,7 @@ export class TokenGuard {
     this.#wrongOfCrowds = new FailureLimit(clock, CROWD_FAILURES_MAX);
   }
 
-  /** Who is let in with the request; `null` where it needs no token. Throws for any other. */
+  /** Returns the authenticated caller, or `null` if the route needs no token. Throws if authentication fails. */
   admit(request: IncomingMessage): AdmittedCaller | null {
     const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
     if (isOpen(request)) return null;
@@ -116,7 +126,8 @@ export class TokenGuard {
     const caller = this.#callerBy(presented);
     if (caller) return caller;
     if (isSessionToken(presented)) {
-      // Its signature cannot be guessed, and a page that was left open may show it many times.
+      // Do not count this as a guess. The signature cannot be guessed, and a console tab left open may send an expired
+      // token many times.
       throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session is over.', { remedy: 'Sign in again.' });
     }
     refuseGuesser(this.#wrongTokens, address, 'tokens');
@@ -125,7 +136,7 @@ export class TokenGuard {
     throw new NyxError('NYX_API_UNAUTHENTICATED', detail);
   }
 
-  /** Whether a request that was let in would be let in now too. */
+  /** True if the credentials of an earlier accepted request are still valid. */
   isStillAdmitted(request: IncomingMessage): boolean {
     return isOpen(request) || this.#callerBy(presentedBy(request) ?? '') !== null;
   }
@@ -143,8 +154,9 @@ export class TokenGuard {
   }
 
   /**
-   * Notes that a request is handed on. Its password counts as wrong until the status of the answer, which the returned function takes, says
-   * otherwise: so many at once are no more guesses than one after the other. Throws `NYX_API_TOO_MANY_FAILURES` where it may not be tried.
+   * Applies the password rate limit to a request that is about to be forwarded. The password counts as wrong until the
+   * returned function is called with a response status that shows otherwise, so concurrent requests allow no more
+   * guesses than sequential ones. Throws `NYX_API_TOO_MANY_FAILURES` if the limit is reached.
    */
   awaitVerdict(request: IncomingMessage, body: Buffer): (status: number) => void {
     if (!WITH_PASSWORD.includes(routeOf(request))) return () => {};

@@ -1,8 +1,8 @@
 /**
- * Who may do what.
+ * Authorizes API requests.
  *
- * Only root can connect to the socket of the manager, so a request there may do everything; one that the proxy hands on
- * says whose token let it in. A token of scope `read` may ask, one of scope `admin` may change too.
+ * Only root can connect to the manager's socket, so a direct request there may do anything. A request forwarded by the
+ * proxy carries the caller's name and scope: `read` allows queries, and `admin` also allows changes.
  */
 import { type Log, NyxError, printable } from '@nyx/foundation';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
@@ -12,13 +12,16 @@ import { pathOf } from './problem.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** What whoever asks for the route needs. Without it: `read` for GET, `admin` for the rest. `join`: an invitation, and no token. */
+    /**
+     * The scope that the route requires. Defaults to `read` for GET and `admin` otherwise. `join` requires an
+     * invitation instead of a token.
+     */
     scope?: KnownCaller['scope'];
   }
   interface FastifyRequest {
     /**
-     * By whom: the name of a token or a user of the cluster; on the local socket that of a user of the node, by their own word, or `the local socket`; or `nobody` on routes that are
-     * open to everybody.
+     * The caller: the name of a token or cluster user. On the Unix socket it is the unverified user name that the
+     * client gave, or `the local socket`. On routes without authentication it is `nobody`.
      */
     caller: string;
   }
@@ -30,11 +33,11 @@ const CALLER_MAX = 64;
 const scopeNeeded = ({ method, routeOptions }: FastifyRequest): KnownCaller['scope'] =>
   routeOptions.config?.scope ?? (method === 'GET' ? 'read' : 'admin');
 
-/** Whether the request comes from elsewhere. */
+/** True if the request is a remote one, forwarded by the proxy. */
 export const isHandedOn = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean =>
   headers[SCOPE_HEADER] !== undefined;
 
-/** Who asks, what they may do, and until when where they have signed in. */
+/** Returns the caller's name and scope, and the session's expiry time if the caller has signed in. */
 export function sessionOf({ headers, caller }: Pick<FastifyRequest, 'headers' | 'caller'>): SessionView {
   const expires = headers[SESSION_HEADER];
   return {
@@ -62,8 +65,9 @@ function checkScope(request: FastifyRequest): void {
 const isOfStranger = ({ headers }: FastifyRequest): boolean => headers[SCOPE_HEADER] === 'open';
 
 /**
- * Checks each request before its body is read, and logs who changes something: without the query, where careless clients put their token.
- * What strangers and readers may ask for is not logged here, or they could fill the log.
+ * Authorizes each request before its body is read, and logs change requests with their caller. The query string is not
+ * logged, because careless clients put their token there. Requests open to unauthenticated or read-only callers are not
+ * logged either, or those callers could flood the log.
  */
 export function guardAccess(app: FastifyInstance, log: Log): void {
   app.decorateRequest('caller', LOCAL_CALLER);

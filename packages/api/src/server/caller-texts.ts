@@ -1,11 +1,14 @@
 /**
- * The one place where texts of callers are made harmless, for every route: names, reasons and origins reach logs,
- * the journal and terminals, where a line end or an escape sequence would forge what others read.
+ * Sanitizes the strings in every request. Names, reasons and origins end up in logs, the event log and terminals, where
+ * a line break or escape sequence could forge output.
  */
 import { printable } from '@nyx/foundation';
 import type { FastifyInstance } from 'fastify';
 
-/** A document is read, not shown; its reader refuses control characters with their place. Passwords are nowhere shown. */
+/**
+ * Fields that are not sanitized. The configuration parser rejects control characters itself, with their position, and
+ * passwords are never displayed.
+ */
 const KEPT_AS_GIVEN: readonly string[] = ['document', 'password', 'old', 'new'];
 
 function cleaned(value: unknown): unknown {
@@ -17,7 +20,10 @@ function cleaned(value: unknown): unknown {
   );
 }
 
-/** Gives the routes every text of a request as one printable line. Its shape was checked before, so its depth is bounded. */
+/**
+ * Converts every string in a request to one printable line before the route sees it. The request has already been
+ * validated, so the recursion depth is bounded.
+ */
 export function cleanCallerTexts(app: FastifyInstance): void {
   app.addHook('preHandler', async (request) => {
     request.params = cleaned(request.params);

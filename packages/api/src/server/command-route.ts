@@ -1,6 +1,6 @@
 /**
- * What every route that changes something shares: the query that makes it wait, the carrying out, the
- * answer, and the check that a name in a path exists.
+ * Code shared by all routes that make changes: the query parameters for waiting, command submission, the response, and
+ * checks that a named node or resource exists.
  */
 import type { ClusterCommand, ClusterService } from '@nyx/crm/contract';
 import { formatDuration, NyxError, nearestWord, parseDurationMs } from '@nyx/foundation';
@@ -25,16 +25,16 @@ export const ChangeQuery = Type.Object(
 );
 export type ChangeQuery = Static<typeof ChangeQuery>;
 
-/** What a body says that asks to empty nodes. */
+/** The body field of requests that move all resources off nodes. */
 export const StopServices = Type.Optional(
   Type.Boolean({ default: false, description: 'Go on although a service would then run nowhere.' }),
 );
 
-/** Bodies that may be left out: fastify then gives null, which stands for an empty object. */
+/** Makes a request body optional. Fastify passes null for a missing body, which is treated as an empty object. */
 export const optionalBody = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);
 
-/** The responses of a route that changes something, for the OpenAPI document. */
+/** The responses of a route that makes a change, for the OpenAPI document. */
 export const COMMAND_RESPONSES = {
   200: Type.Ref('CommandAnswer', { description: 'Done: the cluster has settled.' }),
   202: Type.Ref('CommandAnswer', {
@@ -54,7 +54,7 @@ function waitMs(query: ChangeQuery): number | null {
   );
 }
 
-/** Gives the command to the cluster and answers with what came of it. */
+/** Submits the command to the cluster, waits if the query asks for it, and returns the result. */
 export async function carryOutCommand(
   service: ClusterService,
   command: ClusterCommand,
@@ -85,7 +85,7 @@ export function requireKnownNode(service: ClusterService, name: string): void {
   refuseUnknown('NYX_API_UNKNOWN_NODE', 'node', name, known);
 }
 
-/** A resource may be named by its own id or by that of the group it is in. */
+/** Throws unless `id` is the ID of a resource or of a group. */
 export function requireResource(service: ClusterService, id: string): void {
   const { resources } = service.status();
   const groups = resources.map((resource) => resource.group).filter((group) => group !== null);

@@ -1,6 +1,6 @@
 /**
- * Builds the API: routes, access, problems, the OpenAPI document. It listens nowhere by itself; see
- * `start-api.ts`. Tests use it through `inject()`.
+ * Builds the API application: routes, authorization, error handling and the OpenAPI document. It does not listen; see
+ * `start-api.ts`. Tests call it through `inject()`.
  */
 
 import swagger from '@fastify/swagger';
@@ -43,7 +43,7 @@ export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;
 }
 
-/** No route takes nearly as many. */
+/** The maximum number of top-level keys in a body, far more than any route takes. */
 const BODY_KEYS_MAX = 32;
 
 const SHARED_SCHEMAS = [
@@ -106,7 +106,7 @@ const SHARED_SCHEMAS = [
   schemas.Problem,
 ];
 
-/** The methods of each route, by its pattern: `/nodes/:name/standby`. */
+/** The HTTP methods of each route, keyed by path pattern, such as `/nodes/:name/standby`. */
 type KnownRoutes = ReadonlyMap<string, readonly string[]>;
 
 const segmentsOf = (path: string): readonly string[] => path.split('/');
@@ -133,13 +133,16 @@ function refuseUnknownRoute(app: FastifyInstance, known: KnownRoutes): void {
   });
 }
 
-/** Comparing each key with the schema of the route costs more than reading it. */
+/** Rejects a body with too many keys before validation, which costs more per key than parsing. */
 function refuseManyKeys(body: unknown): void {
   if (typeof body !== 'object' || body === null || Object.keys(body).length <= BODY_KEYS_MAX) return;
   throw new NyxError('NYX_API_INVALID_REQUEST', `The body has more than ${BODY_KEYS_MAX} keys or entries.`);
 }
 
-/** What a route does not describe it does not take: a wish that nobody reads is a mistake, and is told as one. */
+/**
+ * Rejects a query or body on a route that takes none, because silently ignoring a parameter would hide the client's
+ * error.
+ */
 function refuseUndescribed({ query, body, routeOptions, is404 }: FastifyRequest): void {
   if (is404) return;
   for (const [part, given, schema] of [
@@ -153,7 +156,9 @@ function refuseUndescribed({ query, body, routeOptions, is404 }: FastifyRequest)
   }
 }
 
-/** Reading a body and answering it are each a turn of their own. */
+/**
+ * Throttles remote requests: parsing the body and handling the request each wait for their own event loop iteration.
+ */
 function takeTurns(app: FastifyInstance): void {
   const turns = new Turns();
   const readJson = app.getDefaultJsonParser('error', 'error');
@@ -166,7 +171,7 @@ function takeTurns(app: FastifyInstance): void {
   });
 }
 
-/** The API as an application that is ready to be asked. Whoever closes it ends its streams. */
+/** Creates the API application, ready to handle requests. Closing it ends its event streams. */
 export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   const { log } = options;
   const app = fastify({ bodyLimit: BODY_BYTES_MAX, exposeHeadRoutes: false }).withTypeProvider<TypeBoxTypeProvider>();
@@ -175,7 +180,8 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   const routeOptions: RouteOptions = { ...options, streams };
 
   app.setValidatorCompiler(TypeBoxValidatorCompiler);
-  // Answers are built by this package and tested against the document; nothing has to be filtered out of them.
+  // Skip schema-based serialization. This package builds all responses and tests them against the OpenAPI document, so
+  // nothing needs filtering.
   app.setSerializerCompiler(() => JSON.stringify);
   app.setErrorHandler((error, request, reply) =>
     sendProblem(error, request, reply, (fault) => {

@@ -1,8 +1,8 @@
-/** The replicated disks of a host under the names and labels of `ha_cluster_exporter`. */
+/** Metrics for this host's DRBD volumes, with the names and labels of `ha_cluster_exporter`. */
 import type { ReplicatedVolume, ReplicationCounters } from '@nyx/crm/contract';
 import { family, type Labels, type Sample } from './metrics-text.ts';
 
-/** What a counter is called there, by DRBD's word for it. */
+/** For each volume counter: DRBD's name, the exporter's name and the help text. */
 const OF_VOLUMES = [
   ['written', 'written', 'KiB written to the volume.'],
   ['read', 'read', 'KiB read from the volume.'],
@@ -29,7 +29,10 @@ const counterFamilies = (names: typeof OF_VOLUMES | typeof OF_COPIES, all: reado
     return family(`ha_cluster_drbd_${name}`, 'gauge', help, samples);
   });
 
-/** How much of a copy is the same as here, in per cent: by DRBD's own word while it is brought up to date. */
+/**
+ * Returns the percentage of a replica that is in sync with the local volume. During a resync, this is DRBD's own
+ * progress figure.
+ */
 function sharePercent(copy: ReplicationCounters, { size }: ReplicationCounters): number | null {
   const { done, 'out-of-sync': differing } = copy;
   if (done !== undefined) return done;

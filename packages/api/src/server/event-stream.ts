@@ -1,8 +1,8 @@
 /**
- * Server-sent events to one client, until either side ends.
+ * Streams server-sent events to one client until either side closes the stream.
  *
- * Nothing is kept for a client: what there is to tell is asked for when it has read what came before. So one that reads
- * slowly costs no memory, and is told later what it can still be told then.
+ * Nothing is buffered per client: the next event is fetched only after the client has read the previous ones. A slow
+ * client therefore uses no extra memory, and later receives the events that are still available.
  */
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -19,8 +19,8 @@ export const eventText = ({ id, event, data }: StreamedEvent): string =>
   `${id === undefined ? '' : `id: ${id}\n`}${event === undefined ? '' : `event: ${event}\n`}data: ${JSON.stringify(data)}\n\n`;
 
 /**
- * Takes the answer over from the framework and streams what `next` gives, until that is `null`. `follow` is given what to
- * call when `next` may have more, and returns how to stop.
+ * Takes over the response from Fastify and writes the results of `next` until it returns `null`. `follow` registers a
+ * callback for when `next` may have more data, and returns a function that unsubscribes.
  */
 export function streamEvents(
   reply: FastifyReply,
@@ -33,7 +33,7 @@ export function streamEvents(
   raw.writeHead(200, {
     'content-type': 'text/event-stream; charset=utf-8',
     'cache-control': 'no-store',
-    // Some proxies hold a stream back to fill a buffer.
+    // Ask reverse proxies not to buffer the stream.
     'x-accel-buffering': 'no',
   });
   raw.write(': nyx\n\n');
@@ -60,10 +60,10 @@ export function streamEvents(
   wake();
 }
 
-/** Whether the client asked for a stream by its `Accept`. */
+/** True if the client's `Accept` header asks for an event stream. */
 export const acceptsEventStream = (request: FastifyRequest): boolean =>
   (request.headers.accept ?? '').includes('text/event-stream');
 
-/** Whether the client asked for JSON and not for a stream. */
+/** True if the client's `Accept` header asks for JSON and not for an event stream. */
 export const acceptsJsonAlone = (request: FastifyRequest): boolean =>
   (request.headers.accept ?? '').includes('application/json') && !acceptsEventStream(request);

@@ -1,19 +1,21 @@
 /**
- * The same cluster under the names, labels and values of `ha_cluster_exporter`, so that dashboards and alerts that were made for
- * Pacemaker and Corosync go on working. Its `doc/metrics.md` describes them; docs/guides/monitoring.md says what is left out.
+ * Cluster metrics with the names, labels and values of `ha_cluster_exporter`, so that dashboards and alerts made for
+ * Pacemaker and Corosync keep working. The exporter's `doc/metrics.md` describes them; docs/guides/monitoring.md lists
+ * the omissions.
  *
- * What Nyx does not know is left out, never made up: a dashboard without a value is looked into, one with a wrong value is believed.
+ * Values that Nyx does not know are omitted and never invented, because operators investigate a missing value but trust
+ * a wrong one.
  */
 import type { MonitoringView, NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
 import { family, gauge, type Sample } from './metrics-text.ts';
 
-/** From here on a score or a count is infinite, as people who know Pacemaker write it. */
+/** Scores and counts at or above this value are infinite, like Pacemaker's INFINITY. */
 const SCORE_INFINITY = 1_000_000;
 
 const scoreOf = (value: number): number =>
   Math.abs(value) >= SCORE_INFINITY ? Math.sign(value) * Number.POSITIVE_INFINITY : value;
 
-/** One sample for each status that something may have, zeroes included. */
+/** Returns one sample per status flag, including those that are 0. */
 const statuses = (labels: Readonly<Record<string, string>>, flags: Readonly<Record<string, boolean>>): Sample[] =>
   Object.entries(flags).map(([status, is]) => [{ ...labels, status }, Number(is)]);
 
@@ -51,7 +53,10 @@ interface Place {
 
 const INSTANCE_ROLES = { Started: 'started', Promoted: 'master', Unpromoted: 'slave' } as const;
 
-/** Where a resource is, or was last seen, or is nowhere: as many places as it has active instances, and one at least. */
+/**
+ * Returns one location per active instance of a resource. An inactive resource gets a single entry, with its last known
+ * node if there is one.
+ */
 function placesOf({ instances, activeOn, state, node }: ResourceStatus): readonly Place[] {
   const active = instances
     ? instances.map(({ node, role, failed }) => ({
@@ -62,7 +67,7 @@ function placesOf({ instances, activeOn, state, node }: ResourceStatus): readonl
       }))
     : activeOn.map((node) => ({ node, role: 'started', isActive: true, isFailed: state === 'failed' }));
   if (active.length > 0) return active;
-  // What is left alone runs on as far as anybody knows, as Pacemaker has it.
+  // As in Pacemaker, a resource in maintenance mode is assumed to be still running.
   const isLeftRunning = state === 'maintenance' && node !== null;
   const role = state === 'unknown' ? 'unknown' : isLeftRunning ? 'started' : 'stopped';
   return [{ node: node ?? '', role, isActive: isLeftRunning, isFailed: state === 'failed' }];
@@ -82,7 +87,7 @@ function resourceSamples(resource: ResourceStatus): Sample[] {
     statuses(
       {
         agent: resource.agent,
-        // A clone has the name of what it copies.
+        // A clone has the same name as the resource or group that it clones.
         clone: isClone ? (resource.group ?? resource.id) : '',
         group: resource.group ?? '',
         managed: String(resource.managed && resource.state !== 'maintenance'),
@@ -115,7 +120,8 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
     gauge(name('config_last_change'), 'When the configuration last changed, in Unix time.', changedMs / 1000),
     family(
       name('fail_count'),
-      // The name is given, and Prometheus keeps `_count` from gauges. Queries do not know of types.
+      // The exporter dictates this name, but Prometheus does not allow `_count` on gauges. The type does not affect
+      // queries.
       'untyped',
       'Remembered failures of a resource on a node.',
       perNode(({ failCounts }, node) => failCounts[node] ?? 0),
@@ -134,7 +140,9 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
   ];
 }
 
-/** Each link with this node's address there. It is well where every present peer answers on it. */
+/**
+ * Returns one sample per link, labeled with this node's address on it. A link is healthy if it is up to every member.
+ */
 function ringSamples({ nodes, seenBy }: StatusView, { ring, nodes: monitored }: MonitoringView): Sample[] {
   const peers = nodes.filter(({ name }) => monitored.some((node) => node.name === name && node.isMember));
   const links = Map.groupBy(
@@ -173,7 +181,7 @@ function corosyncMetrics(status: StatusView, monitoring: MonitoringView): string
   ];
 }
 
-/** The families of `ha_cluster_exporter` that Nyx can answer. */
+/** Returns the `ha_cluster_exporter` metric families that Nyx can provide. */
 export const haClusterMetrics = (status: StatusView, monitoring: MonitoringView): readonly string[] => [
   ...pacemakerMetrics(status, monitoring),
   ...corosyncMetrics(status, monitoring),

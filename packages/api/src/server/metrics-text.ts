@@ -1,4 +1,4 @@
-/** The text format of Prometheus: families of samples, each with its help and type before it. */
+/** The Prometheus text format: metric families, each preceded by its HELP and TYPE lines. */
 
 export type Labels = Readonly<Record<string, string | number | boolean>>;
 export type Sample = readonly [Labels, number];
@@ -14,7 +14,7 @@ const formatLabels = (labels: Labels): string => {
 const formatValue = (value: number): string =>
   Math.abs(value) === Number.POSITIVE_INFINITY ? `${value > 0 ? '+' : '-'}Inf` : String(value);
 
-/** A family of samples, whose labels must differ. */
+/** Formats a metric family. Each sample must have a distinct set of labels. */
 export function family(
   name: string,
   type: 'gauge' | 'counter' | 'untyped',
@@ -25,6 +25,6 @@ export function family(
   return [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines].join('\n');
 }
 
-/** A family of one sample without labels. */
+/** Formats a gauge with a single sample and no labels. */
 export const gauge = (name: string, help: string, value: number | boolean): string =>
   family(name, 'gauge', help, [[{}, Number(value)]]);

@@ -1,8 +1,8 @@
 /**
- * The metrics of a node: under Nyx's own names first, then under those that dashboards for Pacemaker know.
+ * A node's Prometheus metrics: first Nyx's own, then those that dashboards for Pacemaker expect.
  *
- * Every series is there from the start, zeroes included: an alert on a series that appears only with
- * the trouble would miss its beginning. Units are base units (seconds).
+ * Every series exists from the start, even if it is 0, because an alert on a series that appears only during an
+ * incident would miss its beginning. All values use base units (seconds).
  */
 import { JournalKind, type MonitoringView, type ReplicatedVolume, type StatusView } from '@nyx/crm/contract';
 import { drbdMetrics } from './drbd-metrics.ts';
@@ -11,7 +11,7 @@ import { family, gauge, type Sample } from './metrics-text.ts';
 
 const KINDS = JournalKind.anyOf.map((member) => member.const);
 
-/** How many journal entries of each kind this manager has seen since it started. */
+/** Counts the event log entries of each kind that this manager has seen since it started. */
 export class EventCounts {
   readonly #counts = new Map<string, number>(KINDS.map((kind) => [kind, 0]));
 
@@ -59,7 +59,7 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
       (node): Sample => [{ resource: resource.id, node: node.name }, resource.failCounts[node.name] ?? 0],
     ),
   );
-  // What has failed is active by the records and does not run.
+  // A failed resource is still recorded as active, but it is not running.
   const active = status.resources.flatMap(({ id, state, activeOn }) =>
     status.nodes.map(({ name }): Sample => {
       const isActive = state !== 'failed' && activeOn.includes(name);
@@ -138,7 +138,7 @@ function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
   ];
 }
 
-/** What people rely on: whether it is there, and would still be if a node died. */
+/** Returns the service-level metrics: whether each service is down, and whether it would survive a node failure. */
 function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: MonitoringView): string[] {
   const gaps = takeoverGaps ?? [];
   return [
@@ -157,20 +157,20 @@ function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: Monit
   ];
 }
 
-/** What the metrics are made of. */
+/** The data from which the metrics are computed. */
 export interface MetricsInput {
   readonly status: StatusView;
   readonly monitoring: MonitoringView;
-  /** The replicated disks of this host. */
+  /** The replicated volumes on this host. */
   readonly volumes: readonly ReplicatedVolume[];
   readonly counts: EventCounts;
-  /** When the certificate of the TLS listener ends, as ISO 8601; null without one. */
+  /** The expiry time of the TLS listener's certificate, as ISO 8601; null without a certificate. */
   readonly certificateExpires: string | null;
-  /** Every state that a node and a resource may have. */
+  /** All possible node states and resource states. */
   readonly states: { readonly node: readonly string[]; readonly resource: readonly string[] };
 }
 
-/** All metrics, in a fixed order. */
+/** Formats all metrics, in a fixed order. */
 export function formatMetrics(input: MetricsInput): string {
   const { status, monitoring, volumes, counts, certificateExpires, states } = input;
   const events = counts.entries().map(([kind, count]): Sample => [{ kind }, count]);

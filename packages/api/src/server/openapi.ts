@@ -1,6 +1,6 @@
 /**
- * The frame of the OpenAPI document, and what the routes' schemas cannot say themselves: the problem
- * that every operation may answer with, and the media types other than JSON.
+ * The fixed parts of the OpenAPI document, and additions that the route schemas cannot express: the error response
+ * common to all operations, and media types other than JSON.
  */
 import type { FastifyDynamicSwaggerOptions } from '@fastify/swagger';
 import { OPEN_PATHS } from '../proxy/token-guard.ts';
@@ -53,7 +53,7 @@ interface Operation {
 }
 
 const TEXT = { schema: { type: 'string' } };
-/** Media types of an operation's good answer beside JSON, or instead of it. */
+/** The media types of an operation's success response, in addition to or instead of JSON. */
 const OTHER_ANSWERS: Readonly<Record<string, { readonly types: readonly string[]; readonly json: boolean }>> = {
   getStatus: { types: ['text/event-stream'], json: true },
   listEvents: { types: ['text/event-stream'], json: true },
@@ -89,7 +89,7 @@ function completeOperation(operation: Operation): void {
   operation.responses = { ...responses, default: PROBLEM_RESPONSE };
 }
 
-/** Adds to a document made from the routes what they could not say. */
+/** Adds the information that route schemas cannot express to the generated OpenAPI document. */
 export function completeDocument<Document extends object>(document: Document): Document {
   const { paths = {} } = document as { paths?: Record<string, Record<string, Operation>> };
   for (const [path, operations] of Object.entries(paths)) {

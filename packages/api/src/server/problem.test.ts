@@ -1,4 +1,4 @@
-/** No error is without a status, or told in part. */
+/** Tests that every error code has an HTTP status and a complete problem document. */
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { problemOf, statusOfCode } from './problem.ts';

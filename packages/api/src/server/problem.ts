@@ -1,8 +1,9 @@
 /**
- * Every error as `application/problem+json` (RFC 9457) with a code of the catalogue.
+ * Converts every error to `application/problem+json` (RFC 9457) with a code from the error catalog, and chooses its
+ * HTTP status.
  *
- * Decides which HTTP status an error has and what of it may be told. A fault of the manager itself is
- * told in general words: its own message may hold what is nobody's business, so it goes to the log.
+ * An internal error of the manager gets a generic response. Its real message may contain sensitive data, so it goes
+ * only to the log.
  */
 import { ERROR_CATALOGUE, isNyxError, NyxError, type NyxErrorCode, nearestWord } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -45,7 +46,7 @@ const STATUS_OF_CODE: Partial<Record<NyxErrorCode, number>> = {
   NYX_HOST_CONFIGURATION_UNUSABLE: 422,
 };
 
-/** What of the ring's errors says that there is no ring to ask; the rest is what a ring refuses. */
+/** The ring errors that mean the ring is unavailable. All other ring errors mean that it rejected the request. */
 const NO_RING: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
   'NYX_RING_UNREACHABLE',
   'NYX_RING_CONNECTION_LOST',
@@ -53,8 +54,8 @@ const NO_RING: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
 ]);
 
 /**
- * The HTTP status of a code. A configuration that cannot be used is 422; whatever else the cluster refuses is
- * 409, because the same request may well be accepted once its state is another; a ring that is gone is 503.
+ * Returns the HTTP status for an error code. An invalid configuration is 422 and an unavailable ring is 503. Any other
+ * rejection by the cluster is 409, because the same request may succeed in a different cluster state.
  */
 export function statusOfCode(code: NyxErrorCode): number {
   const exact = STATUS_OF_CODE[code];
@@ -77,10 +78,10 @@ export function problemOf(error: NyxError, instance: string): Problem {
   };
 }
 
-/** What a request is for, without its query. */
+/** Returns the path of a URL without its query string. */
 export const pathOf = (url: string): string => url.split('?', 1)[0] ?? url;
 
-/** What the answer with `problem` says in its head. */
+/** Returns the HTTP headers for a problem response. */
 export function problemHeaders({ status, data }: Problem): Readonly<Record<string, string>> {
   const retryAfterS = data?.retryAfterS;
   return {
@@ -113,7 +114,10 @@ const PART_IN_WORDS: Readonly<Record<string, string>> = {
   headers: 'A header',
 };
 
-/** What is wrong with one part of a request. A body that names one of several forms by its `type` is judged by that form alone. */
+/**
+ * Describes the validation error in one part of a request. If the body is a union discriminated by `type`, only the
+ * selected variant is checked.
+ */
 function describePart(request: FastifyRequest, part: string, issues: readonly ValidationIssue[]): string {
   const schema: SchemaWithKeys = request.routeOptions.schema?.[part as 'body' | 'querystring'] ?? {};
   const forms = schema.anyOf?.filter((form) => typeOf(form) !== undefined) ?? [];
@@ -132,13 +136,15 @@ interface SchemaWithKeys {
   readonly anyOf?: readonly SchemaWithKeys[];
 }
 
-/** The keys of a schema, in whichever of its forms: a body that may be left out has two. */
+/** Returns the property names of a schema and of all its union variants. An optional body is such a union. */
 const keysOf = ({ properties = {}, anyOf = [] }: SchemaWithKeys): readonly string[] => [
   ...Object.keys(properties),
   ...anyOf.flatMap(keysOf),
 ];
 
-/** What one form of a value that may have several misses, in words; nothing where another issue says it better. */
+/**
+ * Returns the message for one validation issue of a union variant; empty if another issue describes the error better.
+ */
 function sayingOf(issue: ValidationIssue, _index: number, all: readonly ValidationIssue[]): readonly string[] {
   if (issue.keyword === 'anyOf') return [];
   if (issue.keyword === 'const') return [`must be ${JSON.stringify(issue.params.allowedValue)}`];
@@ -149,7 +155,7 @@ function sayingOf(issue: ValidationIssue, _index: number, all: readonly Validati
 
 function describeIssue(known: readonly string[], part: string, issues: readonly ValidationIssue[]): string {
   const where = PART_IN_WORDS[part] ?? 'The request';
-  // One issue a key comes before the one that lists them, which is left out where there are many.
+  // Use the per-key issue. The issue that lists all unknown keys comes later, and is dropped if there are many.
   const extra = issues.find((issue) => issue.schemaPath.endsWith('/additionalProperties'));
   const unknown = extra?.instancePath.split('/').at(-1)?.replaceAll('~1', '/').replaceAll('~0', '~');
   if (unknown !== undefined) {
@@ -170,7 +176,10 @@ const CODE_OF_FRAMEWORK: Readonly<Record<string, NyxErrorCode>> = {
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'NYX_API_UNSUPPORTED_MEDIA_TYPE',
 };
 
-/** What `thrown` is as an error of Nyx; `null` where it is a fault of the manager, to be logged and told in general. */
+/**
+ * Converts `thrown` to a `NyxError`. Returns `null` for an internal error, which must be logged and reported
+ * generically.
+ */
 function asNyxError(thrown: unknown, request: FastifyRequest): NyxError | null {
   if (isNyxError(thrown)) return thrown;
   const error = thrown as FrameworkError;
@@ -185,7 +194,7 @@ function asNyxError(thrown: unknown, request: FastifyRequest): NyxError | null {
   return new NyxError(code, message.endsWith('.') ? message : `${message}.`);
 }
 
-/** Answers with the problem that `thrown` is. `onFault` hears of what the answer does not tell. */
+/** Sends `thrown` as a problem response. `onFault` receives internal errors, whose details the response omits. */
 export function sendProblem(
   thrown: unknown,
   request: FastifyRequest,

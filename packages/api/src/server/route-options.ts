@@ -14,30 +14,30 @@ import type { Sessions } from '../io/sessions.ts';
 import type { TokenStore } from '../io/token-store.ts';
 import type { CertificateView } from '../schemas.ts';
 
-/** What the routes are built from; each takes what it needs. */
+/** The dependencies of the routes. Each route uses only some of them. */
 export interface RouteOptions {
   readonly service: ClusterService;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
-  /** The entries that tell of outages, also those that the journal has dropped. */
+  /** Returns the event log entries about outages, including those that the event log has already discarded. */
   readonly outages: () => JournalEntry[];
-  /** The replicated disks of this host as they are now. Never rejects. */
+  /** Returns the current state of this host's replicated volumes. Never rejects. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
   readonly tokens: TokenStore;
   readonly invitations: InvitationStore;
   readonly sessions: Sessions;
-  /** The streams that are open, to be ended with the API. */
+  /** The open event streams, which are ended when the API closes. */
   readonly streams: Set<ServerResponse>;
-  /** The TLS listener as it is now. Resolves once it is known whether there is one. */
+  /** Returns the TLS listener's current certificate and address. Waits until the listener has started or failed. */
   readonly certificate: () => Promise<CertificateView>;
-  /** What is wrong with the API itself, to be shown in the status. */
+  /** Returns warnings about the API itself, for the status. */
   readonly warnings: () => readonly Warning[];
 }
 
-/** One REST resource. */
+/** A Fastify plugin with the routes of one REST resource. */
 export type RoutePlugin = FastifyPluginAsyncTypebox<RouteOptions>;
 
-/** The status as the API tells it: the cluster's, and what is wrong with the API itself. */
+/** Returns the cluster status with the API's own warnings added. */
 export function statusOf({ service, warnings }: Pick<RouteOptions, 'service' | 'warnings'>): StatusView {
   const status = service.status();
   const more = warnings();

@@ -1,11 +1,14 @@
-/** How the cluster and the links of this node have been for the last hour, for curves. What is older is the business of who collects metrics. */
+/**
+ * Samples of the cluster and of this node's links over the last hour, for the console's charts. Longer history belongs
+ * in a metrics system.
+ */
 import type { StatusView } from '@nyx/crm/contract';
 import type { ClusterSample, LinkTrend } from '../schemas.ts';
 
 export const SAMPLE_EVERY_MS = 10_000;
 const SAMPLES_MAX = 360;
 
-/** The last hour of `samples`, the oldest first, with the cluster as it is now at its end. */
+/** Appends a sample of the current status and returns the last hour of samples, oldest first. */
 export function withSample(
   samples: readonly ClusterSample[],
   { nodes, resources, failures }: StatusView,
@@ -22,12 +25,12 @@ export class LinkTrends {
   readonly #links = new Map<string, { peer: string; link: number; roundTripUs: (number | null)[] }>();
   #count = 0;
 
-  /** Takes the links as they are now. */
+  /** Records one sample for each link. */
   take({ nodes }: Pick<StatusView, 'nodes'>): void {
     const links = nodes.flatMap((node) => node.links);
     for (const { peer, link } of links) {
       const key = `${peer} ${link}`;
-      // A link that is new had no round trip until now.
+      // Pad a new link with nulls, so that all links have the same number of samples.
       const past = Array.from({ length: this.#count }, () => null);
       if (!this.#links.has(key)) this.#links.set(key, { peer, link, roundTripUs: past });
     }

@@ -1,11 +1,11 @@
 /**
- * The share of the thread that decides which requests from elsewhere get: one of them goes on in each turn of its event
- * loop, however many wait. So the manager's own work waits for one request at most.
+ * Throttles remote requests on the manager's main thread. Only one request proceeds per event loop iteration, so the
+ * manager's own work waits for at most one request.
  */
 export class Turns {
   readonly #waiting: (() => void)[] = [];
 
-  /** Resolves when it is the caller's turn, in the order of the calls. */
+  /** Resolves when the caller may proceed, in call order. */
   next(): Promise<void> {
     return new Promise((resolve) => {
       if (this.#waiting.push(resolve) === 1) setImmediate(() => this.#serve());
