@@ -1,4 +1,4 @@
-/** Each command: what it asks of the cluster, what it says, and how it ends. */
+/** Tests each command's request to the cluster, its output and its exit code. */
 
 import { execSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -28,7 +28,7 @@ const MOVES = ['res_filesystem', 'res_ip', 'res_nginx'].map((resource) => ({
 }));
 const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
 
-/** The resource runs on, and is not managed. */
+/** Makes the status show the resource as running but unmanaged. */
 function leaveAlone(id: string): void {
   const { resources } = statuses.healthyStatus();
   const left = { managed: false, why: 'it is left as it is' };

@@ -1,4 +1,4 @@
-/** What bash offers when somebody presses the tabulator. */
+/** Tests bash completion. */
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';

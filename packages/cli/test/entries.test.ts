@@ -1,4 +1,4 @@
-/** Commands that change entries of the configuration: which lines of the document they change. */
+/** Tests which lines of the configuration file each editing command changes. */
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/crm/configuration';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

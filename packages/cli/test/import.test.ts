@@ -1,4 +1,4 @@
-/** `import`: what a Pacemaker cluster becomes, what is said of it, and what it refuses. */
+/** Tests the configuration and the report that `import` produces, and its errors. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

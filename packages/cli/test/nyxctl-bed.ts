@@ -1,4 +1,7 @@
-/** `nyxctl`, as a process of its own or within this one, against a real API on a real socket and a cluster that follows a script. */
+/**
+ * Test fixture that runs `nyxctl`, in-process or as a child process, against a real API server backed by a scripted
+ * cluster.
+ */
 import { type ChildProcess, type ExecFileException, execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -17,7 +20,7 @@ import { silentLog } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
 import { plainStyles } from '../src/terminal.ts';
 
-// Screens show the time of day here, and golden files one time of day.
+// Screens show local time, so fix the time zone to keep the golden files stable.
 process.env.TZ = 'UTC';
 
 const PROGRAM = fileURLToPath(new URL('../src/nyxctl.ts', import.meta.url));
@@ -34,29 +37,31 @@ export interface NyxctlBed {
   readonly socketPath: string;
   readonly ringSocketPath: string;
   startApi(change?: Partial<StartApiOptions>): Promise<StartedApi>;
-  /** Runs `nyxctl` as a process, with exactly these arguments. */
+  /** Runs `nyxctl` as a child process with exactly these arguments. */
   run(...argv: string[]): Promise<Finished>;
-  /** Runs `nyxctl` within this process, against the sockets of this bed. */
+  /** Runs `nyxctl` in-process against this fixture's sockets. */
   ask(...argv: string[]): Promise<Finished>;
-  /** The same, before a person who answers what is asked: yes or no, or a secret. */
+  /**
+   * Like `ask`, but on a terminal whose user gives these answers: booleans to confirmations, strings to secret prompts.
+   */
   answer(answers: readonly (boolean | string)[], ...argv: string[]): Promise<Finished>;
-  /** The same, with a text on standard input and nobody who looks on. */
+  /** Like `ask`, but with `input` on stdin and no terminal. */
   pipe(input: string, ...argv: string[]): Promise<Finished>;
-  /** The global options that name the sockets of this bed. */
+  /** The global options that select this fixture's sockets. */
   readonly sockets: readonly string[];
-  /** Starts `nyxctl` against the API of this bed and lets it run. */
+  /** Starts `nyxctl` as a child process against this fixture's API and leaves it running. */
   watch(...argv: string[]): Watched;
   remove(): Promise<void>;
 }
 
-/** A `nyxctl` that goes on until it is interrupted. */
+/** A `nyxctl` process that runs until it is interrupted. */
 interface Watched {
   lines(): readonly string[];
   lineCount(): number;
   lastLine(): string;
-  /** Interrupts it as Ctrl-C does; resolves with its exit code. */
+  /** Sends SIGINT and resolves with the exit code. */
   interrupt(): Promise<number | null>;
-  /** Stops reading what it writes; resolves with its exit code. */
+  /** Closes the reading end of stdout and resolves with the exit code. */
   closeOutput(): Promise<number | null>;
 }
 
@@ -82,10 +87,13 @@ function watched(child: ChildProcess): Watched {
   };
 }
 
-/** Runs `nyxctl` within this process, for what needs no process of its own. */
+/** Runs `nyxctl` in-process, for tests that do not need a child process. */
 export const runHere = (...argv: string[]): Promise<Finished> => runBefore(null, argv);
 
-/** Runs `nyxctl` within this process, before a person who gives these answers; `null`: nobody looks on, and `input` is what can be read. */
+/**
+ * Runs `nyxctl` in-process with scripted terminal answers. If `answers` is `null`, there is no terminal and `input` is
+ * the content of stdin.
+ */
 async function runBefore(
   answers: readonly (boolean | string)[] | null,
   argv: readonly string[],
@@ -115,7 +123,7 @@ async function runBefore(
   return { code, stdout: stdout.join(''), stderr: stderr.join('') };
 }
 
-/** What differs from run to run, as a golden file has it. */
+/** Replaces paths and durations that vary between runs, for comparison with a golden file. */
 export const timeless = (text: string, bed: NyxctlBed): string =>
   text
     .replaceAll(` --socket ${bed.socketPath} --ring-socket ${bed.ringSocketPath}`, '')

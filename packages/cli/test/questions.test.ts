@@ -1,8 +1,9 @@
 /**
- * What people ask of their clusters, and the answers, to be judged by reading them: a golden file has a cluster's questions as they were
- * asked and what was answered. A changed file is a changed answer.
+ * Golden tests for `why`, `why-not` and `what-if`. Each golden file contains the commands run against one cluster and
+ * their output. Review a changed file by reading it as an operator would.
  *
- * The questions of `questions/` stand beside small clusters of their own; those of real people are read where they are kept.
+ * The scenarios in `questions/` define their own small clusters. Scenarios from real users are read from a directory
+ * outside the repository, if it exists.
  */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,7 +25,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const fileName = (name: string): string => name.replaceAll(/[^a-z-]+/g, '-');
 
-/** Each question and its answer, as a terminal has them. */
+/** Runs the commands and returns a terminal transcript. */
 async function conversation(path: string, asked: readonly (readonly string[])[]): Promise<string> {
   const answers: string[] = [];
   for (const argv of asked) {
@@ -44,7 +45,7 @@ describe('small clusters', () => {
   });
 });
 
-/** The command lines that a case names, without its document. */
+/** Extracts the commands from a case's README, without their `--cib` option. */
 const askedIn = (readme: string): readonly (readonly string[])[] =>
   [...readme.matchAll(/^ {4}nyxctl (.*) --cib cib\.xml$/gm)].map(([, line = '']) =>
     (line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', '')),

@@ -1,4 +1,4 @@
-/** The program that answers `nyxctl status --json` without Node. */
+/** Tests `read-status`, which implements `nyxctl status --json` without starting Node. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
@@ -10,7 +10,7 @@ import { expect, it } from 'vitest';
 
 const PROGRAM = fileURLToPath(new URL('../programs/read-status', import.meta.url));
 
-/** What it prints where the API answers so; without an answer nobody listens. */
+/** Returns the program's output when the API responds with `answer`. With `null`, no server is listening. */
 async function printed(answer: RequestListener | null): Promise<string> {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-status-'));
   const socket = join(directory, 'api.sock');

@@ -1,4 +1,4 @@
-/** `nyxctl rehearse` before a cluster that follows a script; with real nodes it is tried in `test/namespaces/rehearsal.test.ts`. */
+/** Tests `nyxctl failover test` against a scripted cluster. A test in `test/namespaces` runs it on real nodes. */
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { statuses } from '@nyx/api/testing';
@@ -22,7 +22,7 @@ afterEach(async () => {
   await bed.remove();
 });
 
-/** The page goes with the node that is switched off, and is back once all is settled. */
+/** Makes the web server stop when the node is powered off, and return when the cluster has settled. */
 function dieOnRehearsal(): void {
   const { port } = page.address() as AddressInfo;
   const { outcome } = bed.service;

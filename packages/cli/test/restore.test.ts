@@ -1,4 +1,7 @@
-/** What `nyxctl restore` refuses before it writes anything; on hosts it is tried in `test/namespaces/joining.test.ts`. */
+/**
+ * Tests the checks that `nyxctl restore` makes before it writes any file. `test/namespaces/joining.test.ts` tests a
+ * full restore.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';

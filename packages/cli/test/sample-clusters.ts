@@ -1,4 +1,4 @@
-/** Small clusters as files, for commands that plan from files. */
+/** Sample cluster files for the commands that take `--cib` or `--config`. */
 
 const node = (id: string, name: string): string => `<node id="${id}" uname="${name}"/>`;
 const present = (id: string, name: string, history: string): string =>
@@ -17,7 +17,7 @@ const primitive = (id: string): string =>
      <operations><op id="${id}-m" name="monitor" interval="10s"/></operations>
    </primitive>`;
 
-/** A group of two on the first of two nodes, with a fence device on the second. */
+/** Two nodes, with a group of two resources on the first and a fence device on the second. */
 export const CIB = `<cib have-quorum="true" dc-uuid="1">
   <configuration>
     <crm_config/>
@@ -31,7 +31,7 @@ export const CIB = `<cib have-quorum="true" dc-uuid="1">
   </status>
 </cib>`;
 
-/** The same as a configuration of which nothing runs. */
+/** The same cluster as a Nyx configuration file. */
 export const CONFIGURATION = `cluster: demo
 nodes:
   east: { id: 1, links: [10.0.0.1] }

@@ -1,4 +1,4 @@
-/** `simulate`: on a document in Pacemaker's format, on a configuration, on a live cluster; and what it refuses. */
+/** Tests `simulate` on a CIB, a configuration file and a live cluster, and its errors. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-/** `nyxctl status`: each screen as people see it at 80 columns, and what is shown while processes are down. */
+/** Tests the `nyxctl status` screens at 80 columns, and the output while processes are down. */
 
 import { statuses } from '@nyx/api/testing';
 import type { StatusView } from '@nyx/crm/contract';
@@ -16,7 +16,9 @@ beforeEach(() => {
 });
 afterEach(() => bed.remove());
 
-/** A real ring of this process that has formed, the first of two nodes; the other has never been there. */
+/**
+ * Starts a real in-process ring as the first of two nodes, and waits until it has formed. The second node never joins.
+ */
 const aloneRing = async (
   manager: RingStatus['manager'] = { state: 'down', restarts: 3, reason: 'it ended 3 times within a minute' },
 ): Promise<RunningRing> => {

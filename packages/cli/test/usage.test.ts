@@ -1,4 +1,4 @@
-/** What `nyxctl` says of itself: the help of every command, and what is wrong with a command line. */
+/** Tests the help of every command and the messages for invalid command lines. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ENTRIES } from '../src/command-table.ts';

@@ -1,4 +1,4 @@
-/** Who signs in: passwords are typed or piped, never given as a word, and a link takes their place. */
+/** Tests user management and sign-in links. Passwords are typed or piped, never passed as arguments. */
 import { createApiClient } from '@nyx/api/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nyxctlBed } from './nyxctl-bed.ts';

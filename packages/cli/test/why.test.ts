@@ -1,4 +1,4 @@
-/** `why`, `why-not` and `what-if`: on files and on a live cluster, what they say, and what they refuse. */
+/** Tests the output and errors of `why`, `why-not` and `what-if`, on files and on a live cluster. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-/** Screens at every width that a terminal is taken to have, with colours and without. */
+/** Tests that screens fit every supported terminal width, with and without colors. */
 import { stripVTControlCharacters } from 'node:util';
 import { ScriptedCluster, statuses } from '@nyx/api/testing';
 import { expect, it } from 'vitest';
@@ -12,7 +12,10 @@ import { plainStyles, stylesFor } from '../src/terminal.ts';
 
 const WIDTHS = Array.from({ length: 81 }, (_, more) => 40 + more);
 
-/** A single word, such as a path, may be wider: broken, it could not be copied. */
+/**
+ * Returns the lines that are too wide. A single long word, such as a path, is allowed because splitting it would
+ * prevent copying.
+ */
 const tooWide = (screen: (paper: ScreenOptions) => readonly string[], widths = WIDTHS): readonly string[] =>
   widths.flatMap((columns) =>
     [false, true]

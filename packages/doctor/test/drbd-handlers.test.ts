@@ -1,4 +1,4 @@
-/** Pacemaker's handlers are found wherever DRBD would read them. */
+/** Tests that Pacemaker's handlers are found in every file that DRBD reads. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What the facts mean: two hosts of which nothing can be said, and each finding by the one fact that leads to it. */
+/** Tests each kind of finding by changing one fact in an otherwise healthy two-host cluster. */
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/crm/configuration';
 import { describe, expect, it, test } from 'vitest';
@@ -27,7 +27,7 @@ type Changeable<Value> = Value extends readonly (infer Item)[]
     ? { -readonly [Key in keyof Value]: Changeable<Value[Key]> }
     : Value;
 
-/** A host that has nothing to say; of the two its id tells the addresses. */
+/** Returns the facts of a healthy host. `id` determines its name and addresses. */
 function healthy(id: 1 | 2): Changeable<HostFacts> {
   const [self, peer, peerId] = id === 1 ? ['alpha', 'beta', 2] : ['beta', 'alpha', 1];
   const networks = ['12.0.1', '10.77.1'];
@@ -105,7 +105,7 @@ const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
 };
 const withWatchdog = `${DOCUMENT}watchdog: { device: /dev/watchdog, timeout: 10s }\n`;
 
-/** The fact that leads to each kind and to no other. */
+/** For each kind of finding, a change that causes that finding and no other. */
 const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'node-absent': (cluster) => {
     cluster.silent = [{ node: 'beta', how: 'absent' }];

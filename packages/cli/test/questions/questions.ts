@@ -1,4 +1,4 @@
-/** What people ask of their clusters: small documents, each with the questions about it. */
+/** Scenarios for the `why` golden tests: small clusters, each with the commands to run against it. */
 import { meta, primitive, type SmallCluster } from './small-cluster.ts';
 
 export interface Question {
@@ -21,7 +21,7 @@ const failedAt = (node: string, count: number | 'INFINITY' = 1) => ({
   reason: 'port 80 is in use',
 });
 
-/** Asks whether a host outside of the cluster answers, and counts that in pingd. */
+/** A ping clone that probes a host outside the cluster and records the result in the `pingd` attribute. */
 const gateway = clone(
   'gateway-clone',
   primitive(

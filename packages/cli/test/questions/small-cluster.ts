@@ -1,16 +1,19 @@
-/** Small clusters in Pacemaker's format for questions about them: only what a question is about is written, the rest is filled in. */
+/**
+ * Builds a small Pacemaker CIB from a short description. A scenario states only what matters to it; the rest gets
+ * defaults.
+ */
 
-/** 2026-01-01T12:00:00Z, in seconds: the moment at which every document was saved. */
+/** 2026-01-01T12:00:00Z in Unix seconds: the `execution-date` of every CIB. */
 const SAVED_AT = 1_767_268_800;
 
-/** The digests of operations without parameters: once, and in intervals. */
+/** The digests of a one-shot and of a recurring operation without parameters. */
 const PLAIN = 'f2317cad3d54cec5d7d7aa7d0bf35cf8';
 const WATCHED = '4811cef7f7f94e3a35a70be7916cb2fd';
 
 interface SmallNode {
-  /** Its attributes of the kind that vanish with the node's manager. */
+  /** Transient node attributes. */
   readonly attributes?: Readonly<Record<string, string>>;
-  /** Permanent ones; `standby` and `maintenance` are read from here. */
+  /** Permanent node attributes, including `standby` and `maintenance`. */
   readonly permanent?: Readonly<Record<string, string>>;
   readonly capacity?: Readonly<Record<string, number>>;
   readonly state?: 'member' | 'left' | 'lost';
@@ -24,7 +27,7 @@ interface SmallFailure {
   readonly reason?: string;
   readonly count?: number | 'INFINITY';
   readonly secondsAgo?: number;
-  /** Whether it was started again since. */
+  /** True if the resource has been restarted since the failure. */
   readonly isMadeGood?: boolean;
 }
 
@@ -34,7 +37,7 @@ export interface SmallCluster {
   readonly defaults?: Readonly<Record<string, string>>;
   readonly resources: string;
   readonly constraints?: string;
-  /** Where each primitive runs; with the role `Promoted` where it is promoted. Everywhere else it was found stopped. */
+  /** The nodes on which each primitive is running. On all other nodes it was probed as stopped. */
   readonly runs?: Readonly<Record<string, readonly string[]>>;
   readonly promoted?: Readonly<Record<string, string>>;
   readonly failures?: readonly SmallFailure[];
@@ -50,7 +53,7 @@ const pairs = (stem: string, values: Readonly<Record<string, string | number>>):
 export const meta = (id: string, values: Readonly<Record<string, string | number>>): string =>
   `<meta_attributes id="${id}-meta">${pairs(`${id}-meta`, values)}</meta_attributes>`;
 
-/** A primitive with a monitor. `inside` are further elements. */
+/** Returns a primitive with a monitor operation. `inside` holds additional child elements. */
 export const primitive = (id: string, inside = '', type = 'Dummy', monitor = ''): string =>
   `<primitive id="${id}" class="ocf" provider="${type === 'ping' ? 'pacemaker' : 'heartbeat'}" type="${type}">${inside}
     <operations><op id="${id}-monitor" name="monitor" interval="10s" ${monitor}/></operations></primitive>`;
@@ -64,7 +67,7 @@ interface Outcome {
   readonly reason?: string;
 }
 
-/** The agent of a resource as the resources write it; that of the fence device is not among them. */
+/** Returns the agent attributes of a resource. The fence device is not in `resources`, so it is the fallback. */
 const agentOf = ({ resources }: SmallCluster, id: string): string =>
   new RegExp(`<primitive id="${id}" ([^>]*)>`).exec(resources)?.[1] ?? 'class="stonith" type="fence_dummy"';
 
@@ -116,7 +119,7 @@ const PRESENCE = {
   lost: 'in_ccm="false" crmd="offline" join="member" expected="member"',
 } as const;
 
-/** The document. A device that can fence every node runs on the last of them. */
+/** Returns the CIB. A fence device for all nodes runs on the last node. */
 export function smallCluster(cluster: SmallCluster): string {
   const names = Object.keys(cluster.nodes);
   const primitives = [...cluster.resources.matchAll(/<primitive id="([^"]+)"/g)].map(([, id = '']) => id);
