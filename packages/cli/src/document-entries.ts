@@ -2,7 +2,7 @@
  * Translates command arguments into edits of the configuration file. For example, `port=80` for resource `web` sets
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
-import { type DocumentEdit, type DocumentPath, readValue, SETTINGS } from '@nyx/crm/configuration';
+import { type DocumentEdit, type DocumentPath, pathAsWritten, readValue, SETTINGS } from '@nyx/crm/configuration';
 import { NyxError, nearestWord } from '@nyx/foundation';
 import { UsageError } from './usage-error.ts';
 
@@ -70,7 +70,10 @@ export function documentEntry(document: string, noun: Noun, id: string): Documen
   const place = members.find(([, group]) => id in group);
   if (place) return plainEntry(noun, [section, place[0], 'group', id]);
   const near = nearestWord(id, [...Object.keys(entries), ...members.flatMap(([, group]) => Object.keys(group))]);
-  throw new NyxError(UNKNOWN[noun], `${section} has no ${id}${near === null ? '.' : `. Did you mean ${near}?`}`);
+  throw new NyxError(
+    UNKNOWN[noun],
+    `Unknown ${noun === 'fence' ? 'fence device' : noun} "${id}".${near === null ? '' : ` Did you mean ${near}?`}`,
+  );
 }
 
 /**
@@ -99,9 +102,9 @@ export function removals(
 ): readonly DocumentEdit[] {
   const root = readValue(document);
   return keys.map((key) => {
-    const path = settingPath(entry, key, when);
+    const path = pathAsWritten(document, settingPath(entry, key, when));
     const value = path.reduce<unknown>((inner, each) => (isTree(inner) ? inner[each] : undefined), root);
-    if (value === undefined) throw new UsageError(`${entry.own.at(-1)} has no ${key} in the configuration.`);
+    if (value === undefined) throw new UsageError(`${key} is not set for ${entry.own.at(-1)} in the configuration.`);
     return { type: 'remove', path };
   });
 }
@@ -126,7 +129,7 @@ export const assignments = (
 ): readonly DocumentEdit[] =>
   words.map((word) => {
     const at = word.indexOf('=');
-    if (at < 1) throw new UsageError(`${word} is no setting.`, 'Write it as KEY=VALUE.');
+    if (at < 1) throw new UsageError(`Invalid setting "${word}".`, 'Use the form KEY=VALUE.');
     return { type: 'set', path: settingPath(entry, word.slice(0, at), when), text: valueText(word.slice(at + 1)) };
   });
 
@@ -218,10 +221,10 @@ function refuseLastDevice(root: unknown, node: string): void {
   if (below(root, 'watchdog')['self-fencing'] === true || Object.keys(below(root, 'resources')).length === 0) return;
   throw new NyxError(
     'NYX_CONFIG_NOTHING_STARTS',
-    `The last fence device would go with ${node}, and without one no resource is started.`,
+    `Removing ${node} would remove the last fence device, and no resource starts without one.`,
     {
       remedy:
-        'First add one for a node that stays: nyxctl fence add. Or take the node out and write `fencing: unfenced` in one change: nyxctl edit',
+        'First add a device for a remaining node: nyxctl fence add. Or remove the node and set `fencing: unfenced` in a single change: nyxctl edit',
     },
   );
 }
@@ -259,8 +262,8 @@ export function constraintText(words: readonly string[]): string {
     else if (parts.length > 0) parts.at(-1)?.[1].push(word);
     else
       throw new UsageError(
-        `A constraint does not begin with ${word}.`,
-        `Begin with one of: locate, colocate, separate, order, ticket.`,
+        `A constraint cannot start with "${word}".`,
+        'Start with one of: locate, colocate, separate, order, ticket.',
       );
   }
   const entries = parts.map(([key, value]) => {

@@ -49,15 +49,17 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
     origin: string,
     agents: KnownAgents | null,
     sight?: FileAccess,
-  ): ConfigurationCheck => {
-    const seen = sight === 'without-files' ? withoutFiles : surroundings;
+    storedDocument = '',
+  ) => {
+    const seen = { ...(sight === 'without-files' ? withoutFiles : surroundings), storedDocument };
     return checkDocument(document, origin, agents === null ? seen : { ...seen, agents });
   };
   return {
     agentsNamed,
     check,
     /** What is wrong with the document whatever host it is on. */
-    checkAlone: (document: string, origin: string): ConfigurationCheck => checkDocument(document, origin, {}),
+    checkAlone: (document: string, origin: string, storedDocument = ''): ConfigurationCheck =>
+      checkDocument(document, origin, { storedDocument }),
     /** What configurations are compared by; empty where the document is none. */
     digestOf: (document: string): string => {
       const reading = readDocument(document, '');
@@ -68,8 +70,13 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
     },
-    plan: (basis: RehearsalBasis, change: ConfigurationChange, agents: KnownAgents | null, sight?: FileAccess) =>
-      planOf(basis, change, check(change.document, change.origin, agents, sight)),
+    plan: (
+      basis: RehearsalBasis,
+      change: ConfigurationChange,
+      agents: KnownAgents | null,
+      sight?: FileAccess,
+      storedDocument = '',
+    ) => planOf(basis, change, check(change.document, change.origin, agents, sight, storedDocument)),
     planCommand,
     simulate: (model: ClusterModel, { at, ...request }: SimulationRequest) =>
       simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request),

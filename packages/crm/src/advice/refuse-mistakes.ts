@@ -14,10 +14,11 @@ export async function refuseMistakes(
   caller: string,
   { document, origin }: ConfigurationChange,
   check: () => Promise<ConfigurationCheck>,
+  storedDocument = '',
 ): Promise<void> {
   const { valid, problems } = await check().catch((error: unknown) => {
     if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_ADVICE_TOO_COSTLY') throw error;
-    return advisor.ask(caller, 'checkAlone', () => [document, origin]);
+    return advisor.ask(caller, 'checkAlone', () => [document, origin, storedDocument]);
   });
   const mistakes = problems.filter((problem) => problem.severity === 'error');
   const [first] = mistakes;

@@ -3,9 +3,13 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import { readNewConfiguration } from './read-configuration.ts';
 import type { Surroundings } from './surroundings.ts';
 
+const INSTALLED_FILE = '/etc/nyx/nyx.yaml';
+
 /** The mistakes and warnings of `document`, which messages call `origin`. What `surroundings` leaves out is not checked. */
 export function checkDocument(document: string, origin: string, surroundings: Surroundings): ConfigurationCheck {
-  const result = readNewConfiguration(document, origin, surroundings);
+  // The package upgrade and the restart of nyxd check the installed file, which an earlier release may have written.
+  const storedDocument = origin === INSTALLED_FILE ? document : (surroundings.storedDocument ?? '');
+  const result = readNewConfiguration(document, origin, { ...surroundings, storedDocument });
   const problems = result.ok ? result.warnings : result.errors;
   return {
     valid: result.ok,

@@ -337,7 +337,7 @@ export interface ConfigurationDefaults extends ResourceMeta {
   /** Whether a resource moves with its first failed start, whatever its migration threshold is. */
   readonly startFailureIsFatal: boolean;
   /** For how long a node must have been silent before it is isolated, unless its device says that it has no power; `null`: by the timing profile. */
-  readonly isolationPatienceMs: number | null;
+  readonly fencingGracePeriodMs: number | null;
   /** What nodes without quorum do with what they run. */
   readonly withoutQuorum: Exclude<NoQuorumPolicy, 'fence'>;
 }

@@ -27,7 +27,7 @@ export const DEFAULTS: ConfigurationDefaults = {
   operationTimeoutMs: 20_000,
   // What does not start at once hardly starts at the third time; another node may do better.
   startFailureIsFatal: true,
-  isolationPatienceMs: null,
+  fencingGracePeriodMs: null,
   withoutQuorum: 'stop',
 };
 
@@ -44,7 +44,7 @@ export const PREFERENCE_SCORE = 50;
  * A switch that loses a link finds another way within a second or so, and a host that swaps is back by then. With `fast` hosts and networks are
  * promised to be better.
  */
-export const ISOLATION_PATIENCE_MS: Readonly<Record<TimingProfile, number>> = {
+export const FENCING_GRACE_PERIOD_MS: Readonly<Record<TimingProfile, number>> = {
   fast: 500,
   default: 1500,
   'wide-area': 8000,

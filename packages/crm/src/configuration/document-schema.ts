@@ -323,7 +323,7 @@ const Defaults = Mapping({
         'Whether a resource moves with its first failed start, whatever its `migration-threshold` is. True by default.',
     }),
   ),
-  'isolation-patience': Type.Optional(
+  'fencing-grace-period': Type.Optional(
     Duration('How long a node is silent before it is isolated, unless it has no power.', 0, 600 * SECOND),
   ),
 });

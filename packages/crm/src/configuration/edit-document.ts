@@ -16,6 +16,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
+import { pathAsWritten } from './renamed-keys.ts';
 
 /** Keys of mappings and, counted from 0, items of lists. */
 export type DocumentPath = readonly (string | number)[];
@@ -32,7 +33,7 @@ type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 
 /** The document after all edits, in their order. Throws `NYX_CLI_NOT_EDITED` for what cannot be changed in this way. */
 export const editDocument = (document: string, edits: readonly DocumentEdit[]): string =>
-  edits.reduce(edited, document);
+  edits.reduce((text, edit) => edited(text, { ...edit, path: pathAsWritten(text, edit.path) }), document);
 
 /** What a document says, as plain data; `undefined` where it cannot be read. */
 export function readValue(document: string): unknown {

@@ -37,7 +37,7 @@ export type {
 } from './cluster-configuration.ts';
 export { SCORE_INFINITY } from './cluster-configuration.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './configuration-error.ts';
-export { ISOLATION_PATIENCE_MS } from './defaults.ts';
+export { FENCING_GRACE_PERIOD_MS } from './defaults.ts';
 export { SETTINGS } from './document-schema.ts';
 export { type DocumentEdit, type DocumentPath, editDocument, readValue } from './edit-document.ts';
 export { editorSchema } from './editor-schema.ts';
@@ -82,6 +82,7 @@ export {
   readNewConfiguration,
   secretsNamed,
 } from './read-configuration.ts';
+export { pathAsWritten, RENAMED_KEYS } from './renamed-keys.ts';
 export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { stoppingBefore } from './stop-order.ts';
 export type {

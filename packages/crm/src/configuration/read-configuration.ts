@@ -12,6 +12,7 @@ import { checkConstraints } from './checks/constraints.ts';
 import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkNodes } from './checks/nodes.ts';
+import { checkOldKeyNames } from './checks/old-key-names.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkRingTiming } from './checks/timing.ts';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
@@ -22,6 +23,7 @@ import { parseYaml } from './parse-yaml.ts';
 import { placesOf } from './places.ts';
 import { EnoughMistakes, problemList } from './problem-list.ts';
 import { readShape } from './read-shape.ts';
+import { convertRenamedKeys } from './renamed-keys.ts';
 import { schemaNode } from './schema-vocabulary.ts';
 import type { Surroundings } from './surroundings.ts';
 import { writeOutTemplates } from './templates.ts';
@@ -33,6 +35,8 @@ export type ReadConfigurationResult =
       readonly configuration: ClusterConfiguration;
       /** The document as text, without a byte order mark: what is replicated, stored and shown. */
       readonly document: string;
+      /** The lowest feature level at which a node knows all the key names in the document. */
+      readonly featureLevel: number;
       readonly warnings: readonly ConfigurationError[];
     }
   | {
@@ -62,7 +66,7 @@ export function readNewConfiguration(
   origin: string,
   surroundings: Surroundings = {},
 ): ReadConfigurationResult {
-  return readWith([checkDeviceDefects, ...CHECKS], document, origin, surroundings);
+  return readWith([checkOldKeyNames, checkDeviceDefects, ...CHECKS], document, origin, surroundings);
 }
 
 function readWith(
@@ -84,7 +88,8 @@ function readWith(
   if (!context || problems.hasErrors()) return { ok: false, errors: problems.inOrder() };
   // The shape was compared with the schema and nothing was found wrong, so nothing is missing.
   const configuration = toConfiguration(context.document as DocumentValue);
-  return { ok: true, configuration, document: text, warnings: problems.inOrder() };
+  const featureLevel = Math.max(0, ...context.spellings.withNewName.map((key) => key.featureLevel));
+  return { ok: true, configuration, document: text, featureLevel, warnings: problems.inOrder() };
 }
 
 /** What `read` returns, or `null` where it found as many mistakes as are told. */
@@ -116,12 +121,13 @@ function readDocument(
 ): CheckContext | null {
   const parsed = parseYaml(text, problems);
   if (!parsed) return null;
+  const spellings = convertRenamedKeys(parsed);
   const root = writeOutTemplates(parsed, problems);
   const places = placesOf();
   const start = root.range?.[0] ?? 0;
   places.record([], null, { start, end: start + 1 });
   const document = readShape(root, schemaNode(DocumentSchema), [], { places, problems }) as PartialDocument | undefined;
-  return document === undefined ? null : { text, document, places, problems, surroundings };
+  return document === undefined ? null : { text, document, spellings, places, problems, surroundings };
 }
 
 /** The agents that a document names, as far as it can be read: whose metadata is worth having before its check. */

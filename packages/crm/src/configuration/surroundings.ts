@@ -76,4 +76,6 @@ export interface Surroundings {
   readonly agents?: KnownAgents;
   readonly files?: HostFiles;
   readonly checkTiming?: CheckTiming;
+  /** The stored document that this one is based on. An old key name that the stored one does not use is an error. */
+  readonly storedDocument?: string;
 }

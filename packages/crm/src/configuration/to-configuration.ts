@@ -266,7 +266,7 @@ const defaults = (value: NonNullable<DocumentValue['defaults']>): ConfigurationD
   ...meta(value),
   operationTimeoutMs: orNull(value['operation-timeout']) ?? DEFAULTS.operationTimeoutMs,
   startFailureIsFatal: value['start-failure-is-fatal'] ?? DEFAULTS.startFailureIsFatal,
-  isolationPatienceMs: orNull(value['isolation-patience']),
+  fencingGracePeriodMs: orNull(value['fencing-grace-period']),
   withoutQuorum: value['without-quorum'] ?? DEFAULTS.withoutQuorum,
 });
 

@@ -286,7 +286,7 @@ function placementEntry({ optIn, strategy, health }: PlacementConfiguration): Do
 }
 
 function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart | null {
-  const { operationTimeoutMs, startFailureIsFatal, isolationPatienceMs, withoutQuorum, ...meta } = defaults;
+  const { operationTimeoutMs, startFailureIsFatal, fencingGracePeriodMs, withoutQuorum, ...meta } = defaults;
   const standard = metaEntries(DEFAULTS);
   const written = Object.entries(metaEntries(meta)).filter(([key, value]) => standard[key] !== value);
   return filled({
@@ -294,7 +294,7 @@ function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart
     ...entries({
       'operation-timeout': durationUnless(DEFAULTS.operationTimeoutMs, operationTimeoutMs),
       'start-failure-is-fatal': startFailureIsFatal ? null : false,
-      'isolation-patience': durationUnless(DEFAULTS.isolationPatienceMs, isolationPatienceMs),
+      'fencing-grace-period': durationUnless(DEFAULTS.fencingGracePeriodMs, fencingGracePeriodMs),
       'without-quorum': unless(DEFAULTS.withoutQuorum, withoutQuorum),
     }),
   });

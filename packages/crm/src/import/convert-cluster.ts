@@ -112,7 +112,7 @@ const secretsInto =
 function withoutConstraints(
   conversion: ResourceConversion,
   model: ClusterModel,
-  { isolationPatienceMs, ...membership }: MembershipSettings,
+  { fencingGracePeriodMs, ...membership }: MembershipSettings,
   converted: Pick<ClusterConfiguration, 'cluster' | 'nodes' | 'fencing'>,
 ): ClusterConfiguration {
   const { options } = model;
@@ -132,7 +132,7 @@ function withoutConstraints(
       ...convertWhen(conversion, 'rsc_defaults', model.conditionalDefaults),
       ...(options.stopAllResources ? { targetRole: 'Stopped' } : {}),
       operationTimeoutMs: model.operationDefaults?.timeoutMs || options.defaultOperationTimeoutMs,
-      isolationPatienceMs,
+      fencingGracePeriodMs,
       startFailureIsFatal: options.startFailureIsFatal,
       withoutQuorum: options.noQuorumPolicy === 'fence' ? 'stop' : options.noQuorumPolicy,
     },

@@ -4,7 +4,7 @@
  */
 import { formatDuration } from '@nyx/foundation';
 import type { ClusterModel, XmlElement } from '@nyx/scheduler';
-import { ISOLATION_PATIENCE_MS, WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '../configuration/defaults.ts';
+import { FENCING_GRACE_PERIOD_MS, WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '../configuration/defaults.ts';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import { type CorosyncConf, type CorosyncNode, valueAt } from './corosync-conf.ts';
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
@@ -22,7 +22,7 @@ export interface CorosyncConversion {
 }
 
 export type MembershipSettings = Pick<ClusterConfiguration, 'linkPolicy' | 'timing' | 'quorum' | 'watchdog'> & {
-  readonly isolationPatienceMs: number | null;
+  readonly fencingGracePeriodMs: number | null;
 };
 
 /** Defaults from corosync.conf(5). */
@@ -58,19 +58,19 @@ export function convertCorosync(conversion: CorosyncConversion): MembershipSetti
 
 /**
  * Corosync keeps a silent node in the membership for the token timeout, and Pacemaker fences it after the consensus timeout on top. A longer
- * `isolation-patience` alone would not do: a node that loses quorum stops its resources and stops feeding its watchdog.
+ * `fencing-grace-period` alone would not do: a node that loses quorum stops its resources and stops feeding its watchdog.
  */
 function convertTiming({
   corosync,
   decisions,
-}: CorosyncConversion): Pick<MembershipSettings, 'timing' | 'isolationPatienceMs'> {
+}: CorosyncConversion): Pick<MembershipSettings, 'timing' | 'fencingGracePeriodMs'> {
   const [token, coefficient, consensus] = TIMING_PATHS.map((path) => {
     const value = valueAt(corosync, path) ?? '';
     return /^\d+$/.test(value) ? Number(value) : undefined;
   });
-  const unchanged = { timing: { profile: 'default', values: {} }, isolationPatienceMs: null } as const;
+  const unchanged = { timing: { profile: 'default', values: {} }, fencingGracePeriodMs: null } as const;
   if (token === undefined && coefficient === undefined && consensus === undefined) {
-    const patience = formatDuration(ISOLATION_PATIENCE_MS.default);
+    const patience = formatDuration(FENCING_GRACE_PERIOD_MS.default);
     const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences a silent node after ${patience}, sooner than Corosync`;
     decisions.set('corosync totem', changed(reason));
     return unchanged;
@@ -82,13 +82,13 @@ function convertTiming({
   const fits = patienceMs <= PATIENCE_MAX_MS;
   const judgement = fits
     ? changed(
-        `Nyx suspects a silent node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(patienceMs)} (\`isolation-patience\`)`,
+        `Nyx suspects a silent node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(patienceMs)} (\`fencing-grace-period\`)`,
       )
     : blocking(`token and consensus exceed Nyx's limit of ${formatDuration(PATIENCE_MAX_MS)} together. Lower them`);
   for (const path of TIMING_PATHS) decisions.set(`corosync ${path}`, judgement);
   if (!fits) return unchanged;
   const values = { suspicionTimeoutMs: tokenMs, tokenTimeoutMs: tokenMs, consensusTimeoutMs: consensusMs };
-  return { timing: { profile: 'default', values }, isolationPatienceMs: patienceMs };
+  return { timing: { profile: 'default', values }, fencingGracePeriodMs: patienceMs };
 }
 
 function convertQuorum({ corosync, members, options, decisions }: CorosyncConversion): MembershipSettings['quorum'] {

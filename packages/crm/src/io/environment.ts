@@ -3,7 +3,7 @@
  */
 import { createHash } from 'node:crypto';
 import { type Schedule, schedule } from '@nyx/scheduler';
-import { readConfiguration } from '../configuration/index.ts';
+import { type ClusterConfiguration, RENAMED_KEYS, readConfiguration } from '../configuration/index.ts';
 import type { DocumentReading, Environment } from '../controller/replica/context.ts';
 
 export const sha256 = (text: string): string => createHash('sha256').update(text, 'utf8').digest('hex');
@@ -19,12 +19,20 @@ const LATER_KEYS: ReadonlyMap<string, string> = new Map([
 const unlessUnused = (key: string, value: unknown): unknown =>
   LATER_KEYS.has(key) && LATER_KEYS.get(key) === JSON.stringify(value) ? undefined : value;
 
+/** Gives renamed fields their former names and keeps their order, so that a rename does not change any digest. */
+const withDigestFields = (configuration: ClusterConfiguration): object =>
+  RENAMED_KEYS.reduce((result, { section, field, digestField }) => {
+    const entries = Object.entries(result[section]).map(([key, value]) => [key === field ? digestField : key, value]);
+    return { ...result, [section]: Object.fromEntries(entries) };
+  }, configuration);
+
 /** Reads a document without looking at this host: every member must come to the same answer. */
 export function readDocument(document: string, origin: string): DocumentReading {
   const result = readConfiguration(document, origin);
   if (result.ok) {
-    const digest = sha256(JSON.stringify(result.configuration, unlessUnused));
-    return { ok: true, configuration: result.configuration, document: result.document, digest };
+    const digest = sha256(JSON.stringify(withDigestFields(result.configuration), unlessUnused));
+    const { configuration, featureLevel } = result;
+    return { ok: true, configuration, document: result.document, digest, featureLevel };
   }
   const mistakes = result.errors.filter((error) => error.severity === 'error');
   const first = mistakes[0];

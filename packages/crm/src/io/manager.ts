@@ -353,6 +353,12 @@ class Manager implements RunningManager {
     return [...editions(this.#core.state)];
   }
 
+  /** The stored document that a submitted one is based on: itself if it is in the history, else the current one. */
+  #basisOf(document: string): string {
+    const stored = this.#editions().map((edition) => edition.document);
+    return stored.includes(document) ? document : (stored[0] ?? '');
+  }
+
   configurationHistory(): readonly ConfigurationRevision[] {
     return this.#editions().map(({ edition }) => edition);
   }
@@ -375,12 +381,13 @@ class Manager implements RunningManager {
     sight?: FileAccess,
   ): Promise<ConfigurationCheck> {
     const agents = await this.#agentsNamed(document, caller);
-    return this.#advisor.ask(caller, 'check', () => [document, origin, agents, sight]);
+    return this.#advisor.ask(caller, 'check', () => [document, origin, agents, sight, this.#basisOf(document)]);
   }
 
   async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
     const agents = await this.#agentsNamed(change.document, caller);
-    return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight]);
+    const stored = this.#basisOf(change.document);
+    return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight, stored]);
   }
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {
@@ -429,7 +436,7 @@ class Manager implements RunningManager {
   async submit(command: ClusterCommand, asker: Requester = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, asker.by);
-      await refuseMistakes(this.#advisor, asker.by, command, check);
+      await refuseMistakes(this.#advisor, asker.by, command, check, this.#basisOf(command.document));
     }
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);

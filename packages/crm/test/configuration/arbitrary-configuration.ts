@@ -430,7 +430,7 @@ export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = skelet
         fc.record({
           operationTimeoutMs: between(100, DAY),
           startFailureIsFatal: fc.boolean(),
-          isolationPatienceMs: fc.option(between(0, 600_000)),
+          fencingGracePeriodMs: fc.option(between(0, 600_000)),
           withoutQuorum: fc.constantFrom('stop', 'freeze', 'demote', 'ignore'),
         }),
       )

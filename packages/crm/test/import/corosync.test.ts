@@ -87,7 +87,7 @@ describe('two-node', () => {
 it('a long token grows with the nodes, and delays both suspicion and fencing', () => {
   const { configuration, changes } = imported({ nodeCount: 4, totem: 'token: 30000\nconsensus: 50000' });
   expect(configuration.timing.values).toMatchObject({ suspicionTimeoutMs: 31_300, consensusTimeoutMs: 50_000 });
-  expect(configuration.defaults.isolationPatienceMs).toBe(81_300);
+  expect(configuration.defaults.fencingGracePeriodMs).toBe(81_300);
   expect(changes).toContain('totem.token');
 });
 

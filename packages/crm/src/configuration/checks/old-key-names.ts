@@ -1,0 +1,23 @@
+/** Reports configuration keys that are written under their old names. */
+import { oldKeysIn } from '../renamed-keys.ts';
+import { type CheckContext, pathName } from './check-context.ts';
+
+/**
+ * An old name is an error if the document introduces it, and a warning if it was carried over from the stored document.
+ * Otherwise `nyxctl edit`, `resource set`, `config restore` and `join` would fail on an upgraded cluster.
+ */
+export function checkOldKeyNames({ spellings, places, problems, surroundings }: CheckContext): void {
+  const { storedDocument } = surroundings;
+  for (const key of spellings.withOldName) {
+    const { section, oldName, newName } = key;
+    const isIntroduced = storedDocument !== undefined && !oldKeysIn(storedDocument).includes(key);
+    problems.report(places.key([section, newName]), {
+      severity: isIntroduced ? 'error' : 'warning',
+      code: 'NYX_CONFIG_UNKNOWN_KEY',
+      message: `the key ${pathName([section, oldName])} was renamed to ${pathName([section, newName])}`,
+      remedy: isIntroduced
+        ? `Write \`${newName}\` instead.`
+        : `The old name still works here. Change it to \`${newName}\` after all nodes have been upgraded.`,
+    });
+  }
+}
