@@ -1,5 +1,5 @@
 /**
- * The manager without its shell: what decides, the form of its messages and of its disk. The simulator runs nodes by it.
+ * The manager without its I/O: the decision logic, the message codec and the state log format. The simulator uses it.
  */
 export { placedPrimitives, settingsOfHost } from './configuration/index.ts';
 export type { ClusterCommand, TicketState } from './contract/commands.ts';

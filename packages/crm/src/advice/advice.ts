@@ -1,7 +1,7 @@
 /**
- * What callers may ask that takes reading a document or planning. It changes nothing.
+ * The read-only queries that need to parse a configuration or run the scheduler.
  *
- * All of it is carried out in the advisor's thread (`serve-advice.ts`), so questions and answers are plain data.
+ * They all run in the query worker thread (`serve-advice.ts`), so their arguments and results are plain data.
  */
 
 import { NyxError } from '@nyx/foundation';
@@ -23,7 +23,7 @@ import { type RehearsalBasis, rehearse } from '../controller/rehearsal.ts';
 import { readDocument, rememberingEnvironment } from '../io/environment.ts';
 import { withNewcomer } from '../joining/index.ts';
 
-/** What would follow from the change, where `check` is what is said of its document. */
+/** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
   const answer = { version: basis.state.version?.sequence ?? 0, check, refusal: null, consequences: null };
   if (!check.valid) return answer;
@@ -41,7 +41,7 @@ function planCommand(basis: RehearsalBasis, command: PlannedCommand, by: string)
   return consequences;
 }
 
-/** Every question by its name, with `surroundings` as what is known of this host beside its agents. */
+/** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
 export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
   const { files: _, ...withoutFiles } = surroundings;
   const check = (
@@ -57,15 +57,15 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
   return {
     agentsNamed,
     check,
-    /** What is wrong with the document whatever host it is on. */
+    /** Validates the configuration without the checks that depend on this host. */
     checkAlone: (document: string, origin: string, storedDocument = ''): ConfigurationCheck =>
       checkDocument(document, origin, { storedDocument }),
-    /** What configurations are compared by; empty where the document is none. */
+    /** The digest by which configurations are compared, or an empty string if the configuration is invalid. */
     digestOf: (document: string): string => {
       const reading = readDocument(document, '');
       return reading.ok ? reading.digest : '';
     },
-    /** Whether a node may go from the one document to the other at once. */
+    /** True if a node can switch from the first configuration to the second without a restart or a manual reload. */
     mayFollow: (before: string, after: string): boolean => {
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);

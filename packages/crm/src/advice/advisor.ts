@@ -1,9 +1,9 @@
 /**
- * The advisor: a thread that reads documents and plans for callers, so that the thread that decides never does.
+ * The query worker: a thread that parses configurations and runs the scheduler for API callers, so that their queries
+ * never block the manager's main thread.
  *
- * It takes one question at a time, with limits on time and memory; a question that goes beyond them ends the thread,
- * and the next one starts another. It is started by the first question and ended when nobody asks any more, which
- * gives its memory back.
+ * It runs one query at a time, with time and memory limits. A query that exceeds a limit terminates the thread. The
+ * thread starts on demand and exits when idle, to free its memory.
  */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -13,14 +13,14 @@ import { CallerTurns } from './caller-turns.ts';
 import type { AnswerMessage, QuestionMessage, ReadyMessage } from './serve-advice.ts';
 
 export interface AdvisorLimits {
-  /** How long the thread may work on one question. A busy host, on which it works slowly, costs nobody an answer. */
+  /** CPU time allowed per query. Elapsed time is not used, so that queries on a busy host do not time out. */
   readonly workMs: number;
-  /** How long it may wait for something other than a processor: it may hang in a file system that does not answer. */
+  /** How long a query may block on something other than the CPU, such as a hung file system. */
   readonly hangMs: number;
-  /** How long it may take to begin. */
+  /** How long the thread may take to start. */
   readonly startMs: number;
   readonly heapMegabytes: number;
-  /** How long the thread waits for another question. */
+  /** How long an idle thread stays alive. */
   readonly idleMs: number;
 }
 
@@ -35,26 +35,26 @@ const LOOK_EVERY_MS = 500;
 
 interface Asked {
   readonly question: AdviceQuestion;
-  /** Called when its turn has come: what is asked about is the cluster as it is then. */
+  /** Returns the query's arguments. It is called when the query starts, so the query sees the latest cluster state. */
   readonly about: () => readonly unknown[];
   readonly answer: PromiseWithResolvers<unknown>;
 }
 
-/** What a thread has had of the processors since its start. */
+/** A thread's CPU usage since it started. */
 interface ProcessorUse {
   readonly workedMs: number;
-  /** It could have worked, and others did. */
+  /** Time that the thread was runnable but waiting for a CPU. */
   readonly queuedMs: number;
 }
 const NO_USE: ProcessorUse = { workedMs: 0, queuedMs: 0 };
 
-/** The kernel counts both in nanoseconds: the first two numbers there. */
+/** Reads a thread's run time and wait time: the first two numbers in `schedstat`, in nanoseconds. */
 function useOf(thread: string): ProcessorUse {
   let text: string;
   try {
     text = readFileSync(`/proc/${thread}/schedstat`, 'utf8');
   } catch {
-    // It has ended, which its own events tell.
+    // // The thread has exited. Its `exit` event handles that.
     return NO_USE;
   }
   const [workedNs = 0, queuedNs = 0] = text.split(' ').map(Number);
@@ -72,19 +72,21 @@ export class Advisor {
   #current: Asked | null = null;
   #timer: NodeJS.Timeout | undefined;
   #closed = false;
-  /** Null until the thread has begun. */
+  /** Reads the thread's CPU usage. Null until the thread has started. */
   #use: (() => ProcessorUse) | null = null;
 
-  /** `program` calls `serveAdvice`. */
+  /** `program` is the thread's entry module, which must call `serveQueries`. */
   constructor(program: URL, limits: Partial<AdvisorLimits> = {}) {
     this.#program = program;
     this.#limits = { ...LIMITS, ...limits };
   }
 
   /**
-   * The answer to `question` about what `about` returns when its turn has come. Callers, told apart by any text, take turns.
-   * Rejects with what the question is refused for or what `about` throws, `NYX_CLUSTER_ADVISOR_BUSY` where too many
-   * questions of the caller wait, and `NYX_CLUSTER_ADVICE_TOO_COSTLY`.
+   * Runs a query in the worker. `about` supplies the arguments when the query starts. Callers, identified by any
+   * string, are served round-robin.
+   *
+   * Rejects with the error of the query or of `about`, with `NYX_CLUSTER_ADVISOR_BUSY` if the caller has too many
+   * queries waiting, and with `NYX_CLUSTER_ADVICE_TOO_COSTLY` if the query exceeds a limit.
    */
   ask<Name extends AdviceQuestion>(
     caller: string,
@@ -101,7 +103,7 @@ export class Advisor {
     return answer.promise as Promise<ReturnType<Advice[Name]>>;
   }
 
-  /** Ends the thread. Whoever waits is told. */
+  /** Terminates the thread and rejects all pending queries. */
   close(): void {
     this.#closed = true;
     const ended = new NyxError('NYX_CLUSTER_NOT_READY', 'the manager has ended');
@@ -128,7 +130,7 @@ export class Advisor {
     }
   }
 
-  /** Looks now and then whether the question takes too long. */
+  /** Starts a timer that checks the current query against the time limits. */
   #begin(): void {
     const { hangMs, startMs, workMs } = this.#limits;
     const beganMs = performance.now();
@@ -158,7 +160,7 @@ export class Advisor {
       if (thread !== this.#thread) return;
       if (message.type !== 'ready') return this.#settle((answer) => take(message, answer));
       this.#use = () => useOf(message.thread);
-      // The start has a limit of its own: those of the question count from now.
+      // Startup has its own limit, so the query's limits count from now.
       clearTimeout(this.#timer);
       if (this.#current !== null) this.#begin();
     });
@@ -173,7 +175,7 @@ export class Advisor {
     return thread;
   }
 
-  /** Ends the thread, and with it what it was asked last, for `reason`. */
+  /** Terminates the thread and rejects the current query with `reason`. */
   #end(reason: Error | null): void {
     clearTimeout(this.#timer);
     void this.#thread?.terminate();

@@ -1,13 +1,13 @@
-/** Whose question is next: callers take turns, so that one who asks much makes nobody else wait for more than one question. */
+/** A round-robin queue: a caller with many queries delays each other caller by at most one query. */
 
-/** More than this of one caller would only wait. */
+/** The maximum number of queued queries per caller. */
 const WAITING_MAX = 4;
 
 export class CallerTurns<Item> {
-  /** In the order of the turns. */
+  /** The queue of each caller, in the order in which the callers are served. */
   readonly #waiting = new Map<string, readonly Item[]>();
 
-  /** False where as many of the caller wait already as may. */
+  /** Queues an item. Returns false if the caller's queue is full. */
   add(caller: string, item: Item): boolean {
     const own = this.#waiting.get(caller) ?? [];
     if (own.length === WAITING_MAX) return false;
@@ -15,7 +15,7 @@ export class CallerTurns<Item> {
     return true;
   }
 
-  /** Takes the next one out; its caller's turn comes again after all others'. */
+  /** Removes the next item and moves its caller to the back of the queue. */
   take(): Item | null {
     for (const [caller, [first, ...rest]] of this.#waiting) {
       this.#waiting.delete(caller);

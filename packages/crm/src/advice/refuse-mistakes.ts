@@ -1,13 +1,14 @@
-/** What is asked of a document before it may be put in force. */
+/** Validates a configuration before it is submitted to the cluster. */
 import { isNyxError, NyxError } from '@nyx/foundation';
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { Advisor } from './advisor.ts';
 
 /**
- * Rejects with the mistakes of the document, and for one that is too large to be read: nothing of that kind is given to the thread that decides,
- * here or on other nodes. `check` also looks at this host. Where that cannot be done in time, because a file system hangs, it keeps no change
- * back: then the document counts by itself.
+ * Rejects if the configuration is invalid or too large to parse, so that it never reaches the main thread of any node.
+ *
+ * `check` also inspects this host. If that times out, for example on a hung file system, the configuration is validated
+ * without the host checks, so that the change is not blocked.
  */
 export async function refuseMistakes(
   advisor: Advisor,

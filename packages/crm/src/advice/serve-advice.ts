@@ -1,11 +1,11 @@
-/** The advisor's side of its thread: takes one question after the other and answers it. */
+/** The code that runs inside the query worker thread. It answers one query at a time. */
 import { readlinkSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 import { assert, isNyxError, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
 import type { Surroundings } from '../configuration/index.ts';
 import { type AdviceQuestion, adviceWith } from './advice.ts';
 
-/** The thread that decides takes the answer over and writes it as JSON: this many characters at most. */
+/** The maximum size of a result, in characters of JSON. The main thread has to receive and serialize it. */
 const ANSWER_MAX = 16 * 1024 * 1024;
 
 export interface QuestionMessage {
@@ -13,7 +13,7 @@ export interface QuestionMessage {
   readonly about: readonly unknown[];
 }
 
-/** Where the kernel tells of this thread, such as `42/task/43` below `/proc`. */
+/** Sent once the thread has started. `thread` is its path under `/proc`, such as `42/task/43`. */
 export interface ReadyMessage {
   readonly type: 'ready';
   readonly thread: string;
@@ -30,7 +30,7 @@ export type AnswerMessage =
       readonly data: NyxErrorData;
     };
 
-/** Answers what the thread that started this one asks, for as long as it runs. */
+/** Answers queries from the parent thread until this thread is terminated. */
 export function serveAdvice(surroundings: Omit<Surroundings, 'agents'>): void {
   assert(parentPort !== null, 'the advisor is a thread of the manager');
   const port = parentPort;

@@ -1,4 +1,4 @@
-/** Which program answers to which name, and what becomes of its failures. */
+/** Dispatches a call of a Pacemaker-compatible command to its handler, and maps errors to exit codes. */
 import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
 import { attributeUpdater, crmAttribute, failCounts, promotionProgram } from './attribute-programs.ts';
 import { cibQuery } from './cib-program.ts';
@@ -35,7 +35,7 @@ const PROGRAMS: ReadonlyMap<string, AgentProgram> = new Map([
   ['stonith_admin', fencingProgram],
 ]);
 
-/** The names under which agents find the programs. */
+/** The command names that agents can call. */
 export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()];
 
 const EXIT_CODES: Partial<Record<NyxErrorCode, number>> = {
@@ -46,7 +46,7 @@ const EXIT_CODES: Partial<Record<NyxErrorCode, number>> = {
   NYX_CLUSTER_UNKNOWN_RESOURCE: PROGRAM_EXIT.noSuch,
 };
 
-/** Answers a call. Never rejects: whatever goes wrong has an exit code and a sentence. */
+/** Runs the command. Never rejects: every failure becomes an exit code and a message on stderr. */
 export async function answerProgram(call: ProgramCall, cluster: ProgramCluster): Promise<ProgramAnswer> {
   const program = PROGRAMS.get(call.program);
   try {
@@ -61,7 +61,7 @@ export async function answerProgram(call: ProgramCall, cluster: ProgramCluster):
     if (error instanceof ProgramFailure) return { exitCode: error.exitCode, stderr: say(error.message) };
     if (!isNyxError(error)) return { exitCode: PROGRAM_EXIT.error, stderr: say(String(error)) };
     const exitCode = EXIT_CODES[error.code] ?? PROGRAM_EXIT.error;
-    // Agents look for these two words to tell a cluster that is away from an attribute that is not set.
+    // Agents search for "not connected" to distinguish an unreachable cluster from an unset attribute.
     const away = exitCode === PROGRAM_EXIT.disconnected ? 'not connected: ' : '';
     return { exitCode, stderr: say(`${away}${error.message} (${error.code})`) };
   }

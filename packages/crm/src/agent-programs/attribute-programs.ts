@@ -1,7 +1,8 @@
 /**
- * `crm_attribute` and its shorthand for promotion scores (`crm_master`), `attrd_updater` and `crm_failcount`: all that writes and reads attributes.
+ * The commands that read and write attributes: `crm_attribute`, `crm_master` (its shorthand for promotion scores),
+ * `attrd_updater` and `crm_failcount`.
  *
- * What is read is what was written last, also where plans are not made with it yet.
+ * A read returns the most recently written value, even if the scheduler does not use that value yet.
  */
 import { parseDurationMs } from '@nyx/foundation';
 import type { AttributeChange } from '../controller/messages.ts';
@@ -13,7 +14,7 @@ import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-
 
 type Place = Pick<AgentAttribute, 'scope' | 'owner' | 'name'>;
 
-/** The set of cluster options that is meant where none is named. */
+/** The cluster property set that is used if the call names none. */
 const DEFAULT_SET = 'cib-bootstrap-options';
 
 const COMMON_FLAGS = {
@@ -50,7 +51,7 @@ const PROMOTION_OPTIONS: OptionWords = {
 
 const unset = (name: string): ProgramFailure => new ProgramFailure(PROGRAM_EXIT.noSuch, `${name} is not set`);
 
-/** The attribute in which Pacemaker's scheduler and Nyx's look for the promotion score that a resource has on a node. */
+/** Returns the name of the node attribute that holds a resource's promotion score, as in Pacemaker. */
 const promotionScore = (resource: string): string => {
   if (resource === '')
     throw new ProgramFailure(PROGRAM_EXIT.usage, 'it was not called by an agent: it needs the resource');
@@ -104,7 +105,7 @@ const SCOPE_WORDS: Readonly<Record<AgentAttribute['scope'], string>> = {
   ticket: 'tickets',
 };
 
-/** Which attribute is meant. Without a word about nodes or lifetimes it is one of the cluster. */
+/** Resolves the attribute's scope and owner. A call without a node or a lifetime refers to a cluster property. */
 function placeOf(options: Options, name: string, { model }: KnownCluster, self: string, usual?: 'transient'): Place {
   const node = (): string => {
     const written = options.get('node');
@@ -139,7 +140,10 @@ function readValue(
   return inOtherSet?.value ?? undefined;
 }
 
-/** What Pacemaker keeps as attributes and Nyx as settings: a write that did nothing would be a lie. */
+/**
+ * Pacemaker attributes that are settings in Nyx, each with the command to use. Writing one would have no effect, so the
+ * write is rejected.
+ */
 const SETTINGS: ReadonlyMap<string, string> = new Map([
   ['standby', 'nyxctl standby NODE'],
   ['maintenance', 'nyxctl maintenance on NODE'],
@@ -183,7 +187,7 @@ const UPDATER_OPTIONS: OptionWords = {
 export const attributeUpdater: AgentProgram = async ({ words }, cluster) => {
   const options = readOptionWords(words, UPDATER_OPTIONS);
   const command = options.last('update', 'update-both', 'update-delay', 'delete', 'query', 'refresh');
-  // Everybody has the same values at any time: there is nothing to bring up to date.
+  // Attributes are replicated to all nodes, so there is nothing to refresh.
   if (command === 'refresh') return '';
   const name = options.required('name');
   const known = await cluster.known();
@@ -221,7 +225,7 @@ export const attributeUpdater: AgentProgram = async ({ words }, cluster) => {
   }
 };
 
-/** An attribute stays private for whoever forgets to say so: agents delete private ones without a word about it. */
+/** A private attribute stays private even without `--private`, because agents omit that option when they delete one. */
 function scopeOfUpdates(options: Options, { attributes }: KnownCluster, name: string): Place['scope'] {
   if (options.has('capacity')) return 'capacity';
   const isPrivate =

@@ -1,6 +1,6 @@
 /**
- * `cibadmin --query`: the cluster in the form of Pacemaker's CIB, to be read. It holds what agents look for there: nodes with their
- * attributes, resources, and the results of operations. Nothing is changed through it.
+ * `cibadmin --query`: a read-only view of the cluster in the format of Pacemaker's CIB. It contains the parts that
+ * agents read: nodes with their attributes, resources, and operation results.
  */
 import type { ClusterModel, OperationRecord, ResourceModel } from '@nyx/scheduler';
 import type { AttributeTable } from '../controller/state/agent-attributes.ts';
@@ -98,7 +98,7 @@ function resourceElement(resource: ResourceModel): XmlElementText {
     case 'primitive': {
       const { agent, utilization = {} } = resource;
       const { class: agentClass, provider, type } = agent;
-      // Parameters may be secrets, and an agent has its own in its environment.
+      // Parameters are omitted because they may be secrets. An agent gets its own parameters in its environment.
       const words = { id, class: agentClass, ...(provider === undefined ? {} : { provider }), type };
       return element('primitive', words, [...metaBlock, ...block('utilization', `${id}-utilization`, utilization)]);
     }

@@ -1,6 +1,6 @@
 /**
- * Finds elements by the part of XPath that agents use: steps to children (`/`) and descendants (`//`), with conditions on attributes.
- * A whole XPath library would bring a second tree of the document and the types of browsers with it.
+ * Implements the subset of XPath that agents use: child (`/`) and descendant (`//`) steps with attribute predicates. A
+ * full XPath library would need a second document tree and the browser DOM types.
  */
 import type { XmlElementText } from './xml-text.ts';
 
@@ -17,7 +17,7 @@ const CONDITIONS = /\[((?:[^\]'"]|'[^']*'|"[^"]*")*)\]/g;
 const BEGINNING = /^\s*starts-with\(\s*@([\w.:-]+)\s*,\s*(?:'([^']*)'|"([^"]*)")\s*\)\s*(?:$|and\b)/;
 const TEST = /^\s*@([\w.:-]+)\s*(?:(!?=)\s*(?:'([^']*)'|"([^"]*)"))?\s*(?:$|and\b)/;
 
-/** The elements that `path` leads to, in the order of the document; null where the path has a form that is not known here. */
+/** Returns the elements that match `path`, in document order, or null if the path uses unsupported syntax. */
 export function elementsAt(root: XmlElementText, path: string): readonly XmlElementText[] | null {
   const steps = stepsOf(path.trim());
   if (steps === null) return null;

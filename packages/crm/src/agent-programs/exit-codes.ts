@@ -1,4 +1,4 @@
-/** The exit codes of Pacemaker's programs, on which agents decide, and what `crm_error` says of them. */
+/** The exit codes of Pacemaker's commands, which agents rely on, and the descriptions that `crm_error` prints. */
 
 export const PROGRAM_EXIT = {
   ok: 0,

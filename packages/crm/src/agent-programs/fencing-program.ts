@@ -1,4 +1,4 @@
-/** `stonith_admin`: isolates a node, and says who was isolated or is about to be. */
+/** `stonith_admin`: fences a node, or lists completed and pending fencing actions. */
 import { parseDurationMs } from '@nyx/foundation';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { nodeNamed } from './known-names.ts';
@@ -35,7 +35,7 @@ export const fencingProgram: AgentProgram = async ({ program, words }, cluster) 
   return '';
 };
 
-/** Of one node, or of all with `*`; the latest first. */
+/** Returns the fencing history of one node, or of all nodes for `*`, newest first. */
 async function fencingHistory(cluster: ProgramCluster, asked: string): Promise<XmlElementText> {
   const { model } = await cluster.known();
   const target = asked === '*' ? null : nodeNamed(model, asked);

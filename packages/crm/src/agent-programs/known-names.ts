@@ -1,9 +1,9 @@
-/** Names that calls give for nodes and resources, as the cluster writes them. */
+/** Resolves the node and resource names in a command line to the names that the cluster uses. */
 import type { ClusterModel, PrimitiveModel, ResourceModel } from '@nyx/scheduler';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { ProgramFailure } from './program-call.ts';
 
-/** A node by its name, in whatever case, or by its number. */
+/** Returns the name of the node that matches `text`, by name (ignoring case) or by node ID. */
 export function nodeNamed({ nodes }: ClusterModel, text: string): string {
   const name = text.toLowerCase();
   const node =
@@ -26,7 +26,7 @@ export function primitivesIn(resource: ResourceModel): readonly PrimitiveModel[]
   }
 }
 
-/** The primitive that an instance belongs to: `db:1` is one of `db`. */
+/** Returns the primitive with this name. A clone instance such as `db:1` resolves to `db`. */
 export function primitiveNamed({ resources }: ClusterModel, text: string): PrimitiveModel {
   const id = baseName(text);
   const primitive = resources.flatMap(primitivesIn).find((each) => each.id === text || each.id === id);

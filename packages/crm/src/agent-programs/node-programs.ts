@@ -1,4 +1,4 @@
-/** `crm_node`, `pacemakerd` and `crm_error`: what agents ask to learn where they are. */
+/** `crm_node`, `pacemakerd` and `crm_error`: report the node, the membership, the version and exit code meanings. */
 import { EXIT_MEANINGS, PROGRAM_EXIT } from './exit-codes.ts';
 import { readOptionWords, unsupported } from './option-words.ts';
 import { PACEMAKER_VERSION } from './pacemaker-version.ts';

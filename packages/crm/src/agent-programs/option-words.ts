@@ -1,24 +1,24 @@
 /**
- * Reads the options of a program as the originals take them: long and short, short ones in one word, values in the same word or the next,
- * and values that begin with a dash.
+ * Parses options as Pacemaker's commands do: long and short options, combined short options, values in the same or the
+ * next argument, and values that begin with a dash.
  */
 import { parseArgs } from 'node:util';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { ProgramFailure } from './program-call.ts';
 
-/** What an option means, and the words for it: `q` is `-q`, `quiet` is `--quiet`. */
+/** Maps each option to its space-separated spellings: `q` stands for `-q`, and `quiet` for `--quiet`. */
 export interface OptionWords {
   /** Options without a value. */
   readonly flags?: Readonly<Record<string, string>>;
-  /** Options with one. */
+  /** Options that require a value. */
   readonly values?: Readonly<Record<string, string>>;
-  /** Options whose value is the next word, unless that is an option itself. */
+  /** Options that take the next argument as their value, unless that argument is itself an option. */
   readonly optional?: Readonly<Record<string, string>>;
 }
 
 export class Options {
   readonly #given: ReadonlyMap<string, string>;
-  /** Each option as it was given, for those that may be given several times. */
+  /** All options in command-line order, including repeated ones. */
   readonly inOrder: readonly (readonly [meaning: string, value: string])[];
 
   constructor(inOrder: Options['inOrder']) {
@@ -34,12 +34,12 @@ export class Options {
     return this.#given.get(meaning);
   }
 
-  /** The one of `meanings` that was given last. */
+  /** Returns whichever of these options appears last on the command line. */
   last(...meanings: readonly string[]): string | undefined {
     return this.inOrder.findLast(([meaning]) => meanings.includes(meaning))?.[0];
   }
 
-  /** The value of an option that must be there. */
+  /** Returns the value of a required option. Throws a usage error if the option is missing or empty. */
   required(meaning: string): string {
     const value = this.#given.get(meaning);
     if (value === undefined || value === '') throw new ProgramFailure(PROGRAM_EXIT.usage, `it needs --${meaning}`);
@@ -47,7 +47,7 @@ export class Options {
   }
 }
 
-/** Of each option the last one counts. Words that are not known end the program with a sentence that names them. */
+/** Parses the arguments. The last value of a repeated option wins. An unknown argument causes a usage error. */
 export function readOptionWords(words: readonly string[], known: OptionWords): Options {
   const meanings = new Map<string, { readonly meaning: string; readonly takes: keyof OptionWords }>();
   for (const takes of ['flags', 'values', 'optional'] as const) {

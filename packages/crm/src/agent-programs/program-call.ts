@@ -1,16 +1,14 @@
-/**
- * One call of a program that agents know from Pacemaker, and its answer. What each program says is in the other files of this folder.
- */
+/** Types for a call of a Pacemaker-compatible command and its result. The other files here implement the commands. */
 import type { ClusterModel, Simulation } from '@nyx/scheduler';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { AttributeChange } from '../controller/messages.ts';
 import type { AttributeTable } from '../controller/state/agent-attributes.ts';
 
 export interface ProgramCall {
-  /** The name that it was called by: `crm_attribute`. */
+  /** The command name, such as `crm_attribute`. */
   readonly program: string;
   readonly words: readonly string[];
-  /** `OCF_RESOURCE_INSTANCE` of the agent that calls, empty where there is none. */
+  /** The calling agent's `OCF_RESOURCE_INSTANCE`, or an empty string if it is not set. */
   readonly resource: string;
 }
 
@@ -20,32 +18,35 @@ export interface ProgramAnswer {
   readonly stderr: string;
 }
 
-/** What programs may ask of the manager. Whatever it refuses is thrown as a `NyxError`. */
+/** The manager operations that the commands use. A rejected request throws a `NyxError`. */
 export interface ProgramCluster {
   readonly self: { readonly name: string; readonly id: number };
   readonly name: string;
-  /** The cluster as this node knows it; waits for a moment where it does not yet. */
+  /** Returns this node's view of the cluster. Waits briefly if the node has no cluster state yet. */
   known(): Promise<KnownCluster>;
-  /** Resolves once this node reads what was written. */
+  /** Writes attributes. Resolves once the new values can be read on this node. */
   write(changes: readonly AttributeChange[]): Promise<void>;
   submit(command: ClusterCommand): Promise<unknown>;
-  /** The same, as soon as the members may decide for the cluster: once who is lost to them was isolated. Gives up after ten minutes. */
+  /**
+   * Like `submit`, but waits up to ten minutes until this partition may make changes, that is, until lost nodes have
+   * been fenced.
+   */
   submitPatiently(command: ClusterCommand): Promise<unknown>;
-  /** Resolves once the node is verified as isolated, or was within the last `toleranceMs`. */
+  /** Resolves once the node is confirmed as fenced, or at once if it was fenced within the last `toleranceMs`. */
   isolate(node: string, toleranceMs: number): Promise<void>;
-  /** The isolations that are wanted or under way, and those that the journal still knows, the latest first. */
+  /** Returns the pending fencing actions and the past ones that are still in the event log, newest first. */
   isolations(): readonly Isolation[];
-  /** What the cluster would do now. */
+  /** Returns the actions that the scheduler would take now. */
   plan(): Promise<Simulation>;
 }
 
 export interface Isolation {
   readonly target: string;
   readonly action: string;
-  /** The node that did it or is at it; null where there is none yet. */
+  /** The node that executed or is executing the action, or null if none has been chosen yet. */
   readonly by: string | null;
   readonly state: 'pending' | 'success' | 'failed';
-  /** When it was over, or first wanted; an ISO date. */
+  /** When the action ended or, if it is pending, when it was first requested (ISO 8601). */
   readonly at: string;
 }
 
@@ -54,7 +55,7 @@ export interface KnownCluster {
   readonly attributes: AttributeTable;
 }
 
-/** A program ends with an exit code that is not 0, and says why. */
+/** Makes the command exit with a nonzero code and print the message. */
 export class ProgramFailure extends Error {
   readonly exitCode: number;
 

@@ -1,9 +1,9 @@
 /**
- * `drbd-fence-peer` and `drbd-unfence-peer`: Nyx's own, for replicated disks.
+ * Nyx's DRBD handlers, `drbd-fence-peer` and `drbd-unfence-peer`.
  *
- * DRBD calls the first when a promoted copy goes on without its peer, and before a copy is promoted that cannot ask its peer. From its return
- * on no other node can be promoted, so that older data never replace later ones. The manager ends that once the peer has caught up; the second
- * ends it at once.
+ * DRBD calls `drbd-fence-peer` when a primary loses its peer, and before it promotes a node that cannot reach its peer.
+ * After the handler returns, no other node can be promoted, so outdated data never replaces newer data. The manager
+ * lifts that restriction once the peer has resynchronized. `drbd-unfence-peer` lifts it immediately.
  */
 import type { ResourceModel } from '@nyx/scheduler';
 import { claimOf } from '../controller/planning/constraint-models.ts';
@@ -11,7 +11,7 @@ import { PROGRAM_EXIT } from './exit-codes.ts';
 import { primitivesIn } from './known-names.ts';
 import { type AgentProgram, type KnownCluster, type ProgramCall, ProgramFailure } from './program-call.ts';
 
-/** What DRBD takes for "the peer's copy counts as outdated" (drbd.conf(5), `fence-peer`). */
+/** The exit code that DRBD reads as "the peer is outdated" (see `fence-peer` in drbd.conf(5)). */
 const PEER_OUTDATED = 4;
 
 export const claimLatestData: AgentProgram = async (call, cluster) => {
@@ -29,7 +29,7 @@ export const releaseLatestData: AgentProgram = async (call, cluster) => {
   return '';
 };
 
-/** The promotable resource whose agent has the device that DRBD names; people may name the resource itself. */
+/** Returns the clone that manages the DRBD resource named in the call. The clone's own ID is accepted too. */
 function replicatedBy({ words }: ProgramCall, { model }: KnownCluster): string {
   const [device, ...others] = words;
   if (device === undefined || others.length > 0) {

@@ -1,4 +1,4 @@
-/** `crm_resource` and `crm_simulate`: where resources are, what they use, and what is about to happen. */
+/** `crm_resource` and `crm_simulate`: resource locations, bans, utilization, operations and the next transition. */
 import { type OperationRecord, resourceActivity } from '@nyx/scheduler';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
@@ -62,7 +62,7 @@ export const crmResource: AgentProgram = async ({ words }, cluster) => {
   }
 };
 
-/** One line for each place, as agents look for it. */
+/** Prints one line for each node that runs the resource, in the format that agents parse. */
 function locate({ model }: KnownCluster, resource: string): string {
   const { id } = primitiveNamed(model, resource);
   const lines = resourceActivity(model)
@@ -94,7 +94,7 @@ async function exchangeUtilization(
   options: Options,
   command: 'get' | 'set' | 'delete',
 ): Promise<string> {
-  // Parameters are the configuration's, and an agent has its own in its environment.
+  // Parameters can be changed only in the configuration, and an agent gets its own in its environment.
   if (!options.has('utilization')) throw unsupported(`--${command}-parameter without --utilization`);
   const name = options.required(command);
   const owner = primitiveNamed(model, options.required('resource')).id;
@@ -109,7 +109,7 @@ async function exchangeUtilization(
   return '';
 }
 
-/** Results of operations, and those under way as `pending`. */
+/** Lists completed operations, followed by running operations with the state `pending`. */
 function operationLines({ model }: KnownCluster, options: Options): string {
   const [written, resource] = [options.get('node'), options.get('resource')];
   const node = written === undefined ? undefined : nodeNamed(model, written);

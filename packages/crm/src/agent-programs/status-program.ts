@@ -1,6 +1,6 @@
 /**
- * `crm_mon`, for programs: the present of the cluster as XML. The order of attributes is part of it, because agents search the text of a
- * line from left to right.
+ * `crm_mon`: the cluster status as XML, for agents. The order of XML attributes matters, because agents match each line
+ * as text from left to right.
  */
 import {
   type ClusterModel,
@@ -113,7 +113,7 @@ function resourceElement(model: ClusterModel, resource: ResourceModel, activity:
       const inner = primitivesIn(resource);
       const instances = [...activity.values()].flatMap((each) => {
         const primitive = inner.find((candidate) => candidate.id === baseName(each.resource));
-        // Agents look for the name that they were called by, which has a number only where instances differ.
+        // Agents search for their own instance name, which has an instance number only in a globally unique clone.
         return primitive ? [instanceElement(model, primitive, each, isUnique ? each.resource : primitive.id)] : [];
       });
       const facts = { id, multi_state: resource.meta.promotable === 'true', unique: isUnique, managed };

@@ -1,4 +1,4 @@
-/** `crm_ticket`, by which booth and people grant and revoke tickets. */
+/** `crm_ticket`, which booth and operators use to grant and revoke tickets. */
 import type { TicketState } from '../contract/commands.ts';
 import type { AttributeChange } from '../controller/messages.ts';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
@@ -29,7 +29,7 @@ const TICKET_OPTIONS: OptionWords = {
   },
 };
 
-/** The state that each command leaves behind. */
+/** The ticket state that results from each option. */
 const STATES: Readonly<Record<string, TicketState>> = {
   grant: 'granted',
   revoke: 'revoked',
@@ -53,7 +53,9 @@ export const ticketProgram: AgentProgram = async ({ words }, cluster) => {
   return '';
 };
 
-/** booth grants or revokes a ticket and sets its attributes in one call. The first value is that of the first attribute, and so on. */
+/**
+ * booth grants or revokes a ticket and sets its attributes in one call. Values are matched to attributes by position.
+ */
 function changesOf({ inOrder }: Options, owner: string, nowMs: number): readonly AttributeChange[] {
   const values = inOrder.flatMap(([meaning, value]) => (meaning === 'value' ? [value] : []));
   return inOrder.flatMap(([meaning, name]): readonly AttributeChange[] => {

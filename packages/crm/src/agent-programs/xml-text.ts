@@ -1,4 +1,4 @@
-/** Documents in Pacemaker's format, one tag a line: agents search them line by line. */
+/** Writes XML in Pacemaker's layout, with one tag per line, because agents search it line by line. */
 
 export interface XmlElementText {
   readonly name: string;
@@ -6,7 +6,7 @@ export interface XmlElementText {
   readonly children: readonly XmlElementText[];
 }
 
-/** An element. Its attributes keep their order, by which agents find them. */
+/** Creates an element. Attributes keep their order, because agents' search patterns depend on it. */
 export const element = (
   name: string,
   attributes: XmlElementText['attributes'],
@@ -15,7 +15,7 @@ export const element = (
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** Control characters have no place in XML 1.0, except those that are written as references. */
+/** XML 1.0 forbids control characters other than tab, LF and CR, so those are escaped and the rest are dropped. */
 const escapeValue = (text: string): string =>
   Array.from(text, (character) => {
     if (character >= ' ') return ENTITIES[character] ?? character;
@@ -29,7 +29,7 @@ export function xmlText({ name, attributes, children }: XmlElementText, indent =
   return `${opening}>\n${children.map((child) => xmlText(child, `${indent}  `)).join('')}${indent}</${name}>\n`;
 }
 
-/** What a program answers to `--output-as=xml`. */
+/** Wraps `parts` in the result document that Pacemaker's commands print for `--output-as=xml`. */
 export const programResult = (program: string, words: readonly string[], parts: readonly XmlElementText[]): string =>
   documentText(
     element('pacemaker-result', { 'api-version': '2.38', request: [program, ...words].join(' ') }, [

@@ -1,11 +1,14 @@
-/** What would be said of a document, as callers are told it. */
+/** Validates a configuration and returns the result in the format of the API. */
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import { readNewConfiguration } from './read-configuration.ts';
 import type { Surroundings } from './surroundings.ts';
 
 const INSTALLED_FILE = '/etc/nyx/nyx.yaml';
 
-/** The mistakes and warnings of `document`, which messages call `origin`. What `surroundings` leaves out is not checked. */
+/**
+ * Returns the errors and warnings for `document`. `origin` is its name in messages. Checks that need a missing part of
+ * `surroundings` are skipped.
+ */
 export function checkDocument(document: string, origin: string, surroundings: Surroundings): ConfigurationCheck {
   // The package upgrade and the restart of nyxd check the installed file, which an earlier release may have written.
   const storedDocument = origin === INSTALLED_FILE ? document : (surroundings.storedDocument ?? '');

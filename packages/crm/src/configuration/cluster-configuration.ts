@@ -1,9 +1,8 @@
 /**
- * The configuration of a cluster as the rest of Nyx sees it: checked, complete, readonly.
+ * The cluster configuration as the rest of Nyx uses it: validated, with defaults filled in, and read-only.
  *
- * It decides nothing. `readConfiguration` makes it from the document that people write, and
- * `renderConfiguration` writes that document again. Everything keeps the order in which it was written,
- * because that order breaks ties. Durations are in milliseconds, ids and names are the document's own.
+ * `readConfiguration` builds it from the YAML file, and `toDocument` converts it back. All lists keep the order of the
+ * file, because that order breaks ties. Durations are in milliseconds. IDs and names are those in the file.
  */
 import type { NodeId, NodeName, ResourceId } from '@nyx/foundation';
 import type { LinkPolicy, TimingProfile } from '@nyx/membership';
@@ -21,19 +20,19 @@ import type {
 export interface NodeConfiguration {
   readonly name: NodeName;
   readonly id: NodeId;
-  /** One IP address a link, the first link first; as many on every node. */
+  /** One IP address per link, in link order. Every node has the same number of links. */
   readonly links: readonly string[];
-  /** What the node counts in the quorum. */
+  /** The node's quorum votes. */
   readonly votes: number;
-  /** What conditions may ask of it, by name. */
+  /** Node attributes, which conditions can test. */
   readonly attributes: Readonly<Record<string, string>>;
-  /** What it has for resources to use, by name. */
+  /** The node's capacity for resource utilization, by name. */
   readonly capacity: Readonly<Record<string, number>>;
-  /** What runs on it is left alone. */
+  /** True if the node is in maintenance mode. */
   readonly maintenance: boolean;
 }
 
-/** The ring timings that may be set one by one. The names are those of the ring's `TimingView`. */
+/** The ring timings that can be set individually. The names match the membership layer's `TimingView`. */
 export type TimingName =
   | 'heartbeatIntervalMs'
   | 'suspicionTimeoutMs'
@@ -43,30 +42,30 @@ export type TimingName =
   | 'consensusTimeoutMs'
   | 'mergeIntervalMs';
 
-/** Where the nodes listen. */
+/** The ports that the nodes listen on. */
 export interface PortConfiguration {
-  /** UDP, of the first link; each further link has the next one. */
+  /** The UDP port of the first link. Each further link uses the next port. */
   readonly ring: number;
-  /** TCP, of the API and the console. */
+  /** The TCP port of the API and the web console. */
   readonly api: number;
 }
 
-/** A profile, and the single values that replace the profile's. */
+/** A timing profile, and the values that override it. */
 export interface TimingConfiguration {
   readonly profile: TimingProfile;
   readonly values: Readonly<Partial<Record<TimingName, number>>>;
 }
 
 export interface QuorumConfiguration {
-  /** True by default where exactly two nodes are listed, with one vote each. */
+  /** Defaults to true if there are exactly two nodes with one vote each. */
   readonly twoNode: boolean;
-  /** Follows `twoNode` unless written. */
+  /** Defaults to the value of `twoNode`. */
   readonly waitForAll: boolean;
 }
 
 /**
- * The value of an agent's parameter: the text exactly as it was written (`0755` stays `0755`), or the
- * name of a secret, which is a file that each node has.
+ * An agent parameter's value: the text exactly as written (`0755` stays `0755`), or the name of a secret, which is a
+ * file on each node.
  */
 export type ParameterValue = string | SecretReference;
 export interface SecretReference {
@@ -74,42 +73,45 @@ export interface SecretReference {
 }
 export type ConfiguredParameters = Readonly<Record<string, ParameterValue>>;
 
-/** A device that can isolate nodes. */
+/** A device that can fence nodes. */
 export interface FenceDevice {
   readonly id: string;
-  /** The agent's program: `fence_ipmilan`. */
+  /** The fence agent, such as `fence_ipmilan`. */
   readonly agent: string;
-  /** The nodes that it can isolate; never empty. */
+  /** The nodes that the device can fence. Never empty. */
   readonly targets: readonly NodeName[];
   readonly parameters: ConfiguredParameters;
-  /** How long one run of the agent may take. */
+  /** The timeout for one run of the agent. */
   readonly timeoutMs: number;
-  /** What isolates a node: switched off, or off and then on again. */
+  /** The fencing action: power off, or power off and then on again. */
   readonly action: 'off' | 'reboot';
-  /** The device's own name (outlet, virtual machine) of each target that has one. */
+  /** The device's name for a target (an outlet or a virtual machine), by node name. */
   readonly plugs: Readonly<Record<string, string>>;
-  /** Other devices that must have switched the target off as well: a host with two power supplies is off only then. */
+  /** Other devices that must also fence the target, for example when a host has two power supplies. */
   readonly with: readonly string[];
-  /** How long a node that was lost is left alone before the device is used. */
+  /** How long to wait after a node is lost before using this device. */
   readonly delayMs: number;
-  /** It cuts its targets off from a disk or a network and leaves them running: each of them is unfenced through it before it runs anything. */
+  /**
+   * True for fabric fencing that requires unfencing: the device blocks storage or network access and leaves the target
+   * running. Each target is unfenced before it runs resources.
+   */
   readonly unfence: boolean;
 }
 
 /**
- * Fencing. `enabled` is false only where the document says `fencing: unfenced`: then a lost node's
- * resources are taken over without knowing that they have stopped there.
+ * The fencing settings. `enabled` is false only with `fencing: unfenced`. The resources of a lost node then fail over
+ * without proof that they have stopped.
  */
 export interface FencingConfiguration {
   readonly enabled: boolean;
   readonly devices: readonly FenceDevice[];
 }
 
-/** A role of the instances of a promotable resource. */
+/** The role of an instance of a promotable clone. */
 export type InstanceRole = 'Promoted' | 'Unpromoted';
 export type MonitorRole = 'Started' | 'Stopped' | InstanceRole;
 
-/** A single operation. `null`: as the agent advises, else the default of the cluster. */
+/** The settings of one operation. `null` selects the agent's recommended value or else the cluster default. */
 export interface OperationSettings {
   readonly timeoutMs: number | null;
   readonly onFail: OnFail | null;
@@ -117,9 +119,9 @@ export interface OperationSettings {
 
 export interface MonitorSettings extends OperationSettings {
   readonly intervalMs: number;
-  /** The role in which it runs; `Started`: in any; `Stopped`: where the resource is not, to see that it stays so. */
+  /** The role to monitor. `Started` means any active role; `Stopped` checks nodes where the resource must not run. */
   readonly role: MonitorRole;
-  /** How thoroughly it looks (`OCF_CHECK_LEVEL`); 0 is the agent's ordinary look. */
+  /** The monitor depth (`OCF_CHECK_LEVEL`). 0 is the agent's basic check. */
   readonly checkLevel: number;
 }
 
@@ -128,75 +130,78 @@ export interface ResourceOperations {
   readonly stop: OperationSettings;
   readonly promote: OperationSettings;
   readonly demote: OperationSettings;
-  /** What instances of a clone are told of each other. */
+  /** Clone notifications. */
   readonly notify: OperationSettings;
-  /** The two ends of a live migration: the source sends, and then the target receives. */
+  /** The two steps of a live migration: `migrate_to` on the source, then `migrate_from` on the target. */
   readonly migrateTo: OperationSettings;
   readonly migrateFrom: OperationSettings;
-  /** `null`: the monitors that the agent advises. An empty list: none. */
+  /** `null` selects the monitors that the agent recommends. An empty list disables monitoring. */
   readonly monitors: readonly MonitorSettings[] | null;
 }
 
-/** How a resource is to be treated, complete. */
+/** The complete meta attributes of a resource. */
 export interface ResourceMeta {
-  /** Who goes first where not all can run. */
+  /** If not all resources can run, those with a higher priority are placed first. */
   readonly priority: number;
-  /** How strongly it stays where it is. */
+  /** How strongly the resource prefers to stay on its current node. */
   readonly stickiness: number;
-  /** The number of failures on a node after which it moves; `null`: it never moves for them. */
+  /** The number of failures on a node after which the resource moves away. `null` means never. */
   readonly migrationThreshold: number | null;
-  /** How long after the last failure the failures are forgotten; `null`: never. */
+  /** How long after the last failure the fail count expires. `null` means never. */
   readonly failureTimeoutMs: number | null;
-  /** `Unpromoted`, of what can be promoted: it runs, and is not. */
+  /** `Unpromoted` keeps a promotable resource running without promoting it. */
   readonly targetRole: 'Started' | 'Unpromoted' | 'Stopped';
-  /** False: it is watched, and never started or stopped. */
+  /** If false, the resource is monitored but never started or stopped. */
   readonly isManaged: boolean;
-  /** It is left alone: neither started, stopped nor watched. */
+  /** If true, the resource is not started, stopped or monitored. */
   readonly maintenance: boolean;
-  /** False: it stops rather than have what it runs with move for its failures. */
+  /** If false, a failing resource stops instead of making the resources that it is colocated with move. */
   readonly critical: boolean;
-  /** What has to be so before it starts; `null`: unfencing where a device cuts nodes off, else fencing where lost nodes are isolated, else quorum. */
+  /**
+   * The precondition for a start. `null` means unfencing if a device has `unfence`, otherwise fencing if fencing is
+   * enabled, otherwise quorum.
+   */
   readonly requires: 'nothing' | 'quorum' | 'fencing' | 'unfencing' | null;
-  /** What is done where more of it are found running than may be. */
+  /** The recovery policy if the resource is found active on more nodes than allowed. */
   readonly multipleActive: 'stop-start' | 'stop-unexpected' | 'stop-only' | 'block';
-  /** Whether it moves without a stop, by its agent's `migrate_to` and `migrate_from`. */
+  /** If true, the resource moves without stopping, using its agent's `migrate_to` and `migrate_from`. */
   readonly liveMigration: boolean;
-  /** False: the agent's script runs, also where Nyx has the agent built in. */
+  /** If false, the agent's script runs even if Nyx has a built-in implementation of the agent. */
   readonly builtIn: boolean;
 }
 
-/** What can be otherwise at some times: settings that nothing but plans is made with. */
+/** The meta attributes that can vary with time. Only the scheduler reads them. */
 export type TimedSettings = Readonly<
   Partial<Omit<ResourceMeta, 'targetRole' | 'isManaged' | 'maintenance' | 'builtIn'>>
 >;
 
-/** Settings that hold while a condition about the time does. Of several the last has the say. */
+/** Settings that apply while a time condition is true. If several match, the last one wins. */
 export interface SettingsWhile {
   readonly condition: Condition;
   readonly settings: TimedSettings;
 }
 
-/** What is written at a resource, and nothing that it inherits. See `primitivesOf`. */
+/** The meta attributes set on a resource itself, without inherited values. See `placedPrimitives`. */
 export interface WrittenMeta extends Partial<ResourceMeta> {
-  /** Never empty. */
+  /** Time-dependent overrides. Never an empty list. */
   readonly when?: readonly SettingsWhile[];
 }
 
 export interface PrimitiveConfiguration {
   readonly kind: 'primitive';
   readonly id: ResourceId;
-  /** The agent as people write it: `ocf:heartbeat:IPaddr2`. */
+  /** The resource agent, such as `ocf:heartbeat:IPaddr2`. */
   readonly agent: string;
   readonly parameters: ConfiguredParameters;
-  /** What replaces single parameters on some nodes or at some times: by the name of a node, or a condition as it is written. Of several the last has the say. */
+  /** Parameter overrides, keyed by node name or condition text. If several match, the last one wins. */
   readonly parametersOn: Readonly<Record<string, ConfiguredParameters>>;
-  /** What it uses of a node's capacity, by name. */
+  /** How much of a node's capacity the resource uses, by name. */
   readonly utilization: Readonly<Record<string, number>>;
   readonly operations: ResourceOperations;
   readonly meta: WrittenMeta;
 }
 
-/** Members start in order and on one node, and stop in reverse. Never empty. */
+/** A non-empty group. Its members run on one node, start in order and stop in reverse order. */
 export interface ResourceGroup {
   readonly kind: 'group';
   readonly id: ResourceId;
@@ -204,73 +209,82 @@ export interface ResourceGroup {
   readonly meta: WrittenMeta;
 }
 
-/** How many instances are promoted, at most. */
+/** The maximum number of promoted instances, in total and per node. */
 export interface PromotionLimits {
   readonly maximum: number;
   readonly perNode: number;
 }
 
-/** A primitive or group that runs in several instances. What it copies has its id, and attributes at members of a group alone. */
+/**
+ * A primitive or group that runs as several instances. `copied` has the clone's ID, and has no meta attributes except
+ * on group members.
+ */
 export interface CloneConfiguration {
   readonly kind: 'clone';
   readonly id: ResourceId;
   readonly copied: PrimitiveConfiguration | ResourceGroup;
-  /** How many instances there are, at most; `null`: as many as nodes. */
+  /** The maximum number of instances. `null` means the number of nodes. */
   readonly instances: number | null;
   readonly perNode: number;
-  /** What is ordered after the clone waits until so many run; 0: until all do that can. */
+  /** Resources ordered after the clone wait until this many instances run. 0 means all instances that can run. */
   readonly minimum: number;
-  /** Instances can be told apart: each does something else, so each runs once. */
+  /** Pacemaker's `globally-unique`: each instance does different work, so each may run only once. */
   readonly unique: boolean;
-  /** What is ordered after the clone waits for the instance on its own node alone. */
+  /** If true, a resource ordered after the clone waits only for the instance on its own node. */
   readonly interleave: boolean;
-  /** Instances start one after the other. */
+  /** If true, instances start one at a time. */
   readonly ordered: boolean;
-  /** Instances are told of what others do; `null`: where their agent wants to know. */
+  /** Whether instances receive clone notifications. `null` enables them if the agent supports `notify`. */
   readonly notify: boolean | null;
-  /** `null`: instances have one role. */
+  /** `null` if the clone is not promotable. */
   readonly promotion: PromotionLimits | null;
   readonly meta: WrittenMeta;
 }
 
 export type ResourceConfiguration = PrimitiveConfiguration | ResourceGroup | CloneConfiguration;
 
-/** The score of `must`: it outweighs every other score. */
+/** The score of `must` (Pacemaker's INFINITY). It outweighs every other score. */
 export const SCORE_INFINITY = 1_000_000;
 
-/** "This resource is wanted, or not wanted, on these nodes." */
+/** A location constraint: the resource prefers or avoids these nodes. */
 export interface ConfiguredLocation {
   readonly kind: 'location';
-  /** Its number in the document; those of one constraint that names several resources share it. */
+  /** The constraint's number in the file. Entries expanded from one constraint share it. */
   readonly id: string;
   readonly resource: ResourceId;
-  /** Only instances in that role are meant. */
+  /** If set, the constraint applies only to instances in this role. */
   readonly role: InstanceRole | null;
-  /** One node, or all for which a condition holds. */
+  /** One node, or all nodes that match a condition. */
   readonly nodes: NodeName | Condition;
-  /** Above 0: preferred. Below 0: avoided. Plus or minus {@link SCORE_INFINITY}: `must`. 0 allows them where resources run on named nodes alone. */
+  /**
+   * Positive prefers the nodes and negative avoids them; ±{@link SCORE_INFINITY} is `must`. In an opt-in cluster, 0
+   * allows the nodes.
+   */
   readonly score: number;
-  /** The attribute of each node that has the score in its place. */
+  /** A node attribute that supplies the score instead of `score`. */
   readonly scoreAttribute: string | null;
-  /** On which nodes it is looked whether the resource runs there: on all; not on these; on these alone. */
+  /** Where to probe for the resource: on all nodes, not on these nodes, or only on these nodes. */
   readonly discovery: 'always' | 'never' | 'exclusive';
 }
 
-/** "The dependent runs where the primary runs", or for a score below 0 "not where". The primary is placed first. */
+/**
+ * A colocation constraint: the dependent runs on the primary's node, or avoids it if the score is negative. The primary
+ * is placed first.
+ */
 export interface ConfiguredColocation {
   readonly kind: 'colocation';
-  /** Its number in the document; those of one constraint that names several resources share it. */
+  /** The constraint's number in the file. Entries expanded from one constraint share it. */
   readonly id: string;
   readonly dependent: ResourceId;
-  /** Only instances in that role are meant; for the primary alike. */
+  /** If set, the constraint applies only to instances in this role. `primaryRole` works the same way. */
   readonly dependentRole: InstanceRole | null;
   readonly primary: ResourceId;
   readonly primaryRole: InstanceRole | null;
-  /** Above 0: together. Below 0: apart. Plus or minus {@link SCORE_INFINITY}: `must`. Never 0. */
+  /** Positive keeps the resources together and negative separates them; ±{@link SCORE_INFINITY} is `must`. Never 0. */
   readonly score: number;
-  /** Nodes with one value of this attribute count as one; `null`: each node by itself. */
+  /** Nodes with the same value of this attribute count as one location. With `null`, each node is its own location. */
   readonly by: string | null;
-  /** Whether the primary moves for the failures of the dependent; `null`: where the dependent is critical. */
+  /** Whether failures of the dependent can move the primary. `null` uses the dependent's `critical` setting. */
   readonly influence: boolean | null;
 }
 
@@ -279,47 +293,47 @@ export interface OrderedStep {
   readonly resource: ResourceId;
 }
 
-/** Steps between which there is no order. */
+/** A set of steps that are not ordered among themselves. */
 export interface OrderedStage {
-  /** At least one. */
+  /** Never empty. */
   readonly steps: readonly OrderedStep[];
-  /** Whether one of them is enough for what comes after: of a clone one instance. */
+  /** If true, the next stage needs only one of these steps, or one instance of a clone. */
   readonly isOneEnough: boolean;
 }
 
-/** "Each stage comes after the one before it." */
+/** An order constraint: each stage runs after the previous stage. */
 export interface ConfiguredOrder {
   readonly kind: 'order';
-  /** Its number in the document; those of one constraint that names several resources share it. */
+  /** The constraint's number in the file. */
   readonly id: string;
-  /** At least two. */
+  /** At least two stages. */
   readonly stages: readonly OrderedStage[];
   readonly strictness: 'mandatory' | 'optional' | 'serialize';
-  /** Whether the reverse steps come in the reverse order. */
+  /** If true, the opposite actions (stop, demote) run in reverse order. */
   readonly symmetrical: boolean;
 }
 
-/** "This resource runs only while the ticket is granted." */
+/** A ticket constraint: the resource runs only while the ticket is granted. */
 export interface ConfiguredTicket {
   readonly kind: 'ticket';
-  /** Its number in the document; those of one constraint that names several resources share it. */
+  /** The constraint's number in the file. Entries expanded from one constraint share it. */
   readonly id: string;
   readonly ticket: string;
   readonly resource: ResourceId;
-  /** Only instances in that role are meant. */
+  /** If set, the constraint applies only to instances in this role. */
   readonly role: InstanceRole | null;
   readonly onLoss: TicketConstraint['lossPolicy'];
 }
 
 export type ConstraintConfiguration = ConfiguredLocation | ConfiguredColocation | ConfiguredOrder | ConfiguredTicket;
 
-/** How nodes are chosen where no constraint decides. */
+/** Cluster-wide settings for choosing nodes. */
 export interface PlacementConfiguration {
-  /** Whether resources run only where a constraint prefers them. */
+  /** If true, a resource runs only on nodes that a location constraint prefers. */
   readonly optIn: boolean;
-  /** How the capacity of nodes counts. */
+  /** How node capacity affects placement. */
   readonly strategy: PlacementStrategy;
-  /** What the attributes of nodes that begin with `#health` do, whose values are `red`, `yellow`, `green` or a score. */
+  /** How `#health*` node attributes affect placement. Their values are `red`, `yellow`, `green` or a score. */
   readonly health: {
     readonly strategy: NodeHealthStrategy;
     readonly base: number;
@@ -329,33 +343,36 @@ export interface PlacementConfiguration {
   };
 }
 
-/** What holds where neither a resource nor its group says otherwise. */
+/** Cluster-wide defaults, which a resource or its group can override. */
 export interface ConfigurationDefaults extends ResourceMeta {
   readonly when?: readonly SettingsWhile[];
-  /** How long an operation may take where neither the resource nor the agent's metadata says. */
+  /** The operation timeout if neither the resource nor the agent's metadata sets one. */
   readonly operationTimeoutMs: number;
-  /** Whether a resource moves with its first failed start, whatever its migration threshold is. */
+  /** If true, one failed start moves the resource, regardless of its migration threshold. */
   readonly startFailureIsFatal: boolean;
-  /** For how long a node must have been silent before it is isolated, unless its device says that it has no power; `null`: by the timing profile. */
+  /**
+   * How long a node must be unreachable before it is fenced, unless its fence device reports it as powered off. `null`
+   * uses the timing profile's value.
+   */
   readonly fencingGracePeriodMs: number | null;
-  /** What nodes without quorum do with what they run. */
+  /** What a partition without quorum does with its running resources. */
   readonly withoutQuorum: Exclude<NoQuorumPolicy, 'fence'>;
 }
 
-/** What an alert can select; which entries of the journal that is, `controller/news/selection.ts` says. */
+/** The event categories that an alert can select. The controller maps event log entries to these categories. */
 export type AlertEvent = 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
 
-/** Who is told, and how: a channel of Mattermost, whoever takes JSON, people by mail, a program that Pacemaker knows as an alert agent. */
+/** An alert recipient: a Mattermost channel, a JSON webhook, email addresses, or a Pacemaker-style alert agent. */
 export type AlertReceiver =
   | { readonly to: 'mattermost' | 'webhook'; readonly webhook: ParameterValue }
   | { readonly to: 'mail'; readonly recipients: readonly string[] }
   | {
       readonly to: 'ocf';
       readonly program: string;
-      /** The program runs once for each; without any, once. */
+      /** The agent runs once per recipient, or once if there are no recipients. */
       readonly recipients: readonly string[];
       readonly parameters: ConfiguredParameters;
-      /** Whom it runs as; `null`: root. */
+      /** The user that the agent runs as. `null` means root. */
       readonly user: string | null;
     };
 
@@ -363,21 +380,21 @@ export interface AlertConfiguration {
   readonly id: string;
   readonly receiver: AlertReceiver;
   readonly events: readonly AlertEvent[];
-  /** How long one delivery may take. */
+  /** The timeout for one delivery. */
   readonly timeoutMs: number;
 }
 
-/** Where clients reach a service, a top-level resource: `http://…`, `https://…` or `tcp://ADDRESS:PORT`. */
+/** The address at which clients reach a top-level resource: `http://…`, `https://…` or `tcp://ADDRESS:PORT`. */
 export interface ServiceAddress {
   readonly service: string;
   readonly address: string;
 }
 
-/** The device that resets a host when its ring process does not feed it. */
+/** The watchdog device, which resets the host if the ring process stops feeding it. */
 export interface WatchdogConfiguration {
   readonly device: string;
   readonly timeoutMs: number;
-  /** Whether a lost node counts as fenced once its own watchdog must have reset it. */
+  /** If true, a lost node counts as fenced once enough time has passed for its watchdog to reset it. */
   readonly selfFencing: boolean;
 }
 
@@ -386,21 +403,21 @@ export interface ClusterConfiguration {
   readonly nodes: readonly NodeConfiguration[];
   /** The path of the file with the cluster's shared key. */
   readonly keyFile: string;
-  /** On which of the links that are up a frame travels: the first, all, or each in turn. */
+  /** Which working links carry a frame: the first, all of them, or each in turn. */
   readonly linkPolicy: LinkPolicy;
   readonly ports: PortConfiguration;
   readonly timing: TimingConfiguration;
   readonly quorum: QuorumConfiguration;
-  /** `null`: no watchdog guards the nodes. */
+  /** `null` if no watchdog is configured. */
   readonly watchdog: WatchdogConfiguration | null;
   readonly fencing: FencingConfiguration;
   readonly resources: readonly ResourceConfiguration[];
   readonly constraints: readonly ConstraintConfiguration[];
   readonly placement: PlacementConfiguration;
-  /** Everything is left alone: nothing is started, stopped or watched. */
+  /** Cluster-wide maintenance mode: no resource is started, stopped or monitored. */
   readonly maintenance: boolean;
   readonly defaults: ConfigurationDefaults;
   readonly alerts: readonly AlertConfiguration[];
-  /** Each node asks there, so that people are told for how long clients were without an answer. Nothing is decided by it. */
+  /** Addresses that each node probes to measure client-visible downtime. The results never affect decisions. */
   readonly clients: readonly ServiceAddress[];
 }

@@ -1,30 +1,27 @@
-/**
- * A mistake in a configuration document, with its place and its remedy. It decides nothing: the checks
- * do. How it looks is `render-error.ts`.
- */
+/** A validation error or warning, with its position in the file and its fix. `render-error.ts` formats it. */
 import type { NyxErrorCode } from '@nyx/foundation';
 
-/** The codes that a configuration can be refused, or warned of, with. */
+/** The codes of configuration errors and warnings. */
 export type ConfigurationErrorCode = Extract<NyxErrorCode, `NYX_CONFIG_${string}`>;
 
 export interface ConfigurationError {
-  /** A warning does not keep the configuration from being used. */
+  /** A configuration with only warnings can still be used. */
   readonly severity: 'error' | 'warning';
   readonly code: ConfigurationErrorCode;
-  /** What the document is called: a file name, or where it came from. */
+  /** The file name, or a description of where the configuration came from. */
   readonly file: string;
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
-  /** From 1, in characters. */
+  /** The column in characters, starting at 1. */
   readonly column: number;
-  /** What is wrong, in one sentence without a final full stop. */
+  /** The problem, as one sentence without a final period. */
   readonly message: string;
-  /** What is allowed there, or `null` where the message says all. */
+  /** The allowed values, or `null` if the message needs no such list. */
   readonly allowed: string | null;
-  /** What to do. */
+  /** How to fix the problem. */
   readonly remedy: string;
-  /** What to type on the host that was looked at, where that alone settles it, else `null`. */
+  /** A shell command that fixes the problem on the checked host, or `null` if there is none. */
   readonly command: string | null;
-  /** The whole message for people: the place, the sentence, the line of the document with a mark, what is allowed, the remedy. */
+  /** The full text for display: position, message, the marked source line, the allowed values and the fix. */
   readonly rendered: string;
 }

@@ -1,4 +1,4 @@
-/** What constraints of the document may hold. */
+/** The schema of the `constraints` section. */
 import { Type } from 'typebox';
 import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Mapping, OneOf, Text } from './schema-vocabulary.ts';
@@ -11,10 +11,10 @@ const CollectiveScore = Type.Union([Type.Integer({ minimum: 1, maximum: SCORE_IN
   description: 'How strongly: it is weighed against other scores. `must` by default: else it does not run.',
 });
 
-/** Roles stand before names, wherever a resource is named. */
+/** The hint for a `role` key. In Nyx, the role is written before the resource name. */
 const roleOf = (key: string): string => `Write the role before the name: \`${key}: promoted NAME\`.`;
 
-/** One resource or several, to each of which the constraint applies by itself. */
+/** One resource or a list of them. The constraint applies to each resource separately. */
 const Subjects = Type.Union([
   Text('resource-reference', 'A resource, such as `web` or `promoted data`.'),
   Type.Array(Text('resource-reference', 'A resource.'), {

@@ -1,4 +1,4 @@
-/** What holds where the document says nothing, and why. */
+/** The default configuration values, and the reasons for them. */
 import type { TimingProfile } from '@nyx/membership';
 import {
   type AlertEvent,
@@ -11,10 +11,10 @@ import {
 
 export const DEFAULTS: ConfigurationDefaults = {
   priority: 0,
-  // What runs stays: a move interrupts the service, so a mere preference (50) does not cause one.
+  // A move interrupts the service, so the default preference score (50) must not be enough to cause one.
   stickiness: 100,
   migrationThreshold: 3,
-  // Failures decay: three in a year are no reason to move.
+  // Let failures expire: three failures in a year are no reason to move a resource.
   failureTimeoutMs: 3_600_000,
   targetRole: 'Started',
   isManaged: true,
@@ -25,7 +25,7 @@ export const DEFAULTS: ConfigurationDefaults = {
   liveMigration: false,
   builtIn: true,
   operationTimeoutMs: 20_000,
-  // What does not start at once hardly starts at the third time; another node may do better.
+  // A failed start rarely succeeds on retry, so try another node right away.
   startFailureIsFatal: true,
   fencingGracePeriodMs: null,
   withoutQuorum: 'stop',
@@ -37,12 +37,15 @@ export const PLACEMENT: PlacementConfiguration = {
   health: { strategy: 'none', base: 0, green: 0, yellow: 0, red: -SCORE_INFINITY },
 };
 
-/** The score of a preference without one: it decides where a resource starts, and moves nothing that runs. */
+/**
+ * The default score of a location constraint. It decides where a resource starts, but is lower than the default
+ * stickiness.
+ */
 export const PREFERENCE_SCORE = 50;
 
 /**
- * A switch that loses a link finds another way within a second or so, and a host that swaps is back by then. With `fast` hosts and networks are
- * promised to be better.
+ * The default `fencing-grace-period` of each timing profile. It covers a switch rerouting after a link failure or a
+ * host stalled by swapping, which take about a second. `fast` assumes better hosts and networks.
  */
 export const FENCING_GRACE_PERIOD_MS: Readonly<Record<TimingProfile, number>> = {
   fast: 500,
@@ -50,10 +53,10 @@ export const FENCING_GRACE_PERIOD_MS: Readonly<Record<TimingProfile, number>> = 
   'wide-area': 8000,
 };
 
-/** Management controllers take their time: most answer within seconds, some need most of a minute. */
+/** The default fence agent timeout. Most BMCs respond within seconds, but some need almost a minute. */
 export const FENCE_TIMEOUT_MS = 60_000;
 
-/** What Corosync and pcsd use as well: who looks on beside them takes others. */
+/** The default ports, the same as those of Corosync and pcsd. Nyx needs other ports to run alongside them. */
 export const PORTS: PortConfiguration = { ring: 5405, api: 2224 };
 
 export const WATCHDOG_DEVICE = '/dev/watchdog';
@@ -61,15 +64,15 @@ export const WATCHDOG_DEVICE = '/dev/watchdog';
 export const WATCHDOG_TIMEOUT_MS = 10_000;
 
 export const ALERT_TIMEOUT_MS = 10_000;
-/** What people are told of where nothing is selected. */
+/** The default events for Mattermost, webhook and email alerts. */
 const EVENTS_FOR_PEOPLE: readonly AlertEvent[] = ['service', 'redundancy'];
-/** What alert agents expect, which choose by themselves. */
+/** The default events for alert agents, which expect all of these and do their own filtering. */
 const EVENTS_FOR_PROGRAMS: readonly AlertEvent[] = ['fencing', 'node', 'operation'];
 
 export const alertEvents = (to: AlertReceiver['to']): readonly AlertEvent[] =>
   to === 'ocf' ? EVENTS_FOR_PROGRAMS : EVENTS_FOR_PEOPLE;
 
-/** Whether there are exactly two nodes with one vote each: then one of them may go on alone, unless written otherwise. */
+/** True if there are exactly two nodes with one vote each. Two-node mode is then enabled by default. */
 export function isTwoEqualNodes(
   nodes: Readonly<Record<string, { readonly votes?: number | undefined } | undefined>>,
 ): boolean {

@@ -1,8 +1,8 @@
 /**
- * The document that people write, as a schema: what keys there are, what they may hold, what they are for.
+ * The schema of the configuration file: its keys, their allowed values and their descriptions.
  *
- * From it come the type of the document, the check of its shape, the words of the messages about it and the
- * schema for editors. What a schema cannot say (references, files, agents) is checked in `checks/`.
+ * The TypeScript type, the structural validation, the wording of its errors and the JSON Schema for editors are all
+ * derived from it. `checks/` validates what a schema cannot express, such as references, files and agents.
  */
 import { NODE_ID_MAX } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
@@ -16,9 +16,9 @@ const SECOND = 1000;
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 
-/** A host has no more network interfaces than this that could fail independently. */
+/** The maximum number of links per node. A host is unlikely to have more independent network interfaces. */
 const LINKS_MAX = 8;
-/** More would only be a slip of the pen. */
+/** The maximum votes per node. A higher number is almost certainly a typo. */
 const VOTES_MAX = 255;
 
 const Quantity = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
@@ -196,7 +196,7 @@ const agent = {
 };
 const primitive = { ...agent, ...meta };
 
-/** What only messages and editors see of it: templates are written out before the document is read (`templates.ts`). */
+/** Used only for messages and editors, because `templates.ts` expands templates before validation. */
 const fromTemplate = (others: Record<string, TSchema>) =>
   Type.Unsafe<never>(
     Mapping(
@@ -223,11 +223,11 @@ const Members = Entries(
 );
 const Group = Mapping({ group: Members, ...meta }, { description: 'A group.', nyx: { chosenBy: 'group' } });
 
-/** The same advice for each of the keys. */
+/** Builds a `keysInstead` table with a hint for each of the keys. */
 const insteadOf = (keys: readonly string[], advice: (key: string) => string): Readonly<Record<string, string>> =>
   Object.fromEntries(keys.map((key) => [key, advice(key)]));
 
-/** What a clone copies: one of the two. */
+/** The resource that a clone wraps. Exactly one of these two keys must be set. */
 const copied = {
   primitive: Type.Optional(
     Type.Union([
@@ -371,7 +371,7 @@ const Watchdog = Mapping({
   ),
 });
 
-/** The whole document. */
+/** The schema of the whole configuration file. */
 export const DocumentSchema = Mapping({
   cluster: Text('cluster-name', 'The name of the cluster. Nodes with another one are strangers.'),
   nodes: Entries('node-name', Node, 'The nodes, by their host names.', LIMITS.nodes),
@@ -433,10 +433,10 @@ export const DocumentSchema = Mapping({
   ),
 });
 
-/** The document as a value, complete and of the right shape. */
+/** The parsed configuration file after it has passed schema validation. */
 export type DocumentValue = Static<typeof DocumentSchema>;
 
-/** The document as far as it could be read: what was wrong is missing. */
+/** The parsed configuration file with its invalid parts left out. */
 export type PartialDocument = AsFarAsRead<DocumentValue>;
 export type AsFarAsRead<Value> = Value extends string | number | boolean
   ? Value
@@ -444,7 +444,7 @@ export type AsFarAsRead<Value> = Value extends string | number | boolean
     ? readonly (AsFarAsRead<Item> | undefined)[]
     : { readonly [Key in keyof Value]?: AsFarAsRead<Value[Key]> | undefined };
 
-/** The keys that commands know as settings; whatever else they are given for a resource or device is a parameter of its agent. */
+/** The keys that `nyxctl` treats as settings. Any other key given for a resource or device is an agent parameter. */
 export const SETTINGS = {
   resource: Object.keys(primitive),
   fenceDevice: Object.keys(FenceDevice.properties),

@@ -1,18 +1,18 @@
 /**
- * The document as text: decoding bytes, and finding the line and column of a place.
+ * Decodes the configuration file and converts offsets to lines and columns.
  *
- * Places are offsets in UTF-16 units, as the YAML parser counts them.
+ * Offsets are in UTF-16 code units, as the YAML parser counts them.
  */
 
 import { LIMITS } from './limits.ts';
 
-/** A stretch of the text. `end` is exclusive and not before `start`. */
+/** A range of the text. `end` is exclusive and not less than `start`. */
 export interface Place {
   readonly start: number;
   readonly end: number;
 }
 
-/** What keeps bytes or a text from being a document at all. */
+/** An encoding or size problem that prevents the file from being parsed. */
 export interface TextProblem {
   readonly code: 'NYX_CONFIG_NOT_TEXT' | 'NYX_CONFIG_TOO_LARGE';
   readonly message: string;
@@ -28,7 +28,7 @@ export interface DecodedText {
 const BYTE_ORDER_MARK = '\uFEFF';
 const START: Place = { start: 0, end: 0 };
 
-/** The text of `document`, without a byte order mark, and what is wrong with it as a text. Never throws. */
+/** Returns the text without a byte order mark, and its encoding or size problem, if any. Never throws. */
 export function decodeDocument(document: string | Uint8Array): DecodedText {
   if (document.length > LIMITS.characters) {
     const message = `the document has ${document.length} ${typeof document === 'string' ? 'characters' : 'bytes'}, and ${LIMITS.characters} are the most`;
@@ -73,7 +73,7 @@ const notText = (message: string, place: Place): TextProblem => ({
   place,
 });
 
-/** A place for people: line and column from 1, and the line itself. */
+/** A position for display: the line and column, starting at 1, and the text of the line. */
 export interface LinePosition {
   readonly line: number;
   readonly column: number;
@@ -82,7 +82,7 @@ export interface LinePosition {
 
 /** The offset of the first character of the line that `offset` is on. */
 export const lineStart = (text: string, offset: number): number =>
-  // A search from before the text would begin at its first character.
+  // `lastIndexOf` treats a negative position as 0, so it would find a newline at offset 0.
   offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
 
 export function linePosition(text: string, offset: number): LinePosition {

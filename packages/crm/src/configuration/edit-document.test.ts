@@ -1,4 +1,4 @@
-/** Edits change what was asked for, and no other character. */
+/** An edit changes the requested entry and no other character. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DocumentEdit, editDocument, readValue } from './edit-document.ts';
@@ -29,7 +29,7 @@ const set = (path: string, text: string): DocumentEdit => ({ type: 'set', path: 
 const remove = (path: string): DocumentEdit => ({ type: 'remove', path: path.split('.') });
 const lines = (text: string): readonly string[] => text.split('\n');
 
-/** The lines that an edit takes out and puts in. */
+/** Returns the lines that an edit removes (`-`) and adds (`+`). */
 function difference(edit: DocumentEdit, document = DOCUMENT): readonly string[] {
   const [before, after] = [lines(document), lines(editDocument(document, [edit]))];
   return [
@@ -115,7 +115,7 @@ const at = (value: unknown, path: DocumentEdit['path']): unknown =>
   path.reduce<unknown>((inner, key) => (inner as Record<string, unknown> | undefined)?.[key], value);
 
 let comments = 0;
-/** A mapping as text, each part in brackets or on lines with comments. */
+/** Renders a mapping as YAML. Each nested mapping is in flow style, or in block style with comments. */
 function written(value: unknown, isFlow: () => boolean, indent: string): string {
   if (typeof value !== 'object' || value === null) return ` ${value}`;
   if (indent !== '' && isFlow()) return ` ${JSON.stringify(value).replaceAll(':', ': ').replaceAll('"', '')}`;

@@ -1,8 +1,8 @@
 /**
- * Changes single entries of a document and leaves every other character as people wrote it: comments, order, layout.
+ * Edits single entries of a configuration file and preserves its comments, order and layout.
  *
- * What is put in stands on one line, as `{ key: value }` where it has parts. Each edit is checked by reading both texts: they differ in what was
- * asked for and in nothing else, or the edit is refused.
+ * An inserted value is written on one line, in flow style (`{ key: value }`) if it is nested. Each edit is verified by
+ * parsing the old and new text, and is rejected if anything other than the requested entry changed.
  */
 import { NyxError } from '@nyx/foundation';
 import {
@@ -18,24 +18,24 @@ import {
 } from 'yaml';
 import { pathAsWritten } from './renamed-keys.ts';
 
-/** Keys of mappings and, counted from 0, items of lists. */
+/** A path of mapping keys and zero-based list indices. */
 export type DocumentPath = readonly (string | number)[];
 
 export type DocumentEdit =
-  /** `text` is one line of YAML. Mappings on the way there are made where they are missing. */
+  /** Sets a value. `text` is one line of YAML. Missing parent mappings are created. */
   | { readonly type: 'set'; readonly path: DocumentPath; readonly text: string }
-  /** Another item at the end of the list at `path`, which is made where it is missing. */
+  /** Appends an item to the list at `path`. A missing list is created. */
   | { readonly type: 'add'; readonly path: DocumentPath; readonly text: string }
-  /** Comments beside what is removed stay. */
+  /** Removes an entry. Comments on neighboring lines are kept. */
   | { readonly type: 'remove'; readonly path: DocumentPath };
 
 type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 
-/** The document after all edits, in their order. Throws `NYX_CLI_NOT_EDITED` for what cannot be changed in this way. */
+/** Applies the edits in order and returns the new text. Throws `NYX_CLI_NOT_EDITED` if an edit cannot be made. */
 export const editDocument = (document: string, edits: readonly DocumentEdit[]): string =>
   edits.reduce((text, edit) => edited(text, { ...edit, path: pathAsWritten(text, edit.path) }), document);
 
-/** What a document says, as plain data; `undefined` where it cannot be read. */
+/** Parses YAML into plain data. Returns `undefined` if the text is empty or has syntax errors. */
 export function readValue(document: string): unknown {
   const { contents, errors } = parseDocument(document, { uniqueKeys: false });
   return errors.length === 0 && contents !== null ? parse(document) : undefined;
@@ -48,7 +48,7 @@ function edited(document: string, edit: DocumentEdit): string {
   throw new NyxError('NYX_CLI_NOT_EDITED', `${edit.path.join('.')} is written in a way that only a person can change.`);
 }
 
-/** The same edit of plain data. */
+/** Applies the edit to plain data, to get the expected result. */
 function change(root: unknown, edit: DocumentEdit): unknown {
   const path = edit.type === 'add' ? edit.path : edit.path.slice(0, -1);
   let parent = root as Record<string | number, unknown>;
@@ -83,7 +83,7 @@ const pairOf = (map: YAMLMap.Parsed, key: string | number): ParsedPair | undefin
 const isEmpty = (node: ParsedNode | null): boolean =>
   node === null || (isScalar(node) && node.value === null && node.range[0] === node.range[1]);
 
-/** A key as it is written: one that is not a plain word, such as a condition, in quotes. */
+/** Formats a key, in quotes if it is not a plain word (a condition, for example). */
 const keyText = (key: string | number): string =>
   /^[\w.-]+$/.test(String(key)) ? String(key) : JSON.stringify(String(key));
 
@@ -110,7 +110,7 @@ class DocumentText {
     return end === -1 ? this.#text.length : end;
   }
 
-  /** Where what people see of a node ends, without comments and line ends behind it. */
+  /** Returns the offset at which a YAML node ends, excluding trailing comments and whitespace. */
   #endOf(node: ParsedNode): number {
     const last = (isMap(node) || isSeq(node)) && !node.flow ? node.items.at(-1) : undefined;
     if (last !== undefined) return this.#spanOf(last as ParsedPair | ParsedNode)[1];
@@ -123,14 +123,14 @@ class DocumentText {
     return this.#text.indexOf(':', key.range[1]) + 1;
   }
 
-  /** An entry of a mapping from its key, or an item of a list. */
+  /** Returns the range of a mapping entry, including its key, or of a list item. */
   #spanOf(item: ParsedPair | ParsedNode): Span {
     if (!('key' in item)) return [item.range[0], this.#endOf(item)];
     const { key, value } = item;
     return [key.range[0], value === null || isEmpty(value) ? this.#colonOf(item) : this.#endOf(value)];
   }
 
-  /** Puts `text` at the path, or into the list there. */
+  /** Sets the value at `path` to `text`, or appends `text` to the list at `path` if `isItem` is true. */
   put(map: YAMLMap.Parsed, path: DocumentPath, text: string, isItem: boolean): string | null {
     const [key, ...rest] = path;
     if (key === undefined) return null;
@@ -144,7 +144,7 @@ class DocumentText {
     return isMap(value) ? this.put(value as YAMLMap.Parsed, rest, text, isItem) : null;
   }
 
-  /** Writes a value where there was none. A section of the document is begun on a line of its own. */
+  /** Inserts a value for a missing or empty key. The content of a top-level section starts on a new line. */
   #begin(
     map: YAMLMap.Parsed,
     pair: ParsedPair | undefined,
@@ -176,7 +176,7 @@ class DocumentText {
     return isBeside ? this.#replace([start, end], text) : this.#replace([colon, end], ` ${text}`);
   }
 
-  /** Adds an entry or item at the end of what has some, or is empty and in brackets. */
+  /** Appends to a collection that is either non-empty or in flow style. */
   #append(collection: Collection, text: string): string {
     const last = collection.items.at(-1) as ParsedPair | ParsedNode | undefined;
     if (last === undefined) {
@@ -191,7 +191,7 @@ class DocumentText {
     return this.#replace([at, at], `\n${indent}${isSeq(collection) ? '- ' : ''}${text}`);
   }
 
-  /** Where an entry begins, with the dash of an item. */
+  /** Returns the offset at which an entry starts, including the dash of a list item. */
   #startOf(collection: Collection, item: ParsedPair | ParsedNode): number {
     const [start] = this.#spanOf(item);
     return isSeq(collection) && !collection.flow ? this.#text.lastIndexOf('-', start - 1) : start;
@@ -232,7 +232,7 @@ class DocumentText {
     }
     const cut = this.#replace([this.#lineStart(this.#startOf(collection, item)), this.#lineEnd(end) + 1], '');
     if (items.length > 1 || owner === null) return cut;
-    // What has no entry left says so, or it would say nothing at all.
+    // Write `[]` or `{}` for an emptied collection, because a key without a value would be parsed as null.
     const colon = this.#colonOf(owner);
     return `${cut.slice(0, colon)} ${isSeq(collection) ? '[]' : '{}'}${cut.slice(colon)}`;
   }

@@ -1,12 +1,12 @@
 /**
- * The schema of the document for editors: JSON Schema, draft 7, which the YAML plug-ins of editors understand.
+ * The configuration schema for editors, in JSON Schema draft 7, which their YAML plugins understand.
  *
- * It offers what can be used. Rules that JSON Schema cannot say are left to the reader.
+ * It omits unsupported features and the Nyx-specific rules that JSON Schema cannot express.
  */
 import { DocumentSchema } from './document-schema.ts';
 import { type SchemaNode, schemaNode } from './schema-vocabulary.ts';
 
-/** The schema as a value that JSON can hold. */
+/** Returns the schema as a JSON-serializable value. */
 export const editorSchema = (): Readonly<Record<string, unknown>> => ({
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: 'Nyx cluster configuration',

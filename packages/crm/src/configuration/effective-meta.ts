@@ -1,6 +1,4 @@
-/**
- * Which meta attributes hold for a resource: its own, else its group's, else the defaults of the cluster.
- */
+/** Resolves a resource's effective meta attributes: its own, then its group's or clone's, then the defaults. */
 import type {
   CloneConfiguration,
   ClusterConfiguration,
@@ -8,7 +6,7 @@ import type {
   ResourceMeta,
 } from './cluster-configuration.ts';
 
-/** A primitive, and the group that it is in and the clone that copies it, if any. */
+/** A primitive with its effective meta attributes, and its group and clone, if any. */
 export interface PlacedPrimitive {
   readonly primitive: PrimitiveConfiguration;
   readonly group: string | null;
@@ -16,14 +14,14 @@ export interface PlacedPrimitive {
   readonly meta: ResourceMeta;
 }
 
-/** Whether a document lets anything be started or stopped. */
+/** True if the configuration allows at least one resource to be started or stopped, or has no resources. */
 export function managesSomething(configuration: ClusterConfiguration): boolean {
   if (configuration.maintenance) return false;
   const all = placedPrimitives(configuration);
   return all.length === 0 || all.some(({ meta }) => meta.isManaged && !meta.maintenance);
 }
 
-/** Whether every copy of the primitive is stopped where it is found twice, at whatever time that is. */
+/** True if the primitive is not cloned and its `multiple-active` policy is `stop-start` at all times. */
 export function restartsIfTwice({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
   const group = resources.find(({ id }) => id === placed.group);
   const conditional = [defaults, group?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);
@@ -31,7 +29,7 @@ export function restartsIfTwice({ defaults, resources }: ClusterConfiguration, p
   return placed.clone === null && all.every(({ multipleActive = 'stop-start' }) => multipleActive === 'stop-start');
 }
 
-/** Whether the primitive moves without a stop, at some time at least. */
+/** True if live migration is enabled for the primitive, always or under some time condition. */
 export function mayMigrate({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
   const top = placed.clone ?? resources.find(({ id }) => id === placed.group);
   const conditional = [defaults, top?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);
@@ -43,7 +41,7 @@ interface Placed {
   readonly byId: ReadonlyMap<string, PlacedPrimitive>;
 }
 
-/** A plan asks for each resource many times. Nobody changes a configuration, so it is worked out once for each. */
+/** Cached per configuration, because the scheduler looks up each resource often and configurations are immutable. */
 const known = new WeakMap<ClusterConfiguration, Placed>();
 
 function placedIn(configuration: ClusterConfiguration): Placed {
@@ -55,11 +53,11 @@ function placedIn(configuration: ClusterConfiguration): Placed {
   return placed;
 }
 
-/** Every primitive with what holds for it, in the order as written, members in the order of their group. */
+/** Returns all primitives with their effective meta attributes, in configuration order. */
 export const placedPrimitives = (configuration: ClusterConfiguration): readonly PlacedPrimitive[] =>
   placedIn(configuration).all;
 
-/** The primitive of that id. */
+/** Returns the primitive with this ID. */
 export const placedPrimitive = (configuration: ClusterConfiguration, id: string): PlacedPrimitive | undefined =>
   placedIn(configuration).byId.get(id);
 

@@ -146,7 +146,7 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
       'Remove the parameter `missing_as_off`. The agent treats every value as true.',
     );
   }
-  // A companion never runs alone, so its level is judged at the device that lists it.
+  // A device listed under `with` never runs alone, so its fencing level is checked at the device that lists it.
   if (devices.some((other) => other.with.includes(id))) return null;
   const level = [device, ...devices.filter((other) => device.with.includes(other.id))];
   const fencing = level.filter((each) => AGENTS.get(each.agent)?.kind !== 'auxiliary');
@@ -164,10 +164,10 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   };
 }
 
-/** Status and fencing decisions ask for every node at every step, and a configuration never changes in place. */
+/** Cached because status and fencing code asks for every node at every step, and configurations are immutable. */
 const knownDefects = new WeakMap<readonly FenceDevice[], ReadonlyMap<string, DeviceDefect>>();
 
-/** The devices among `devices` that must not be used, by id, each with its most basic defect. Depends on no host. */
+/** Returns the unsafe devices by ID, each with its most basic defect. The result is the same on every host. */
 export function deviceDefects(devices: readonly FenceDevice[]): ReadonlyMap<string, DeviceDefect> {
   const known = knownDefects.get(devices);
   if (known) return known;

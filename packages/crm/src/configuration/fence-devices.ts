@@ -1,4 +1,4 @@
-/** Which devices are used for a node, and with which others. */
+/** Selects the fence devices for a node and groups them into fencing levels. */
 import type { ClusterConfiguration, ConfiguredParameters, FenceDevice } from './cluster-configuration.ts';
 import { type DeviceDefect, deviceDefects, isFabricAgent } from './fence-agents.ts';
 
@@ -7,16 +7,18 @@ export interface DeviceUse {
   readonly device: string;
   readonly agent: string;
   readonly plug: string | null;
-  /** The target's number, of which agents that want one make its key. */
+  /** The target's node ID, from which some agents derive the node's key. */
   readonly targetId: number | null;
-  /** It leaves its targets running, and only they let themselves in again. */
+  /** True if the device leaves its targets running and each target must unfence itself. */
   readonly unfence: boolean;
   readonly parameters: Readonly<Record<string, string>>;
   readonly secrets: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
 }
 
-/** The devices that can isolate `target`, in the order in which they are tried. What merely completes another one is none of them. */
+/**
+ * Returns the devices that can fence `target`, in the order they are tried. Devices listed under `with` are excluded.
+ */
 export function devicesFor({ fencing }: ClusterConfiguration, target: string): readonly FenceDevice[] {
   const companions = new Set(fencing.devices.flatMap((device) => device.with));
   return fencing.devices.filter(
@@ -24,7 +26,7 @@ export function devicesFor({ fencing }: ClusterConfiguration, target: string): r
   );
 }
 
-/** The device and all others that must have switched the target off too. */
+/** Returns the device's fencing level: the device itself and those under its `with` key, which must all succeed. */
 export const withCompanions = ({ fencing }: ClusterConfiguration, device: FenceDevice): readonly FenceDevice[] => [
   device,
   ...device.with.flatMap((id) => fencing.devices.find((each) => each.id === id) ?? []),
@@ -43,7 +45,9 @@ export function levelDefect(configuration: ClusterConfiguration, device: FenceDe
 export const isFabricLevel = (configuration: ClusterConfiguration, device: FenceDevice): boolean =>
   device.unfence || withCompanions(configuration, device).some(({ agent }) => isFabricAgent(agent));
 
-/** The levels that may be asked whether `target` has power, each with its first device: none of their devices leaves it running. */
+/**
+ * Returns the fencing levels that can report the power status of `target`, that is, those without `unfence` devices.
+ */
 export const powerLevels = (
   configuration: ClusterConfiguration,
   target: string,
@@ -52,11 +56,11 @@ export const powerLevels = (
     .map((device) => ({ device: device.id, level: withCompanions(configuration, device) }))
     .filter(({ level }) => !level.some(({ unfence }) => unfence));
 
-/** The devices through which the node is unfenced. */
+/** Returns the devices that must unfence the node. */
 export const unfencingDevices = ({ fencing }: ClusterConfiguration, node: string): readonly FenceDevice[] =>
   fencing.devices.filter(({ unfence, targets }) => unfence && (targets as readonly string[]).includes(node));
 
-/** Parameters as they are written, and the names of the secrets that are to take the place of others. */
+/** Splits parameters into literal values and references to secrets. */
 export function splitSecrets(written: ConfiguredParameters): {
   parameters: Record<string, string>;
   secrets: Record<string, string>;
@@ -70,7 +74,7 @@ export function splitSecrets(written: ConfiguredParameters): {
   return { parameters, secrets };
 }
 
-/** What whoever runs the agent of `device` for `target` needs to know. */
+/** Returns the information needed to run the agent of `device` against `target`. */
 export const useOf = (configuration: ClusterConfiguration, device: FenceDevice, target: string): DeviceUse => ({
   device: device.id,
   agent: device.agent,

@@ -1,11 +1,11 @@
-/** Which addresses move with the service: what the agents for addresses are told to bring up. */
+/** Finds the floating IP addresses that the IPaddr2 and IPaddr resources manage. */
 import type { FloatingAddress } from '../ports.ts';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 
 const ADDRESS_AGENTS: readonly string[] = ['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr'];
 
-/** In the order as written. A label behind the interface's name (`eth0:web`) is none of its name. */
+/** Returns the addresses in configuration order. A label (`eth0:web`) is stripped from the interface name. */
 export const floatingAddresses = (
   configuration: ClusterConfiguration,
   resources: readonly string[] | 'all' = 'all',

@@ -1,39 +1,39 @@
 /**
- * The instances of resources: how many there are, under which names they are on record, and how many may be at work at once.
+ * Clone instances: how many exist, their names in the cluster state, and how many may be active at once.
  *
- * Of a clone whose instances cannot be told apart, the one on a node is known there by the name of the resource. A unique one has its number
- * behind that, `web:1`, and is a resource of its own: it runs on one node at most.
+ * An instance of an anonymous clone is recorded under the resource's name. An instance of a unique clone has a number
+ * appended (`web:1`) and counts as a separate resource that runs on at most one node.
  */
 import type { CloneConfiguration, ClusterConfiguration } from './cluster-configuration.ts';
 import { type PlacedPrimitive, placedPrimitive } from './effective-meta.ts';
 
-/** How many instances a clone has, at most. */
+/** Returns the maximum number of instances of a clone. */
 export const instanceCount = ({ nodes }: ClusterConfiguration, { instances }: CloneConfiguration): number =>
   instances ?? nodes.length;
 
-/** Whether instances of the resource of that id have roles. */
+/** True if the resource with this ID is a promotable clone. */
 export const isPromotable = ({ resources }: ClusterConfiguration, id: string): boolean =>
   resources.some((resource) => resource.id === id && resource.kind === 'clone' && resource.promotion !== null);
 
-/** The id of the primitive of which `name` may be an instance. */
+/** Strips the instance number from a name: `web:1` becomes `web`. */
 export const withoutNumber = (name: string): string => name.split(':', 1)[0] ?? name;
 
-/** The primitive that a resource on record is, or is an instance of. */
+/** Returns the primitive for a resource or instance name from the cluster state. */
 export const primitiveOf = (configuration: ClusterConfiguration, resource: string): PlacedPrimitive | undefined =>
   placedPrimitive(configuration, withoutNumber(resource));
 
-/** The name on record of what plans call `resource`: they give every instance of a clone a number. */
+/** Converts a scheduler name, in which every clone instance is numbered, to the name used in the cluster state. */
 export const nameOnRecord = (configuration: ClusterConfiguration, resource: string): string =>
   primitiveOf(configuration, resource)?.clone?.unique === false ? withoutNumber(resource) : resource;
 
-/** Every name under which the primitive may be on record. */
+/** Returns all names that the primitive can have in the cluster state. */
 export const namesOnRecord = (
   configuration: ClusterConfiguration,
   { primitive: { id }, clone }: PlacedPrimitive,
 ): readonly string[] =>
   clone?.unique ? Array.from({ length: instanceCount(configuration, clone) }, (_, number) => `${id}:${number}`) : [id];
 
-/** On how many nodes at once a resource on record may run, and be promoted. */
+/** The number of nodes on which a resource may be active, and promoted, at the same time. */
 export interface Places {
   readonly running: number;
   readonly promoted: number;

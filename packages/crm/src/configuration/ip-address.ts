@@ -1,14 +1,14 @@
-/** IP addresses as text: whether one is well formed, of which family, and whether a host can have it. */
+/** Parses IP addresses, and determines their family and whether a host can use them. */
 
 export interface IpAddress {
   readonly family: 'IPv4' | 'IPv6';
-  /** The same for every way to write the address. */
+  /** A normalized form that is equal for all spellings of the address. */
   readonly canonical: string;
-  /** False of addresses that belong to no single host: unspecified, multicast, broadcast. */
+  /** False for unspecified, multicast and broadcast addresses. */
   readonly usable: boolean;
 }
 
-/** The address that `text` writes, or `null`. Zone names (`%eth0`) and prefix lengths are not part of an address. */
+/** Parses an address, or returns `null`. Zone names (`%eth0`) and prefix lengths are not accepted. */
 export function parseAddress(text: string): IpAddress | null {
   const ipv4 = parseIpv4(text);
   if (ipv4) {
@@ -26,7 +26,7 @@ export function parseAddress(text: string): IpAddress | null {
 const bitsOf = (numbers: readonly number[], width: number): string =>
   numbers.map((number) => number.toString(2).padStart(width, '0')).join('');
 
-/** Whether `address` is in the network that `network.address` is in, with a prefix of so many bits. */
+/** True if `address` is in the subnet given by `network.address` and `network.prefix`. */
 export function isInNetwork(address: string, network: { readonly address: string; readonly prefix: number }): boolean {
   const bits = (text: string): string | null => {
     const [ipv4, ipv6] = [parseIpv4(text), parseIpv6(text)];
@@ -57,7 +57,7 @@ function parseIpv6(text: string): readonly number[] | null {
   return zeros >= 1 ? [...head, ...Array.from({ length: zeros }, () => 0), ...tail] : null;
 }
 
-/** The groups of one side of `::`. The last one may be written as an IPv4 address, which is two groups. */
+/** Parses the groups on one side of `::`. A trailing IPv4 address counts as two groups. */
 function parseGroups(text: string, last: boolean): readonly number[] | null {
   if (text === '') return [];
   const parts = text.split(':');

@@ -1,28 +1,28 @@
 /**
- * How large a document may be. Every node reads it whole, in the thread that also decides, so that what it
- * costs has a bound: far above what people write, and the same on every node.
+ * Size limits for the configuration. Every node parses it on the manager's main thread, so the cost must be bounded.
+ * The limits are far above realistic sizes and are the same on every node.
  */
 export const LIMITS = {
-  /** Characters, or bytes where the document comes as bytes. */
+  /** The file size in characters, or in bytes if the input is not decoded yet. */
   characters: 1024 * 1024,
-  /** What YAML is made of: each word, number, colon, bracket, comment, line end, and the space between them. */
+  /** YAML tokens: each word, number, colon, bracket, comment, newline and run of spaces. */
   tokens: 250_000,
-  /** Mappings and lists within each other, with the value at the end. */
+  /** The nesting depth of mappings and lists, including the innermost value. */
   nesting: 32,
   nodes: 64,
   fenceDevices: 256,
-  /** Groups and their members count one each. */
+  /** A group and each of its members count as one resource each. */
   resources: 2000,
   constraints: 5000,
-  /** Resources and pairs of them that constraints with lists are about. */
+  /** The number of resources and resource pairs after constraints with lists are expanded. */
   constrainedPairs: 20_000,
   templates: 200,
-  /** Entries of templates, counted for each resource that uses them. */
+  /** Template entries, counted once for each resource that uses the template. */
   templateEntries: 50_000,
   alerts: 100,
-  /** Each is asked twice a second. */
+  /** Entries under `clients`. Each one is probed twice per second. */
   clients: 10,
 } as const;
 
-/** Reading ends with this many mistakes: nobody reads more at once. As many warnings are kept. */
+/** Validation stops after this many errors. The same number of warnings is kept. */
 export const MISTAKES_MAX = 100;

@@ -1,21 +1,21 @@
 /**
- * What of a changed configuration only a node's own file can bring about, and how: nodes, links and quorum while the ring runs, the rest
- * by a restart.
+ * Compares the settings that each node reads from its local file. A running ring can reload nodes, links and quorum;
+ * the other settings need a restart.
  *
- * It compares; it does not look at what runs.
+ * It compares two configurations and does not inspect the running system.
  */
 import type { ClusterConfiguration, NodeConfiguration } from './cluster-configuration.ts';
 
-/** What each node reads from its own file. */
+/** The settings that each node reads from its local configuration file. */
 export type LocalPart = Pick<
   ClusterConfiguration,
   'cluster' | 'nodes' | 'keyFile' | 'linkPolicy' | 'ports' | 'timing' | 'quorum' | 'watchdog'
 >;
 
 export interface LocalDifferences {
-  /** Nodes, their links or the quorum are other ones; a running ring takes those over. */
+  /** True if the nodes, their links or the quorum settings differ. A running ring can reload those. */
   readonly ring: boolean;
-  /** Keys of the document that a running ring does not take over, in the document's order. */
+  /** The changed keys that need a restart, in schema order. */
   readonly restart: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export function localDifferences(before: LocalPart, after: LocalPart): LocalDiff
   };
 }
 
-/** Whether a node that goes by `before` may go by `after` at once, whatever the others do meanwhile, and also if it is restarted now. */
+/** True if a node can safely switch from `before` to `after` now, even if it restarts or other nodes switch later. */
 export const mayFollow = (before: LocalPart, after: LocalPart): boolean =>
   localDifferences(before, after).restart.length === 0 && keepsLinks(before, after);
 
@@ -45,8 +45,8 @@ const byId = (nodes: readonly NodeConfiguration[]): readonly NodeConfiguration[]
 const ofRing = ({ id, name, votes, links }: NodeConfiguration): unknown => [id, name, votes, links];
 
 /**
- * Whether every two nodes that stay keep a link at its place, so that all members may take the other nodes and links at the same time. Else
- * they would lose each other, and a person has one node after the other read its file.
+ * True if the remaining nodes share at least one unchanged link, so that all nodes can apply the change at the same
+ * time. Otherwise they would lose contact, and the operator must reload the nodes one at a time.
  */
 export function keepsLinks(before: Pick<LocalPart, 'nodes'>, after: Pick<LocalPart, 'nodes'>): boolean {
   const staying = before.nodes.flatMap(({ name, links }) => {
@@ -58,7 +58,7 @@ export function keepsLinks(before: Pick<LocalPart, 'nodes'>, after: Pick<LocalPa
   return staying.length < 2 || (staying[0]?.before.some(isKept) ?? false);
 }
 
-/** The order in which single values are written makes no difference. */
+/** Sorts the overrides, so that their order in the file does not count as a difference. */
 const timingOf = ({ timing }: LocalPart): unknown => [
   timing.profile,
   Object.entries(timing.values).sort(([left], [right]) => (left < right ? -1 : 1)),

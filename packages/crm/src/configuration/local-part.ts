@@ -1,11 +1,11 @@
 /**
- * The local part of a document by itself: what each node reads from its own file at every start, once the
- * cluster is founded. A mistake elsewhere in the file must not keep a founded node from starting, because
- * there the replicated configuration is in force and not the file.
+ * Extracts the node-local settings, which each node reads from its own file at every start. Once the cluster exists,
+ * all other settings come from the replicated configuration, so an error elsewhere in the file must not prevent
+ * startup.
  */
 import { isMap, isScalar, parseDocument } from 'yaml';
 
-/** The keys that a node reads from its own file at every start. */
+/** The keys that a node reads from its local file at every start. */
 const LOCAL_KEYS: ReadonlySet<string> = new Set([
   'cluster',
   'nodes',
@@ -16,12 +16,12 @@ const LOCAL_KEYS: ReadonlySet<string> = new Set([
   'quorum',
   'watchdog',
 ]);
-/** A document must say how a lost node is isolated; of the local part nothing is ever isolated. */
+/** Validation requires a `fencing` key. This value is never used, because fencing is not a node-local setting. */
 const PLACEHOLDER = '\nfencing: unfenced\n';
 
 /**
- * `document` with everything but its local keys blanked out, every place in it where it was. `null` where it
- * is no mapping that could be read: then nothing in it can be told from the rest.
+ * Returns `document` with all other keys replaced by spaces, so that positions stay the same. Returns `null` if the
+ * text is not a valid YAML mapping.
  */
 export function localPartOf(document: string): string | null {
   const parsed = parseDocument(document, { logLevel: 'silent', uniqueKeys: false });

@@ -1,7 +1,4 @@
-/**
- * The part of a configuration that each node reads from its own file at every start, and the part of it
- * that must be the same on all nodes.
- */
+/** The settings that a node reads from its local file at every start, and those that must match on all nodes. */
 import type { NodeName } from '@nyx/foundation';
 import type { LinkPolicy } from '@nyx/membership';
 import type {
@@ -25,15 +22,15 @@ export interface LocalSettings {
   readonly quorum: QuorumConfiguration;
   readonly watchdog: WatchdogConfiguration | null;
   /**
-   * What must be the same on all nodes, by name, in the words of the document, and changes with a restart alone. Managers may work
-   * together exactly where these are equal; a refusal names those that differ. What a running ring takes over, it compares by itself.
+   * The settings that must be equal on all nodes and can change only with a restart, by configuration key. A manager
+   * rejects a peer whose values differ, and names the keys. The ring compares the reloadable settings itself.
    */
   readonly shared: Readonly<Record<string, string>>;
 }
 
 /**
- * The node that this host is: the one of its host name, or else the only one whose name up to the first
- * dot is that of the host name. `null` where there is none.
+ * Returns the node whose name equals the host name, or else the only node with the same short name (up to the first
+ * dot). Returns `null` if there is none.
  */
 export function nodeOfHost(nodes: readonly NodeConfiguration[], hostName: string): NodeConfiguration | null {
   const exact = nodes.find((node) => node.name === hostName);
@@ -43,7 +40,7 @@ export function nodeOfHost(nodes: readonly NodeConfiguration[], hostName: string
   return similar.length === 1 ? (similar[0] ?? null) : null;
 }
 
-/** The settings of this host, or `null` where it is not among the nodes. */
+/** Returns this host's settings, or `null` if the host is not a configured node. */
 export function settingsOfHost(configuration: ClusterConfiguration, hostName: string): LocalSettings | null {
   const self = nodeOfHost(configuration.nodes, hostName);
   if (!self) return null;

@@ -1,4 +1,4 @@
-/** The settings of the document that say how a resource is to be treated, as a schema: see `document-schema.ts`. */
+/** The schema of resource meta attributes. See `document-schema.ts`. */
 import { Type } from 'typebox';
 import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Duration, Entries, Mapping, OneOf } from './schema-vocabulary.ts';
@@ -76,7 +76,7 @@ const {
 } = lasting;
 const MAINTENANCE_INSTEAD = 'Say it when it is to be so: `nyxctl maintenance on`.';
 
-/** Settings that stand at primitives and groups, and under `defaults`. */
+/** The meta attributes, which can be set on resources and under `defaults`. */
 export const meta = {
   ...lasting,
   when: Type.Optional(

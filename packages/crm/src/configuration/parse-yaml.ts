@@ -1,7 +1,8 @@
 /**
- * From text to YAML nodes, with the parser's complaints turned into plain words.
+ * Parses YAML and rewords the parser's errors for operators.
  *
- * YAML 1.2, core schema. One document, no aliases: what people read at a place is what holds there.
+ * It uses YAML 1.2 with the core schema. Only one document is allowed, and no aliases, so that each value is visible
+ * where it applies.
  */
 import { Composer, type CST, type Document, Lexer, type ParsedNode, Parser, visit } from 'yaml';
 import { lineStart, type Place } from './document-text.ts';
@@ -9,7 +10,7 @@ import { LIMITS, MISTAKES_MAX } from './limits.ts';
 import type { DocumentProblem } from './problem.ts';
 import type { ProblemList } from './problem-list.ts';
 
-/** The root of the one document in `text`, or `null` where there is none that could be read; then why is reported. */
+/** Returns the root of the single YAML document in `text`. On failure, reports the errors and returns `null`. */
 export function parseYaml(text: string, problems: ProblemList): ParsedNode | null {
   const { documents, beyond } = documentsOf(text);
   if (beyond) {
@@ -33,15 +34,15 @@ export function parseYaml(text: string, problems: ProblemList): ParsedNode | nul
   return first.contents;
 }
 
-/** Where a document went beyond a limit, and which. */
+/** The position at which a size limit was exceeded, and the error to report. */
 interface Beyond {
   readonly place: Place;
   readonly problem: DocumentProblem;
 }
 
 /**
- * The documents of `text`, two at most. Reading ends at the first place that is beyond a limit, and where enough is wrong:
- * what would come after it costs nothing.
+ * Parses at most two YAML documents. To bound the cost, parsing stops at the first exceeded limit or after too many
+ * errors.
  */
 function documentsOf(text: string): { readonly documents: readonly Document.Parsed[]; readonly beyond: Beyond | null } {
   let beyond: Beyond | null = null;
@@ -103,7 +104,7 @@ interface Complaint {
   readonly message: string;
 }
 
-/** One complaint a line: what follows the first on its line follows from it. */
+/** Reports only the first syntax error on each line, because the others are consequences of it. */
 function reportSyntax(text: string, documents: readonly Document.Parsed[], problems: ProblemList): void {
   const lines = new Set<number>();
   for (const document of documents) {
@@ -115,13 +116,13 @@ function reportSyntax(text: string, documents: readonly Document.Parsed[], probl
       const tab = tabInIndentation(text, start);
       if (tab) problems.report(tab, TAB);
       else problems.report(place, syntaxProblem(complaint));
-      // What follows was read as part of what is still open.
+      // The parser treated the rest of the file as part of the unclosed bracket or quote.
       if (unclosed(complaint.message)) return;
     }
   }
 }
 
-/** A quote that is never closed is missed at the end of the document; it is shown where it was opened. */
+/** The parser reports an unclosed quote at the end of the file. Point to the opening quote instead. */
 function placeOf(complaint: Complaint, document: Document.Parsed): Place {
   const [start, end] = complaint.pos;
   let opened: number | null = null;
@@ -148,7 +149,7 @@ function tabInIndentation(text: string, start: number): Place | null {
   return tab === -1 ? null : { start: start + tab, end: start + tab + 1 };
 }
 
-/** What the parser's codes mean, in words, and what to do. */
+/** The message and the fix for each error code of the YAML parser. */
 const SYNTAX: Readonly<Partial<Record<string, readonly [message: string, remedy: string]>>> = {
   BAD_INDENT: ['the indentation does not fit the lines above', 'Indent keys of the same mapping equally.'],
   BAD_ALIAS: ['the name of an alias is wrong', 'Put the text in quotes if it shall begin with * or &.'],
@@ -181,7 +182,7 @@ function syntaxProblem({ code, message }: Complaint): DocumentProblem {
   return { code: 'NYX_CONFIG_SYNTAX', message: what, remedy };
 }
 
-/** The parser calls an unclosed bracket a matter of indentation, because the next line ends it. */
+/** Recognizes an unclosed bracket or quote. The parser reports an unclosed bracket as an indentation error. */
 function unclosed(message: string): readonly [string, string] | null {
   const bracket = /end with a ([\]}])$/.exec(message)?.[1];
   if (bracket !== undefined) {

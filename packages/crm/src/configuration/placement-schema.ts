@@ -1,4 +1,4 @@
-/** What the document may say of how nodes are chosen. */
+/** The schema of the `placement` section. */
 import { Type } from 'typebox';
 import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Mapping, OneOf } from './schema-vocabulary.ts';

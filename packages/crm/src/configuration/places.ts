@@ -1,11 +1,11 @@
-/** Where the parts of a document stand in its text. */
+/** Maps the keys and values of a configuration to their positions in the file. */
 import type { Place } from './document-text.ts';
 import { printableInPlace, shortened } from './text-forms.ts';
 
-/** The way to a value from the top of the document: keys, and indices of lists. */
+/** The path from the root of the configuration to a value: mapping keys and list indices. */
 export type Path = readonly (string | number)[];
 
-/** `fencing.power-primary.targets[0]`: how a path is written in messages, printable whatever its keys are. Empty for the whole document. */
+/** Formats a path for messages, such as `fencing.power-primary.targets[0]`. Unprintable characters are replaced. */
 export function showPath(path: Path): string {
   const shown = path.reduce<string>((before, step) => {
     if (typeof step === 'number') return `${before}[${step}]`;
@@ -21,11 +21,11 @@ interface Entry {
 
 export interface Places {
   record(path: Path, key: Place | null, value: Place): void;
-  /** Whether something stands there, be it readable or not. */
+  /** True if the file has an entry at this path, even an invalid one. */
   has(path: Path): boolean;
-  /** Where the value stands, or what is nearest above it. */
+  /** The position of the value, or of its nearest ancestor if the value is missing. */
   value(path: Path): Place;
-  /** Where the key of the value stands, or else the value. */
+  /** The position of the entry's key, or of its value if it has no key. */
   key(path: Path): Place;
 }
 

@@ -1,4 +1,4 @@
-/** The mistakes found so far in one document, each with its place. */
+/** Collects the errors and warnings of one configuration, with their positions. */
 import type { ConfigurationError } from './configuration-error.ts';
 import type { Place } from './document-text.ts';
 import { MISTAKES_MAX } from './limits.ts';
@@ -6,17 +6,17 @@ import type { DocumentProblem } from './problem.ts';
 import { configurationError } from './render-error.ts';
 
 export interface ProblemList {
-  /** Throws {@link EnoughMistakes} with the last mistake that is kept. Warnings beyond as many are dropped. */
+  /** Records a problem. Throws {@link TooManyErrors} at the error limit. Warnings beyond the limit are dropped. */
   report(place: Place, problem: DocumentProblem): void;
-  /** What stands there is read several times: each mistake in it is kept once. */
+  /** Marks a range that is validated repeatedly (the templates), so that each problem in it is recorded once. */
   readsOften(place: Place): void;
-  /** True once something was reported that keeps the document from being used. */
+  /** True if at least one error, not just a warning, has been reported. */
   hasErrors(): boolean;
-  /** All that was reported, in the order of the places; what is at one place in the order of reporting. */
+  /** Returns all problems sorted by position. Problems at the same position stay in reporting order. */
   inOrder(): readonly ConfigurationError[];
 }
 
-/** Ends the reading of a document that is refused anyway: looking for more would cost without a bound. */
+/** Aborts validation at the error limit, to bound the work spent on an invalid configuration. */
 export class EnoughMistakes extends Error {
   override readonly name = 'EnoughMistakes';
 }

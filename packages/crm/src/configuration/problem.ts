@@ -1,15 +1,15 @@
-/** What is wrong with a document, before it is put into words for people. */
+/** A validation problem before it is formatted for display. */
 import type { ConfigurationErrorCode } from './configuration-error.ts';
 
-/** One mistake; where it is, is told beside it. */
+/** One error or warning. Its position is passed separately. */
 export interface DocumentProblem {
   readonly code: ConfigurationErrorCode;
-  /** One sentence without a final full stop. */
+  /** One sentence without a final period. */
   readonly message: string;
   readonly allowed?: string | undefined;
   readonly remedy: string;
-  /** What to type on the host that was looked at, where that alone settles it. */
+  /** A shell command that fixes the problem on the checked host, if there is one. */
   readonly command?: string | undefined;
-  /** `error` unless given. */
+  /** Defaults to `error`. */
   readonly severity?: 'error' | 'warning';
 }

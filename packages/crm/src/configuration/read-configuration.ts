@@ -1,9 +1,8 @@
 /**
- * Reads the document that people write into a {@link ClusterConfiguration}, or tells every mistake in it.
+ * Parses and validates a configuration file, and returns a {@link ClusterConfiguration} or a list of errors.
  *
- * Four steps, each on what the one before left: the text, the YAML, the shape, the meaning. A text that is
- * no YAML has no shape, so its mistakes are told alone; all others are told together. What a document may cost
- * is bounded by `limits.ts`.
+ * There are four stages: decoding, YAML parsing, schema validation and semantic checks. A decoding or syntax error ends
+ * the process. Errors from the last two stages are reported together. `limits.ts` bounds the cost.
  */
 import { agentUses, checkAgents } from './checks/agents.ts';
 import { checkAlerts, checkClients } from './checks/alerts.ts';
@@ -33,7 +32,7 @@ export type ReadConfigurationResult =
   | {
       readonly ok: true;
       readonly configuration: ClusterConfiguration;
-      /** The document as text, without a byte order mark: what is replicated, stored and shown. */
+      /** The text without a byte order mark. This text is replicated, stored and displayed. */
       readonly document: string;
       /** The lowest feature level at which a node knows all the key names in the document. */
       readonly featureLevel: number;
@@ -41,13 +40,13 @@ export type ReadConfigurationResult =
     }
   | {
       readonly ok: false;
-      /** The mistakes, a hundred at most, in the order of their places; never empty. Warnings stand among them. */
+      /** Between 1 and 100 errors, together with the warnings, sorted by position. */
       readonly errors: readonly ConfigurationError[];
     };
 
 /**
- * Reads `document`, calling it `origin` in messages. Never throws. Mistakes are reported together, in the
- * order of their places; with the hundredth, reading ends. What `surroundings` leaves out is not checked.
+ * Parses and validates `document`. `origin` is its name in messages. Never throws, and stops after 100 errors. Checks
+ * that need a missing part of `surroundings` are skipped.
  */
 export function readConfiguration(
   document: string | Uint8Array,
@@ -58,8 +57,9 @@ export function readConfiguration(
 }
 
 /**
- * Like {@link readConfiguration}, for a document that is to be applied or to create a cluster. It also refuses fence devices that cannot
- * work. A committed document is never read this way: a cluster must keep the configuration that an earlier version accepted.
+ * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
+ * reports unsafe fence devices and old key names. A committed configuration is never read this way, because a cluster
+ * must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -86,13 +86,13 @@ function readWith(
         return read;
       });
   if (!context || problems.hasErrors()) return { ok: false, errors: problems.inOrder() };
-  // The shape was compared with the schema and nothing was found wrong, so nothing is missing.
+  // Schema validation found no errors, so no part of the document is missing.
   const configuration = toConfiguration(context.document as DocumentValue);
   const featureLevel = Math.max(0, ...context.spellings.withNewName.map((key) => key.featureLevel));
   return { ok: true, configuration, document: text, featureLevel, warnings: problems.inOrder() };
 }
 
-/** What `read` returns, or `null` where it found as many mistakes as are told. */
+/** Returns the result of `read`, or `null` if validation stopped at the error limit. */
 function untilEnough<Outcome>(read: () => Outcome): Outcome | null {
   try {
     return read();
@@ -130,11 +130,14 @@ function readDocument(
   return document === undefined ? null : { text, document, spellings, places, problems, surroundings };
 }
 
-/** The agents that a document names, as far as it can be read: whose metadata is worth having before its check. */
+/**
+ * Returns the agents that a configuration uses, even if it has errors, so that their metadata can be loaded for
+ * validation.
+ */
 export const agentsNamed = (document: string | Uint8Array): readonly string[] =>
   namedIn(document, (read) => agentUses(read).map(({ agent }) => agent));
 
-/** The secrets that a document names, as far as it can be read: what each node must have. */
+/** Returns the secrets that a configuration uses, even if it has errors. Every node needs these secrets. */
 export const secretsNamed = (document: string | Uint8Array): readonly string[] =>
   namedIn(document, (read) => secretUses(read).map(([, name]) => name));
 

@@ -1,8 +1,7 @@
 /**
- * Compares a YAML document with a schema: which keys there are, and whether each value is of the kind that
- * its key needs. What refers to something else is not checked here.
+ * Validates parsed YAML against a schema: the keys and the type of each value. References are not checked here.
  *
- * What is wrong is reported and left out of the value, so that the rest can still be checked.
+ * An invalid value is reported and left out of the result, so that the rest can still be checked.
  */
 import { nearestWord } from '@nyx/foundation';
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
@@ -13,13 +12,13 @@ import type { SchemaNode } from './schema-vocabulary.ts';
 import { allowedWords, foundWords, variantsOf } from './schema-words.ts';
 import { formProblem, quoted } from './text-forms.ts';
 
-/** What reading needs all along, and what it fills. */
+/** Collects the positions and the problems during schema validation. */
 export interface ShapeReading {
   readonly places: Places;
   readonly problems: ProblemList;
 }
 
-/** The value of `node` by `schema`; `undefined` where nothing of it could be read. */
+/** Validates `node` against `schema` and returns its value, or `undefined` if no part of it is valid. */
 export function readShape(node: ParsedNode | null, schema: SchemaNode, path: Path, reading: ShapeReading): unknown {
   if (isAlias(node)) {
     reading.problems.report(placeOf(node, path, reading), {
@@ -45,7 +44,7 @@ export function readShape(node: ParsedNode | null, schema: SchemaNode, path: Pat
 
 const isNothing = (node: ParsedNode | null): boolean => node === null || (isScalar(node) && node.value === null);
 
-/** Whether nothing after a colon can only mean that there are no entries. */
+/** True if the schema allows only this collection type (or literals), so an empty value means an empty collection. */
 const onlyOfType = (variants: readonly SchemaNode[], type: string): boolean =>
   variants.every((variant) => variant.const !== undefined || variant.type === type);
 
@@ -81,7 +80,7 @@ function remedyForType(node: ParsedNode | null, schema: SchemaNode): string {
   return 'Write a value of that kind.';
 }
 
-/** A mapping that has one shape, or one of several told apart by a key. */
+/** Reads a mapping. If the schema has several variants, a distinguishing key selects one. */
 function readOneMapping(
   node: ParsedNode | null,
   schemas: readonly SchemaNode[],
@@ -95,7 +94,10 @@ function readOneMapping(
   return chosen.patternProperties ? readEntries(map, chosen, path, reading) : readMapping(map, chosen, path, reading);
 }
 
-/** The variant whose key is there, or else one whose key is misspelt. Of several the last: a clone may copy a group. */
+/**
+ * Selects the variant whose distinguishing key is present or misspelled. The last match wins, because a cloned group
+ * has both `clone` and `group`.
+ */
 function chooseVariant(map: YAMLMap.Parsed | null, schemas: readonly SchemaNode[]): SchemaNode | undefined {
   const keys = (map?.items ?? []).map((pair) => keyText(pair.key) ?? '');
   const known = new Set(schemas.flatMap((schema) => Object.keys(schema.properties ?? {})));
@@ -135,7 +137,7 @@ function reportNotYet(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path
 const keyText = (key: unknown): string | null =>
   isScalar(key) && key.value !== null ? ((key as Scalar).source ?? String(key.value)) : null;
 
-/** Calls `each` for the entries of a mapping whose keys are texts and stand there once. */
+/** Calls `each` for every entry of a mapping. Reports and skips duplicate keys and keys that are not scalars. */
 function forEachEntry(
   map: YAMLMap.Parsed | null,
   path: Path,
@@ -166,7 +168,7 @@ function forEachEntry(
   }
 }
 
-/** A mapping with keys of the writer's choice. Entries with a wrong name are read too: others may refer to them. */
+/** Reads a mapping with user-defined keys. Entries with invalid names are kept, because others may refer to them. */
 function readEntries(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path, reading: ShapeReading): unknown {
   checkCount(map, { max: schema.maxProperties }, path, reading);
   const [valueSchema = {}] = Object.values(schema.patternProperties ?? {});
@@ -178,7 +180,7 @@ function readEntries(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path,
     if (problem) reading.problems.report(keyPlace, problem);
     entries.push([key, readShape(node, valueSchema, entryPath, reading)]);
   });
-  // fromEntries defines properties, so that no key reaches a prototype.
+  // `fromEntries` defines own properties, so a key such as `__proto__` cannot change the prototype.
   return Object.fromEntries(entries);
 }
 
@@ -211,7 +213,7 @@ function readMapping(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path,
   return Object.fromEntries(entries);
 }
 
-/** The known key that was probably meant, or `null`. */
+/** Reports an unknown key. Returns the known key that was probably intended, or `null`. */
 function reportUnknownKey(
   key: string,
   schema: SchemaNode,
@@ -269,7 +271,7 @@ function readList(list: YAMLSeq.Parsed | null, schema: SchemaNode, path: Path, r
   });
 }
 
-/** A single value, by whichever variant of the schema takes it. */
+/** Reads a scalar with the first schema variant that accepts it. */
 function readScalar(node: Scalar.Parsed, schema: SchemaNode, path: Path, reading: ShapeReading): unknown {
   const variants = variantsOf(schema);
   if (variants.some((variant) => variant.const !== undefined && variant.const === node.value)) return node.value;
@@ -287,7 +289,7 @@ function readScalar(node: Scalar.Parsed, schema: SchemaNode, path: Path, reading
   return undefined;
 }
 
-/** Whether a value of this kind belongs to the schema. A number is a duration that lacks its unit. */
+/** True if the scalar's type fits the schema. A number passes as a duration, so that its missing unit is reported. */
 function takes(schema: SchemaNode, node: Scalar.Parsed): boolean {
   if (schema.nyx?.form === 'verbatim') return true;
   if (schema.nyx?.form === 'duration' && typeof node.value === 'number') return true;

@@ -1,4 +1,4 @@
-/** What reading a document gives: values, defaults, this host's part, and what counts as the same configuration. */
+/** Tests parsed values, defaults, node-local settings, and which settings must match between nodes. */
 import { describe, expect, test } from 'vitest';
 import {
   agentsNamed,

@@ -1,13 +1,13 @@
-/** How a mistake in a document is shown: its place, the sentence, the line with a mark under it, what is allowed, the remedy. */
+/** Formats a validation problem: position, message, the marked source line, the allowed values and the fix. */
 import type { ConfigurationError } from './configuration-error.ts';
 import { linePosition, type Place } from './document-text.ts';
 import type { DocumentProblem } from './problem.ts';
 import { printableInPlace } from './text-forms.ts';
 
-/** A line is cut to this many characters around the mark. */
+/** A long source line is truncated to this many characters around the marker. */
 const SHOWN_MAX = 100;
 
-/** The whole of a mistake at `place` of `text`, which people know as `origin`. */
+/** Builds the complete error for a problem at `place` in `text`. `origin` is the file name to display. */
 export function configurationError(
   origin: string,
   text: string,
@@ -41,7 +41,7 @@ export function configurationError(
   };
 }
 
-/** The line, cut to what can be shown at once, and the mark that stands under it. */
+/** Returns the source line, truncated if necessary, and the `^` marker to print below it. */
 function markedLine(
   lineText: string,
   column: number,

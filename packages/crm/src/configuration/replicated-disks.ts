@@ -1,4 +1,4 @@
-/** Which resources are disks that DRBD replicates, and what they are called there. */
+/** Finds the DRBD resources in a configuration. */
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 
@@ -18,11 +18,11 @@ export const DRBD_HANDLER_REMEDY =
   'Once Nyx manages the volume, set fence-peer to "/run/nyx/programs/drbd-fence-peer NAME" on every node, remove the unfence handler, and run drbdadm adjust NAME. In both places, NAME is the name of the DRBD resource (the parameter drbd_resource, such as r0).';
 
 export interface ReplicatedDisk {
-  /** The id that people know: of the clone, where it is one. */
+  /** The resource ID shown to operators: the clone's ID if the resource is cloned. */
   readonly resource: string;
-  /** The id of what the agent runs. */
+  /** The ID of the primitive that runs the DRBD agent. */
   readonly primitive: string;
-  /** What DRBD calls it. */
+  /** The DRBD resource name (`drbd_resource`). */
   readonly name: string;
 }
 

@@ -1,25 +1,25 @@
 /**
- * The words that the schema of the document is written with: JSON Schema plus a few rules that it cannot say.
+ * Building blocks for the configuration schema: JSON Schema plus a few rules that it cannot express.
  *
- * A rule stands under the key `nyx` of a schema. `read-shape.ts` applies it; the schema for editors leaves it out.
+ * Those rules are stored under the key `nyx`. `read-shape.ts` applies them, and the schema for editors omits them.
  */
 import { type Static, type TSchema, Type } from 'typebox';
 
-/** How a text value is checked beyond being text. */
+/** The format that a string value must have. */
 export type TextForm =
   | 'cluster-name'
   | 'node-name'
   | 'identifier'
-  /** The name of something that stands elsewhere; whether it does is checked by meaning. */
+  /** The name of a node defined elsewhere. The semantic checks verify that it exists. */
   | 'node-reference'
-  /** A node, or a condition that holds for some: `rack = a`. */
+  /** A node name, or a condition that selects nodes, such as `rack = a`. */
   | 'nodes'
-  /** A condition about the time alone: `hours 9-17`. */
+  /** A condition that depends only on time, such as `hours 9-17`. */
   | 'time-condition'
   | 'attribute-name'
-  /** A resource, or with a role before it those of its instances that are in that role: `promoted data`. */
+  /** A resource ID, optionally preceded by a role, such as `promoted data`. */
   | 'resource-reference'
-  /** A resource with what is done to it before it: `start web`, or `web` for the same. */
+  /** An action and a resource ID, such as `start web`. The action defaults to `start`. */
   | 'ordered-step'
   | 'secret-name'
   | 'duration'
@@ -28,25 +28,25 @@ export type TextForm =
   | 'service-address'
   | 'agent'
   | 'fence-agent'
-  /** Taken as written, whatever YAML would make of it. */
+  /** Used exactly as written, even if YAML would parse it as a number or a boolean. */
   | 'verbatim';
 
 export interface SchemaRule {
   readonly form?: TextForm;
-  /** Limits of a duration. */
+  /** The allowed range of a duration. */
   readonly minMs?: number;
   readonly maxMs?: number;
-  /** What the keys of a mapping with free keys are. */
+  /** The format of the keys in a mapping with user-defined keys. */
   readonly keys?: TextForm;
-  /** Among the variants of a union, this one is meant where this key is present. */
+  /** The key whose presence selects this variant of a union. */
   readonly chosenBy?: string;
-  /** The variant is known and cannot be used yet; how it is called. */
+  /** Marks a variant as recognized but not supported yet. The value is its name in the error message. */
   readonly notYet?: string;
-  /** Keys that one may expect in a mapping and that are not there, with what to write instead. */
+  /** Hints for keys that operators may expect in this mapping but that do not exist there. */
   readonly keysInstead?: Readonly<Record<string, string>>;
 }
 
-/** The keywords that are used here, as a reader of schemas sees them. */
+/** The JSON Schema keywords that the validator reads. */
 export interface SchemaNode {
   readonly type?: string | readonly string[];
   readonly title?: string;
@@ -64,18 +64,18 @@ export interface SchemaNode {
   readonly nyx?: SchemaRule;
 }
 
-/** A schema as its readers see it. */
+/** Casts a TypeBox schema to the type that the validator reads. */
 export const schemaNode = (schema: TSchema): SchemaNode => schema as SchemaNode;
 
 const DURATION_PATTERN = '^\\d+(\\.\\d+)?(ms|s|min|h|d)$';
 
 export const Text = (form: TextForm, description: string) => Type.String({ description, nyx: { form } });
 
-/** A duration between two durations, all with units. */
+/** A duration with a unit, between `minMs` and `maxMs`. */
 export const Duration = (description: string, minMs: number, maxMs: number) =>
   Type.String({ description, pattern: DURATION_PATTERN, nyx: { form: 'duration', minMs, maxMs } });
 
-/** One of a few words. */
+/** An enumeration of strings. */
 export const OneOf = <const Words extends readonly [string, ...string[]]>(words: Words, description: string) =>
   Type.Unsafe<Words[number]>(
     Type.Union(
@@ -84,7 +84,7 @@ export const OneOf = <const Words extends readonly [string, ...string[]]>(words:
     ),
   );
 
-/** A mapping with keys of the writer's choice, at most `count` where that is given. */
+/** A mapping with user-defined keys, and with at most `count` entries if `count` is given. */
 export const Entries = <Value extends TSchema>(keys: TextForm, value: Value, description: string, count?: number) =>
   Type.Record(Type.String(), value, {
     description,
@@ -98,7 +98,7 @@ export const Mapping = <Properties extends Record<string, TSchema>>(
   options: { readonly description?: string; readonly nyx?: SchemaRule } = {},
 ) => Type.Object(properties, { additionalProperties: false, ...options });
 
-/** A value of an agent's parameter. Editors accept numbers and truth values there, and the text is taken as written. */
+/** An agent parameter's value. Editors accept numbers and booleans too, but Nyx uses the text as written. */
 export const VerbatimText = Type.Unsafe<string>({
   type: ['string', 'number', 'boolean'],
   description: 'Passed on exactly as it is written.',

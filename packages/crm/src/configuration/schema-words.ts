@@ -1,14 +1,14 @@
-/** What a schema allows and what a document has instead, in words for messages. */
+/** Describes allowed and actual values for validation messages. */
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
 import type { SchemaNode } from './schema-vocabulary.ts';
 import { FORM_WORDS, quoted } from './text-forms.ts';
 
-/** The variants of a schema: unions within unions are one union. */
+/** Returns the variants of a schema, with nested unions flattened. */
 export function variantsOf(schema: SchemaNode): readonly SchemaNode[] {
   return schema.anyOf ? schema.anyOf.flatMap(variantsOf) : [schema];
 }
 
-/** What the schema allows, in words that follow "must be": `a list`, `a whole number from 1 to 8, or \`never\``. */
+/** Describes the values that a schema allows, such as "a list" or "a whole number from 1 to 8 or `never`". */
 export function allowedWords(schema: SchemaNode): string {
   const variants = variantsOf(schema);
   const literals = variants.flatMap((variant) => (variant.const === undefined ? [] : [quoted(variant.const)]));
@@ -40,7 +40,7 @@ function wordsOf(schema: SchemaNode): string {
   }
 }
 
-/** What stands in the document, in words that follow "not". */
+/** Describes the value found in the file, as a phrase that can follow "cannot be". */
 export function foundWords(node: ParsedNode | null): string {
   if (isMap(node)) return 'a mapping';
   if (isSeq(node)) return 'a list';

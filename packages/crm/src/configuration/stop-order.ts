@@ -1,8 +1,14 @@
-/** What has to stop before what, by the groups and orders of a configuration. Plans ask the scheduler; this is for what outlives its document. */
+/**
+ * Derives the stop order from groups and order constraints. It is needed for resources that have been removed from the
+ * configuration, whose constraints the scheduler no longer sees.
+ */
 import type { ClusterConfiguration, OrderedStep } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 
-/** Tells of a primitive which others stop before it, directly or through third ones. Those that an order in a circle has both ways are left out. */
+/**
+ * Returns a function that lists the primitives that must stop before a given one, directly or transitively. Primitives
+ * that form a cycle with the given one are omitted.
+ */
 export function stoppingBefore(configuration: ClusterConfiguration): (primitive: string) => readonly string[] {
   const direct = Map.groupBy([...inGroups(configuration), ...inOrders(configuration)], ({ later }) => later);
   const known = new Map<string, ReadonlySet<string>>();

@@ -1,30 +1,30 @@
 /**
- * What the checks of a configuration may be told of the host. All of it is optional: without it, what
- * only the host can tell is not checked (a file is checked on another machine than it is meant for).
+ * Information about the host that validation can use. All of it is optional, and checks that need a missing part are
+ * skipped, for example when a file is validated on another machine.
  *
- * The daemons and `nyxctl config check` fill it; nothing here touches the host.
+ * The daemons and `nyxctl config check` supply it. This module does not access the host.
  */
 
 import type { TimingConfiguration } from './cluster-configuration.ts';
 
-/** What the checks need of an agent's metadata. The metadata that the agents package reads has this shape. */
+/** The part of an agent's metadata that validation needs. The metadata from the agents package has this shape. */
 export interface AgentDescription {
-  /** What it can be asked to do; not there where that is not known. */
+  /** The actions that the agent supports. Absent if unknown. */
   readonly actions?: readonly {
     readonly name: string;
-    /** Of `on` of a fence agent: a node runs it by itself when it joins. */
+    /** For a fence agent's `on` action: true if a node must be unfenced automatically when it joins. */
     readonly automatic?: boolean;
   }[];
-  /** Of a service that this host starts at boot by itself: the command that ends this. */
+  /** If this host starts the service at boot, the command that disables that. */
   readonly disableCommand?: string | null;
-  /** Programs without which it can do nothing, and which this host lacks. */
+  /** Programs that the agent requires and that are not installed on this host. */
   readonly missingPrograms?: readonly { readonly program: string; readonly package: string }[];
-  /** Whether it has a script that Nyx can do without; not there where that is not known. */
+  /** True if Nyx has a built-in replacement for the agent's script. Absent if unknown. */
   readonly isBuiltIn?: boolean;
   readonly parameters: readonly {
     readonly name: string;
     readonly required: boolean;
-    /** Out of use; never asked for, and accepted in place of the parameter that replaced it. */
+    /** A deprecated parameter is never required, and is accepted instead of its replacement. */
     readonly deprecated?: boolean;
     readonly replacedBy?: string | null;
     readonly type: 'string' | 'integer' | 'boolean' | 'select' | 'duration';
@@ -34,17 +34,17 @@ export interface AgentDescription {
   }[];
 }
 
-/** What is known of the agents on this host at a moment: plain data, which can be handed to another thread. */
+/** A snapshot of the agents on this host, as plain data that can be sent to another thread. */
 export interface KnownAgents {
   /** Every installed resource agent as `listedAgents` names it: `ocf:heartbeat:IPaddr2`, `systemd:nginx`. */
   readonly resourceAgents: readonly string[];
   /** Every installed fence agent. */
   readonly fenceAgents: readonly string[];
-  /** The metadata of agents by the names that the document gives them. Parameters of an agent that is missing here are not checked. */
+  /** Agent metadata, keyed by the name used in the configuration. Parameters of unlisted agents are not checked. */
   readonly descriptions: ReadonlyMap<string, AgentDescription>;
 }
 
-/** What the checks need to know of a file. `kind` is `other` for what is no regular file. */
+/** File information for validation. `kind` is `other` for anything but a regular file. */
 export interface FileFacts {
   readonly kind: 'file' | 'other';
   readonly sizeBytes: number;
@@ -52,26 +52,26 @@ export interface FileFacts {
   readonly mode: number;
 }
 
-/** Looks at files of this host. */
+/** Inspects files on this host. */
 export interface HostFiles {
-  /** What is known of the file at `path`, or `null` where there is none. Symbolic links are followed. */
+  /** Returns information about the file, or `null` if it does not exist. Follows symbolic links. */
   inspect(path: string): FileFacts | null;
 }
 
-/** Where a secret of that name is kept on every node. */
+/** The directory that holds the secrets on every node, one file per secret. */
 export const SECRETS_DIRECTORY = '/etc/nyx/secrets';
 
-/** The command that takes a secret from the terminal, or from what is piped into it. */
+/** Returns a shell command that stores a secret read from standard input. */
 export const writeSecret = (name: string): string => `install -D -m 0600 /dev/stdin ${SECRETS_DIRECTORY}/${name}`;
 
 /**
- * Whether the ring can work with these timings, and with a watchdog of that timeout (`null`: without one), as the ring itself decides: what is wrong, in words that follow
- * "the timings do not fit together:", or `null`.
+ * Validates the ring timings together with the watchdog timeout (`null` if there is no watchdog). Returns a phrase that
+ * can follow "the timing settings are inconsistent:", or `null` if they are valid.
  */
 export type CheckTiming = (timing: TimingConfiguration, watchdogTimeoutMs: number | null) => string | null;
 
 export interface Surroundings {
-  /** The name of this host; then it must be among the nodes. */
+  /** This host's name. If set, the host must be one of the configured nodes. */
   readonly hostName?: string;
   readonly agents?: KnownAgents;
   readonly files?: HostFiles;

@@ -1,6 +1,7 @@
 /**
- * The line with which `config show` begins: from which version a file was taken. `config apply` tells the cluster, which refuses the file
- * where somebody else has changed the configuration since, and then brings the line up to date. It is no part of the configuration.
+ * The version comment that `config show` prints as the first line. `config apply` sends that version to the cluster,
+ * which rejects the file if the configuration has changed since. After a successful apply, the comment is updated. It
+ * is not part of the configuration.
  */
 const LINE = /^# Taken from version (\d+) of the configuration\b[^\n]*\n/;
 
@@ -9,15 +10,15 @@ const lineOf = (version: number): string =>
 
 export interface TakenDocument {
   readonly document: string;
-  /** `null` where the document does not say. */
+  /** `null` if the file has no version comment. */
   readonly version: number | null;
 }
 
-/** The document with the line for `version`, in place of one that it has. */
+/** Returns the document with a version comment as its first line, replacing any existing one. */
 export const withVersion = ({ document, version }: { readonly document: string; readonly version: number }): string =>
   lineOf(version) + takenFrom(document).document;
 
-/** What stands in a file, without that line. */
+/** Splits a file into the configuration and the version from its version comment. */
 export function takenFrom(text: string): TakenDocument {
   const found = LINE.exec(text);
   return found

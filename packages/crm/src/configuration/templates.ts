@@ -1,8 +1,8 @@
 /**
- * Writes out templates: a primitive with `template: NAME` gets the keys of that template that it does not have itself.
+ * Expands templates: a primitive with `template: NAME` inherits the template's keys that it does not set itself.
  *
- * This happens before the document is compared with its schema, so that nothing after it knows of templates. What came from a template keeps
- * its place there, which is where people have to correct it.
+ * This runs before schema validation, so later stages never see templates. Inherited values keep their source
+ * positions, so errors point into the template.
  */
 import { nearestWord } from '@nyx/foundation';
 import { isMap, isScalar, type Pair, type ParsedNode, type Scalar, YAMLMap } from 'yaml';
@@ -14,7 +14,7 @@ type ParsedMap = YAMLMap.Parsed;
 type ParsedPair = Pair<ParsedNode, ParsedNode | null>;
 
 const KEY = 'template';
-/** Mappings whose entries are taken over one by one. */
+/** The mappings that are merged key by key instead of being replaced as a whole. */
 const MERGED: ReadonlySet<string> = new Set(['parameters', 'parameters-on', 'operations', 'utilization', 'when']);
 
 export function writeOutTemplates(root: ParsedNode, problems: ProblemList): ParsedNode {
@@ -34,7 +34,7 @@ export function writeOutTemplates(root: ParsedNode, problems: ProblemList): Pars
 class TemplateWriter {
   readonly #templates: ReadonlyMap<string, ParsedMap | null>;
   readonly #problems: ProblemList;
-  /** Entries that were written out. A few templates and many users could make any number of them. */
+  /** The number of entries expanded so far. It is limited because a few templates can expand to a huge result. */
   #count = 0;
 
   constructor(templates: ParsedMap | null, problems: ProblemList) {
@@ -47,7 +47,7 @@ class TemplateWriter {
     this.#problems = problems;
   }
 
-  /** A resource, and what stands in it as a group or as the content of a clone. */
+  /** Expands a resource, including its group members or its cloned primitive. */
   resource(map: ParsedMap): ParsedMap {
     const own = entryOf(map, KEY) === undefined ? map : this.#written(map);
     const members = mapOf(entryOf(own, 'group'));
@@ -70,7 +70,7 @@ class TemplateWriter {
       this.#count += sizeOf(template);
       if (this.#count <= LIMITS.templateEntries) return merged(map, template);
     }
-    // What is no name is reported when the shape is read, and what a template lacks, at the template.
+    // Schema validation reports an invalid template name here, and an invalid template at its definition.
     if (name === null || template === null) return map;
     const [start = 0, end = 1] = named?.range ?? [];
     this.#problems.report({ start, end }, template ? TOO_MUCH : this.#unknown(name));
@@ -104,10 +104,10 @@ const mapOf = (node: ParsedNode | null | undefined): ParsedMap | null => (isMap(
 const pairOf = (map: ParsedMap | null, key: string): ParsedPair | undefined =>
   map?.items.find((pair) => textOf(pair.key) === key);
 
-/** `undefined` where the key is not there. */
+/** Returns the value of a key, or `undefined` if the key is absent. */
 const entryOf = (map: ParsedMap | null, key: string): ParsedNode | null | undefined => pairOf(map, key)?.value;
 
-/** The same mapping at the same place with other entries. */
+/** Returns a mapping with the same source position and different entries. */
 function withItems(map: ParsedMap, items: readonly ParsedPair[]): ParsedMap {
   const copy = new YAMLMap() as unknown as ParsedMap;
   copy.items = [...items];
@@ -130,7 +130,7 @@ const withValues = (map: ParsedMap, change: (value: ParsedMap) => ParsedMap): Pa
     map.items.map((pair) => (isMap(pair.value) ? withPairValue(pair, change(pair.value)) : pair)),
   );
 
-/** The template's entries with those of `own` in place of or after them, without the name of the template. */
+/** Merges a template with a resource's own entries, which take precedence. The `template` key is dropped. */
 function merged(own: ParsedMap, template: ParsedMap): ParsedMap {
   const inherited = template.items.filter((pair) => pairOf(own, textOf(pair.key) ?? '') === undefined);
   const written = own.items.flatMap((pair) => {

@@ -1,4 +1,4 @@
-/** What texts of each form look like, and what is wrong with one that does not. */
+/** Validates the formats of string values: names, durations, addresses, agents and conditions. */
 import {
   formatDuration,
   isIdentifier,
@@ -21,7 +21,7 @@ const FENCE_AGENT = /^fence_[A-Za-z0-9_-]+$/;
 const PATH = /^\/(?!.*(^|\/)\.\.(\/|$))[^\0]*[^/\0]$/;
 const IDENTIFIER_LENGTH_MAX = 128;
 
-/** What is allowed, in words that follow "must be". */
+/** A description of each format, as a phrase that can follow "must be". */
 export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   'cluster-name': 'a name of at most 64 letters, digits, `_`, `.` and `-` that begins with a letter or digit',
   'node-name':
@@ -43,7 +43,7 @@ export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   verbatim: 'a text',
 };
 
-/** What is wrong with `text` as a text of the form of `rule`, or `null`. `name` says which value it is. */
+/** Returns an error if `text` does not have the format that `rule` requires, or `null`. `name` labels the value. */
 export function formProblem(text: string, rule: SchemaRule, name: string): DocumentProblem | null {
   switch (rule.form) {
     case 'duration':
@@ -81,17 +81,17 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
   }
 }
 
-/** Only digits would be a number as well as a name, and sort before all names that are none. */
+/** A node name needs a letter. JavaScript would sort an all-digit key before all other keys. */
 const isUsableNodeName = (text: string): boolean => isNodeName(text) && /[A-Za-z]/.test(text);
 
-/** `__proto__` is an identifier and no name: programs that keep entries by name would lose it. */
+/** `__proto__` is rejected because it would get lost as a key of a JavaScript object. */
 const isUsableIdentifier = (text: string): boolean =>
   isIdentifier(text) && text.length <= IDENTIFIER_LENGTH_MAX && text !== '__proto__';
 
 const isUsableAttribute = (text: string): boolean =>
   /^[A-Za-z0-9_#][A-Za-z0-9_.:#-]*$/.test(text) && text.length <= IDENTIFIER_LENGTH_MAX && text !== '__proto__';
 
-/** Which nodes are meant: one word is the name of a node, and more are a condition; `null` where they are none. */
+/** Parses a single word as a node name, and anything longer as a condition. Returns `null` if it is invalid. */
 export function nodesNamed(text: string): { readonly node: string } | { readonly condition: Condition } | null {
   if (!/[\s()=<>!"]/.test(text.trim())) return { node: text.trim() };
   const read = readCondition(text);
@@ -101,7 +101,7 @@ export function nodesNamed(text: string): { readonly node: string } | { readonly
 const nodesProblem = (text: string, name: string): DocumentProblem | null =>
   nodesNamed(text) === null ? conditionProblem(text, 'nodes', name) : null;
 
-/** What is wrong with the words of a condition, or `null`. */
+/** Returns the syntax error in a condition, or `null`. */
 function conditionProblem(text: string, form: TextForm, name: string): DocumentProblem | null {
   const read = readCondition(text);
   if (read.ok) return null;
@@ -114,7 +114,7 @@ function conditionProblem(text: string, form: TextForm, name: string): DocumentP
   };
 }
 
-/** What holds for a resource wherever it is cannot depend on a node. */
+/** Meta attributes apply to a resource on every node, so their conditions may depend only on time. */
 function timeConditionProblem(text: string, name: string): DocumentProblem | null {
   const read = readCondition(text);
   if (!read.ok) return conditionProblem(text, 'time-condition', name);
@@ -139,7 +139,7 @@ const nameProblem = (text: string, form: TextForm, name: string): DocumentProble
 
 const STEPS = ['start', 'stop', 'promote', 'demote'] as const;
 
-/** The parts of a step of an order, or `null` where it is none. */
+/** Parses a step of an order constraint into its action and resource. Returns `null` if it is invalid. */
 export function orderedStep(
   text: string,
 ): { readonly action: (typeof STEPS)[number]; readonly resource: string } | null {
@@ -149,7 +149,7 @@ export function orderedStep(
   return action === undefined ? null : { action, resource: named.resource };
 }
 
-/** Which resource is named, and whether only its instances in a role are meant; `null` where the text is no such name. */
+/** Parses a resource reference with an optional role. Returns `null` if it is invalid. */
 export function instancesNamed(text: string): { readonly resource: string; readonly role: InstanceRole | null } | null {
   const named = wordBefore(text);
   switch (named?.word) {
@@ -164,13 +164,13 @@ export function instancesNamed(text: string): { readonly resource: string; reado
   }
 }
 
-/** A stage of an order as it is written: one step, several without an order between them, or several of which one is enough. */
+/** A stage of an order constraint as written: one step, a list of unordered steps, or alternatives under `any`. */
 type WrittenStage =
   | string
   | readonly (string | undefined)[]
   | { readonly any?: readonly (string | undefined)[] | undefined };
 
-/** The stages of an order, as far as they could be read, with the texts of their steps. */
+/** Normalizes the stages of an order constraint. Steps that could not be parsed are left out. */
 export const stagesOf = (
   order: readonly (WrittenStage | undefined)[],
 ): readonly { readonly steps: readonly string[]; readonly isOneEnough: boolean }[] =>
@@ -182,7 +182,7 @@ export const stagesOf = (
     return { steps: steps.filter((step) => step !== undefined), isOneEnough };
   });
 
-/** A name, with or without one word before it. */
+/** Splits a reference into an optional leading word and the resource name. */
 function wordBefore(text: string): { readonly word: string | null; readonly resource: string } | null {
   const [first = '', second, ...more] = text.trim().split(/\s+/);
   if (more.length > 0 || first === '') return null;
@@ -203,7 +203,7 @@ const pathProblem = (text: string, name: string): DocumentProblem => ({
   remedy: 'Write the whole path, beginning with `/`.',
 });
 
-/** Units that people write and that are not known here, with what they may have meant. */
+/** Common unsupported spellings of duration units, and the units to suggest instead. */
 const OTHER_UNITS: Readonly<Record<string, readonly string[]>> = {
   m: ['min', 'ms'],
   sec: ['s'],
@@ -274,7 +274,7 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
   };
 }
 
-/** The classes of resource agents that exist. */
+/** The supported resource agent classes. */
 const AGENT_CLASSES: readonly string[] = ['ocf', 'systemd', 'lsb', 'service'];
 
 function agentProblem(text: string, name: string): DocumentProblem | null {
@@ -316,21 +316,21 @@ const fenceAgentProblem = (text: string, name: string): DocumentProblem => ({
     : 'Name a program whose name begins with `fence_`.',
 });
 
-/** As much of a text as a message shows. */
+/** Truncates text to 60 characters for a message. */
 export const shortened = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}...` : text);
 
-/** A text as messages show it: in backquotes, printable, shortened where it is long. */
+/** Formats text for a message: truncated, printable and in backquotes. */
 export const quoted = (text: string): string => `\`${printableInPlace(shortened(text))}\``;
 
 const LISTED_MAX = 32;
 
-/** Names from a document as a message lists them; of many the first ones, and how many more there are. */
+/** Formats a list of names for a message. A long list is truncated and ends with "and N more". */
 export function listedNames(names: readonly string[], between = ', '): string {
   const shown = names.slice(0, LISTED_MAX).map((name) => printableInPlace(shortened(name)));
   const more = names.length - shown.length;
   return `${shown.join(between)}${more === 0 ? '' : ` and ${more} more`}`;
 }
 
-/** The text with an arrow for each tab and a box for each other character that cannot be shown, one for one. */
+/** Replaces each tab with an arrow and each other unprintable character with a box, so that columns stay aligned. */
 export const printableInPlace = (text: string): string =>
   text.replaceAll('\t', '→').replace(/[\p{Cc}\p{Co}\p{Cn}\p{Zl}\p{Zp}]/gu, '□');

@@ -1,4 +1,4 @@
-/** The keys of `timing` in the document, and the names of the same values in the program. */
+/** Maps the keys under `timing` to their internal names. */
 import type { TimingName } from './cluster-configuration.ts';
 
 export const TIMING_KEYS = [

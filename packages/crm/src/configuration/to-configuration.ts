@@ -1,7 +1,4 @@
-/**
- * From a document without mistakes to the configuration: names become values, and what is left out gets
- * its default.
- */
+/** Converts a validated configuration file to a `ClusterConfiguration`, parsing values and filling in defaults. */
 import { assert, nodeId, nodeName, parseDurationMs, resourceId } from '@nyx/foundation';
 import { readCondition } from '@nyx/scheduler';
 import { DEFAULT_KEY_FILE } from './checks/host-files.ts';
@@ -63,7 +60,7 @@ type MetaValue = Pick<
 >;
 type OperationsValue = NonNullable<PrimitiveValue['operations']>;
 
-/** `document` has the right shape and was found free of mistakes. */
+/** Converts `document`, which must have passed validation. */
 export function toConfiguration(document: DocumentValue): ClusterConfiguration {
   return {
     cluster: document.cluster,
@@ -101,7 +98,7 @@ function milliseconds(text: string): number {
 
 const orNull = (text: string | undefined): number | null => (text === undefined ? null : milliseconds(text));
 
-/** Also for a document that could be read in part: what is missing is not set. */
+/** Converts the `timing` section. Also accepts a partly valid section, whose invalid values stay unset. */
 export function timing(value: NonNullable<PartialDocument['timing']>): TimingConfiguration {
   if (typeof value === 'string') return { profile: value, values: {} };
   const values = Object.fromEntries(
@@ -168,7 +165,7 @@ function clone(id: string, value: CloneValue): CloneConfiguration {
     instances: settings.instances ?? null,
     perNode,
     minimum: settings.minimum ?? 0,
-    // Two that do the same on one node would be in each other's way.
+    // Two anonymous instances on the same node would conflict.
     unique: settings.unique ?? perNode > 1,
     interleave: settings.interleave ?? true,
     ordered: settings.ordered ?? false,
@@ -295,7 +292,7 @@ const toAlert = (id: string, value: NonNullable<DocumentValue['alerts']>[string]
   timeoutMs: orNull(value.timeout) ?? ALERT_TIMEOUT_MS,
 });
 
-/** What a kind of receiver needs is there: `checks/alerts.ts` has seen to it. */
+/** `checks/alerts.ts` has verified that the keys required for the recipient type are present. */
 function toReceiver(value: NonNullable<DocumentValue['alerts']>[string]): AlertReceiver {
   const { to, webhook = '', program = '', recipients = [], parameters = {}, user = null } = value;
   if (to === 'ocf') return { to, program, recipients, parameters, user };

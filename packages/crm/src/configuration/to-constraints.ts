@@ -1,4 +1,4 @@
-/** From a constraint as it is written, free of mistakes, to those that it means: one for each resource that it names. */
+/** Expands a validated constraint into one constraint for each resource that it lists. */
 import { assert, nodeName, resourceId } from '@nyx/foundation';
 import {
   type ConfiguredColocation,
@@ -17,7 +17,7 @@ type ConstraintValue = NonNullable<DocumentValue['constraints']>[number];
 
 export const scoreOf = (value: number | 'must'): number => (value === 'must' ? SCORE_INFINITY : value);
 
-/** `index` is its place in the list. People call it by its number there, as `nyxctl constraint list` shows it. */
+/** Expands the constraint at `index`. Its ID is its 1-based number, as shown by `nyxctl constraint list`. */
 export function toConstraints(value: ConstraintValue, index: number): readonly ConstraintConfiguration[] {
   const id = String(index + 1);
   if ('order' in value) return [order(id, value)];
@@ -29,7 +29,7 @@ export function toConstraints(value: ConstraintValue, index: number): readonly C
 const textsOf = (written: string | readonly string[]): readonly string[] =>
   typeof written === 'string' ? [written] : written;
 
-/** A resource that a constraint names, with the role that it means. */
+/** Parses a resource reference into its ID and optional role. */
 function instances(text: string) {
   const named = instancesNamed(text);
   assert(named !== null, 'a name that passed the checks is one');

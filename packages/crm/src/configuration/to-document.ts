@@ -1,6 +1,6 @@
 /**
- * The document of a configuration: what people would have written. Reading it again gives an equal configuration. What equals a default is left
- * out, except for what a reader looks for first.
+ * Converts a `ClusterConfiguration` back to the structure of the file. Parsing the result gives an equal configuration.
+ * Default values are omitted, except for a few that readers look for first.
  */
 import { formatDuration } from '@nyx/foundation';
 import { conditionText } from '@nyx/scheduler';
@@ -37,7 +37,7 @@ import {
 } from './defaults.ts';
 import { TIMING_KEYS } from './timing-keys.ts';
 
-/** Mappings, lists, texts, numbers and truth values, as a document has them. */
+/** A YAML value: a mapping, list, string, number or boolean. */
 export type DocumentPart =
   | string
   | number
@@ -70,11 +70,11 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
   });
 }
 
-/** A mapping without the entries that are `null`. */
+/** Drops the entries whose value is `null`. */
 const entries = (all: Readonly<Record<string, DocumentPart | null>>): DocumentMapping =>
   Object.fromEntries(Object.entries(all).filter((entry): entry is [string, DocumentPart] => entry[1] !== null));
 
-/** `null` for a mapping without entries. */
+/** Returns `null` for an empty mapping, so that it is omitted. */
 const filled = (mapping: DocumentMapping): DocumentMapping | null =>
   Object.keys(mapping).length === 0 ? null : mapping;
 
@@ -216,7 +216,7 @@ const metaEntries = (meta: WrittenMeta): DocumentMapping =>
       : null,
   });
 
-/** A resource with the role that a constraint means before it. */
+/** Formats a resource reference with its optional role, such as `promoted data`. */
 const named = (resource: string, role: InstanceRole | null): string =>
   role === null ? resource : `${role.toLowerCase()} ${resource}`;
 

@@ -1,9 +1,9 @@
-/** From the value of a document to its text, laid out for people: what fits stands on one line. */
+/** Serializes a configuration as readable YAML. A collection that fits is written on one line. */
 import { Document, isCollection, isMap, isPair, isScalar, type Node, type ParsedNode } from 'yaml';
 import type { Path } from './places.ts';
 import type { DocumentPart } from './to-document.ts';
 
-/** A comment before what stands at `path`. */
+/** A comment to insert before the entry at `path`. */
 export interface DocumentComment {
   readonly path: Path;
   readonly text: string;
@@ -32,13 +32,13 @@ const commentText = (text: string): string =>
     .map((line) => (line === '' ? '' : ` ${line}`))
     .join('\n');
 
-/** Puts each collection on one line where it fits there and has no comments in it. */
+/** Uses flow style for each collection that fits on one line and contains no comments. */
 function layOut(node: Node, path: Path, comments: ReadonlyMap<string, readonly string[]>): void {
   if (!isCollection(node)) return;
   const isLong = JSON.stringify(node.toJSON()).length + 2 * path.length > LINE_LENGTH;
   const within = JSON.stringify(path).slice(0, -1);
   const hasComments = [...comments.keys()].some((key) => key.startsWith(within) && key !== `${within}]`);
-  // At the top a mapping of mappings is a section of its own.
+  // A top-level section that contains collections always uses block style.
   const isSection = path.length < 2 && node.items.some((item) => isCollection(isPair(item) ? item.value : item));
   if (path.length > 0 && !isSection && !isLong && !hasComments) {
     node.flow = true;

@@ -1,11 +1,11 @@
-/** Says what became of each element and attribute of the CIB, and of each section and key of `corosync.conf`. */
+/** Reports how each CIB element and attribute, and each section and key of `corosync.conf`, was imported. */
 import type { XmlElement } from '@nyx/scheduler';
 import type { CorosyncConf } from './corosync-conf.ts';
 import { judgeCorosyncEntry } from './corosync-verdicts.ts';
 import type { Decisions, Fate, Judgement } from './findings.ts';
 import { judgeAttribute, judgeElement, judgePair, type PairPlace } from './verdicts.ts';
 
-/** One thing that became something else, or blocks the import. */
+/** A setting that the import changed, or that blocks the import. */
 export interface Finding {
   readonly verdict: Exclude<Fate, 'taken'>;
   readonly file: 'CIB' | 'corosync.conf';
@@ -16,9 +16,9 @@ export interface Finding {
 }
 
 export interface Account {
-  /** How many elements, attributes, sections and keys have each fate. Their sum is the number of all that there are. */
+  /** The number of elements, attributes, sections and keys with each outcome. Every item is counted exactly once. */
   readonly counts: Readonly<Record<Fate, number>>;
-  /** In the order of the document; what is said of an element is not said again of its parts. */
+  /** In source order. A finding for an element is not repeated for its children. */
   readonly findings: readonly Finding[];
 }
 
@@ -39,7 +39,7 @@ export function accountFor(
     counts[verdict] += 1;
     if (verdict === 'taken' || (path.startsWith(`${section.path}.`) && reason === section.reason)) continue;
     if (kind === 'section') section = { path, reason };
-    // Values are left out, because one of them can be the cluster's key.
+    // Values are omitted, because one of them may be the cluster key.
     findings.push({ verdict, file: 'corosync.conf', line, what: path || 'text outside any section', reason });
   }
   return { counts, findings };
@@ -77,7 +77,7 @@ function accountForCib(configuration: XmlElement | undefined, decisions: Decisio
     note(fate, line, words);
     if (name === 'nvpair') {
       const { name: key = '', value = '' } = attributes;
-      // One judgement holds for the name and its value.
+      // A single verdict covers both the name and the value.
       const pair = decisions.get(`${place} ${key}`) ?? judgePair(place, key, value);
       note(pair, line, `${place === 'timed-meta' ? 'meta' : place} ${key}`);
       counts[pair.verdict] += Object.keys(attributes).length - 1;

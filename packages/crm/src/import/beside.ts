@@ -1,15 +1,15 @@
 /**
- * A configuration with which Nyx looks on beside the Pacemaker that runs everything: it has ports of its own, and manages nothing. Written so that
- * one line makes all the difference: without `is-managed: false` under `defaults`, Nyx manages what Pacemaker has managed.
+ * Builds a configuration for running Nyx alongside Pacemaker as an observer, on different ports and with all resources
+ * unmanaged. Removing the single line `is-managed: false` under `defaults` makes Nyx manage what Pacemaker managed.
  */
 import { parseDocument } from 'yaml';
 import type { ClusterConfiguration, PrimitiveConfiguration, ResourceConfiguration } from '../configuration/index.ts';
 
-/** Neighbours of 5405 and 2224, which Corosync and pcsd have. */
+/** Ports close to 5405 and 2224, which Corosync and pcsd occupy. */
 const PORTS_BESIDE: ClusterConfiguration['ports'] = { ring: 5505, api: 2225 };
 const MANAGED = ['defaults', 'is-managed'] as const;
 
-/** The same cluster, looking on. What Pacemaker leaves alone says so itself from now on, and nothing else says anything of it. */
+/** Returns the observer configuration. `is-managed` is kept only on the primitives that Pacemaker does not manage. */
 export const besidePacemaker = (configuration: ClusterConfiguration): ClusterConfiguration => ({
   ...configuration,
   ports: PORTS_BESIDE,
@@ -29,7 +29,7 @@ function withOwnWord<Resource extends ResourceConfiguration | PrimitiveConfigura
   return { ...resource, meta, members: resource.members.map((member) => withOwnWord(member, isManaged)) };
 }
 
-/** The document, looking on or managing; its comments and its order stay. `document` is valid. */
+/** Switches a valid configuration between observing and managing. Comments and key order are preserved. */
 export function withManagement(document: string, manages: boolean): string {
   const edited = parseDocument(document);
   if (manages) {

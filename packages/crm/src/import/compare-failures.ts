@@ -1,11 +1,14 @@
-/** Loses nodes on paper, one and two at a time, in the cluster as Pacemaker has it and as Nyx would, and compares where everything is afterwards. */
+/**
+ * Simulates the loss of each node and each pair of nodes under the Pacemaker and the imported configuration, and
+ * compares the resulting placement.
+ */
 import { type ClusterModel, inject, type ResourceAssignment, schedule, settle } from '@nyx/scheduler';
 
 export interface FailureDifference {
-  /** The nodes that are lost; none for the cluster as it is. */
+  /** The failed nodes. Empty for the scenario without a failure. */
   readonly lost: readonly string[];
   readonly resource: string;
-  /** Where it is in the end, with its role where that is more than running; `nowhere`. */
+  /** The nodes that end up running the resource, with promoted instances marked, or `nowhere`. */
   readonly before: string;
   readonly after: string;
 }
@@ -15,10 +18,10 @@ export interface FailureComparison {
   readonly differences: readonly FailureDifference[];
 }
 
-/** `before` and `after` have the same nodes, resources and history. */
+/** Compares two models, which must have the same nodes, resources and operation history. */
 export function compareFailures(before: ClusterModel, after: ClusterModel): FailureComparison {
   const isRunning = before.nodes.some(({ presence }) => presence === 'member');
-  // A document without a status is of a cluster that is not running: then all nodes are taken to be there.
+  // A CIB without a status section comes from a stopped cluster. Assume that all nodes are online.
   const [old, young] = isRunning ? [before, after] : [withAllNodes(before), withAllNodes(after)];
   const names = old.nodes.filter(({ presence }) => presence === 'member').map(({ name }) => name);
   const pairs = names.flatMap((one, index) => names.slice(index + 1).map((other) => [one, other]));
@@ -44,7 +47,7 @@ function placesAfter(model: ClusterModel, lost: readonly string[]): ReadonlyMap<
     lost.map((node) => ({ kind: 'node', node, state: 'unclean' })),
   );
   const { resources } = schedule(settle(assumed).model).assignment;
-  // Instances of a clone are as good as each other.
+  // Clone instances are interchangeable, so ignore their numbers.
   const instances = Map.groupBy(resources, ({ resource }) => resource.replace(/:\d+$/, ''));
   return new Map(
     [...instances].map(([resource, all]) => [resource, all.flatMap(placeOf).sort().join(', ') || 'nowhere']),

@@ -1,4 +1,4 @@
-/** From the alert agents of a Pacemaker cluster to alerts of a configuration. Recipients with settings of their own become alerts of their own. */
+/** Converts Pacemaker alert agents to Nyx alerts. A recipient with its own settings becomes a separate alert. */
 import { parseIntervalMs, type XmlElement } from '@nyx/scheduler';
 import type { AlertConfiguration, AlertEvent, ConfiguredParameters } from '../configuration/index.ts';
 import { flagOf, type ResourceConversion } from './convert-resources.ts';
@@ -7,25 +7,27 @@ import { usableNames } from './names.ts';
 
 type AlertConversion = Pick<ResourceConversion, 'decisions' | 'parameter'>;
 
-/** What Pacemaker runs alert agents as, and how long it lets them run. */
+/** Pacemaker's user and default timeout for alert agents. */
 const USER = 'hacluster';
 const TIMEOUT_MS = 30_000;
 const [TIMEOUT_MIN_MS, TIMEOUT_MAX_MS] = [100, 300_000];
 
-/** By what an alert selects, in the order in which a configuration has them. */
+/** Maps Pacemaker's `select_*` elements to Nyx event categories, in output order. */
 const SELECTIONS: readonly (readonly [element: string, event: AlertEvent])[] = [
   ['select_fencing', 'fencing'],
   ['select_nodes', 'node'],
   ['select_resources', 'operation'],
 ];
 
-/** What holds for the recipients of an alert, or for one of them. */
+/** The settings of an alert or of one of its recipients. */
 interface Settings {
   readonly parameters: Readonly<Record<string, string>>;
   readonly meta: Readonly<Record<string, string>>;
 }
 
-/** The alerts of a whole `configuration`, in which they may refer to sets that stand elsewhere. */
+/**
+ * Converts all alerts. It takes the whole `configuration` element, because alerts can refer to sets elsewhere in it.
+ */
 export function convertAlerts(
   conversion: AlertConversion,
   configuration: XmlElement | undefined,
@@ -80,7 +82,7 @@ const idOf = ({ attributes }: XmlElement): string => attributes.id ?? '';
 const childrenOf = (element: XmlElement | undefined, name: string): readonly XmlElement[] =>
   element?.children.filter((child) => child.name === name) ?? [];
 
-/** Without a selection an agent is told of everything but attributes. */
+/** Without a `select` element, an agent receives all events except attribute changes. */
 function eventsOf(alert: XmlElement): readonly AlertEvent[] {
   const [selection] = childrenOf(alert, 'select');
   return SELECTIONS.filter(([name]) => !selection || childrenOf(selection, name).length > 0).map(([, event]) => event);
@@ -99,7 +101,7 @@ const parametersOf = (
 ): ConfiguredParameters =>
   Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parameter(id, name, value)]));
 
-/** The names and values of the sets of a kind that an element has, also of those that it shares with others. */
+/** Returns the name-value pairs from an element's sets of this kind, including sets included through `id-ref`. */
 function pairsIn(
   { decisions }: AlertConversion,
   root: XmlElement | undefined,

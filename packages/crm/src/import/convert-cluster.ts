@@ -1,6 +1,6 @@
 /**
- * From a cluster as Pacemaker's document describes it to a configuration of Nyx. Where Nyx says something otherwise, or cannot do it, the
- * decision is noted for the element that it is about.
+ * Converts a Pacemaker cluster to a Nyx configuration. If a setting is changed or unsupported, a decision is recorded
+ * for its CIB element.
  */
 import { nodeId, nodeName } from '@nyx/foundation';
 import { type ClusterModel, type ResourceModel, withPresentSettings, type XmlElement } from '@nyx/scheduler';
@@ -20,23 +20,26 @@ import { isFixedByImport } from './verdicts.ts';
 export interface ConvertedCluster extends Pick<ResourceConversion, 'nameOf' | 'nodeNameOf'> {
   readonly configuration: ClusterConfiguration;
   readonly decisions: Decisions;
-  /** The values of secrets, by name: each belongs into a file of its own on every node. */
+  /** Secret values by name. Each must be stored in its own file on every node. */
   readonly secrets: ReadonlyMap<string, string>;
-  /** Nodes whose addresses are not known: the document has one that no host can have. */
+  /** The nodes whose addresses are unknown. The configuration has an invalid placeholder address for them. */
   readonly withoutLinks: readonly string[];
 }
 
-/** What Pacemaker does where nothing is said. */
+/** Pacemaker's defaults, where they differ from Nyx's. */
 const PACEMAKER_DEFAULTS = { stickiness: 0, migrationThreshold: null, failureTimeoutMs: null } as const;
 
-/** An address that no host can have: nobody can overlook that it has to be replaced. */
+/** A placeholder that fails validation, so that the operator cannot forget to replace it. */
 const UNKNOWN_ADDRESS = '0.0.0.0';
 
 const NODE_ID_MAX = 65_535;
-/** Parameters whose values are nobody's business. */
+/** Matches the names of parameters whose values are moved into secrets. */
 const SECRET = /passw|secret|token|community|login_key/i;
 
-/** `beside`: Nyx starts while Pacemaker still runs. `written` is the element that the model was read from: what does not concern the scheduler, the model does not have. */
+/**
+ * Converts the cluster. `beside` means that Nyx will start while Pacemaker is still running. `written` is the CIB's
+ * `configuration` element, which also has the settings that the scheduler model omits.
+ */
 export function convertCluster(
   given: ClusterModel,
   corosync: CorosyncConf,
@@ -77,7 +80,7 @@ export function convertCluster(
   };
 }
 
-/** The names that nodes and resources have from now on. */
+/** Assigns valid Nyx names to nodes and resources. */
 function namesIn(
   model: ClusterModel,
   members: ClusterModel['nodes'],
@@ -92,7 +95,7 @@ function namesIn(
     decisions.set(id, changed(`it is called ${name}: Nyx has no such names as ${id}`));
   return {
     nodeNameOf: nodes.nameOf,
-    // A clone and what it copies have one name, which is that of what it copies: histories and scores go by it.
+    // A clone takes the name of the resource that it wraps, because history and promotion scores use that name.
     nameOf: (id) => {
       const clone = model.resources.find((each) => each.kind === 'clone' && each.id === id);
       return resources.nameOf(clone?.kind === 'clone' ? clone.child.id : id);
@@ -159,7 +162,7 @@ const clusterName = (name: string | undefined): string =>
     .replace(/^[^A-Za-z0-9]+/, '')
     .slice(0, 64) || 'nyx';
 
-/** What Pacemaker keeps among a node's attributes and is none. */
+/** Pacemaker stores these node states as attributes. Nyx does not, so they are not imported as attributes. */
 const NODE_STATES: readonly string[] = ['standby', 'maintenance', 'terminate', 'shutdown'];
 
 function convertNode(
@@ -173,7 +176,7 @@ function convertNode(
   const attributes = Object.entries(node.attributes).filter(([name]) => !NODE_STATES.includes(name));
   return {
     name: nodeName(nameOf(node.name)),
-    // Numbers that corosync made from addresses are too large; any others will do, as long as they stay.
+    // Node IDs that Corosync derived from IP addresses are too large. Any stable ID works instead.
     id: nodeId(Number.isInteger(id) && id > 0 && id <= NODE_ID_MAX ? id : index + 1),
     links: known && known.links.length > 0 ? known.links : [UNKNOWN_ADDRESS],
     votes: known?.votes ?? 1,
@@ -187,7 +190,7 @@ function convertNode(
 
 type Subject = { readonly name: string; readonly hasRoles: boolean };
 
-/** By the ids that constraints use: what has become of each resource. */
+/** Maps each Pacemaker resource ID, as used in constraints, to the imported resource. */
 function subjectsOf(
   resources: readonly ResourceModel[],
   configuration: ClusterConfiguration,

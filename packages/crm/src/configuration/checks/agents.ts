@@ -1,4 +1,4 @@
-/** Checks of agents and their parameters against what is installed on this host. */
+/** Validates agents and their parameters against the agents installed on this host. */
 import { listedAgents, nearestWord } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
@@ -7,14 +7,14 @@ import { quoted } from '../text-forms.ts';
 import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
 import { isPromotable, readPrimitives } from './found-resources.ts';
 
-/** Where a document uses an agent. */
+/** A resource or fence device in the configuration, with the agent that it uses. */
 export interface AgentUse {
   readonly path: Path;
   readonly kind: 'resource' | 'fence';
   readonly agent: string;
-  /** As written; an object for a secret. `undefined` where there are none or they could not be read. */
+  /** The parameters as written; a secret is an object. `undefined` if they are absent or could not be parsed. */
   readonly parameters: Readonly<Record<string, unknown>> | undefined;
-  /** Those of single nodes, by node. */
+  /** Parameter overrides, by node name or condition. */
   readonly 'parameters-on'?: Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>> | undefined;
 }
 
@@ -47,14 +47,14 @@ export function checkAgents(context: CheckContext): void {
   }
 }
 
-/** At the end of the name: `password_script` names a program. */
+/** Matches only at the end of the name, because `password_script` holds a program path and not a password. */
 const PASSWORD = /passw(or)?d$/i;
 
-/** Whoever may only read, and reads the password of a fence device, can switch nodes off. */
+/** Warns about plaintext passwords: a read-only user who sees a fence device's password can power off nodes. */
 function checkPasswords({ places, problems }: CheckContext, { path, parameters = {} }: AgentUse): void {
   for (const [name, value] of Object.entries(parameters)) {
     if (!PASSWORD.test(name) || typeof value === 'object' || value === undefined) continue;
-    // At the section: the line of a warning is quoted, also in the log.
+    // Report at the section key. A warning quotes its source line, also in the log, and must not leak the password.
     problems.report(places.key(path.slice(0, 1)), {
       severity: 'warning',
       code: 'NYX_CONFIG_OPEN_PASSWORD',
@@ -64,7 +64,7 @@ function checkPasswords({ places, problems }: CheckContext, { path, parameters =
   }
 }
 
-/** What the host starts at boot runs there whether or not the cluster has it elsewhere. */
+/** Warns about a service that is enabled at boot, because it would start even while it runs on another node. */
 function checkBoot(context: CheckContext, { path, agent }: AgentUse, { disableCommand }: AgentDescription): void {
   if (!disableCommand) return;
   context.problems.report(context.places.value([...path, 'agent']), {
@@ -104,7 +104,7 @@ function checkBuiltIn(
   });
 }
 
-/** An agent that lacks an action would fail when it is first needed. */
+/** Checks that the agent supports the actions that the resource needs, so that it does not fail on first use. */
 function checkActions(context: CheckContext, { path, agent }: AgentUse, { actions }: AgentDescription): void {
   const [section, top = ''] = path;
   if (!actions) return;
@@ -129,7 +129,10 @@ function checkActions(context: CheckContext, { path, agent }: AgentUse, { action
   });
 }
 
-/** Whether the device leaves nodes running is said in the document, because every node must know it, and the agent knows it too. */
+/**
+ * Checks that `unfence` agrees with the agent's metadata. The key is explicit in the configuration because all nodes
+ * must use the same value.
+ */
 function checkUnfencing(
   { document, places, problems }: CheckContext,
   id: string,
@@ -171,7 +174,7 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
   return false;
 }
 
-/** The agent of the same type in another class or of another provider. */
+/** Finds an installed agent of the same type in another class or from another provider. */
 function sameName(agent: string, installed: readonly string[]): string | null {
   const type = agent.slice(agent.lastIndexOf(':') + 1).toLowerCase();
   return installed.find((known) => known.slice(known.lastIndexOf(':') + 1).toLowerCase() === type) ?? null;
@@ -181,14 +184,14 @@ function checkParameters(context: CheckContext, use: AgentUse, description: Agen
   const meant = new Set<string>();
   checkValues(context, use, description, { path: [...use.path, 'parameters'], values: use.parameters, meant });
   for (const [node, values] of Object.entries(use['parameters-on'] ?? {})) {
-    // What only some nodes are given is missing on the others.
+    // An override applies only to some nodes, so it does not satisfy a required parameter.
     const place = { path: [...use.path, 'parameters-on', node], values, meant: new Set<string>() };
     checkValues(context, use, description, place);
   }
   reportMissing(context, use, description, meant);
 }
 
-/** Parameters that stand together, and the names that were given or meant by them so far. */
+/** One parameter mapping. `meant` collects the names that it sets, including likely matches for misspelled names. */
 interface WrittenParameters {
   readonly path: Path;
   readonly values: Readonly<Record<string, unknown>> | undefined;
@@ -237,7 +240,7 @@ function reportMissing(
 ): void {
   const unreadable = use.parameters === undefined && places.has([...use.path, 'parameters']);
   for (const parameter of unreadable ? [] : description.parameters) {
-    // Which node a fence agent acts on is told at each call.
+    // Nyx passes the action and the target node to a fence agent on each call.
     const toldAtCall = use.kind === 'fence' && CALL_PARAMETERS.has(parameter.name);
     if (!parameter.required || parameter.deprecated || toldAtCall || given.has(parameter.name)) continue;
     problems.report(places.value([...use.path, 'agent']), {
@@ -250,10 +253,10 @@ function reportMissing(
 
 const CALL_PARAMETERS: ReadonlySet<string> = new Set(['action', 'plug', 'port', 'nodename']);
 
-/** What is allowed, where `value` is not of the kind that the parameter needs. */
+/** Describes the allowed values if `value` has the wrong type for the parameter. Returns null if it is valid. */
 function valueProblem(value: string, parameter: Parameter): string | null {
   const allowed = typeProblem(value, parameter);
-  // Some agents call a time an integer, or an address a boolean: their own default shows that they take more.
+  // Some agents declare the wrong type, such as integer for a duration. Skip the check if the default violates it too.
   const { defaultValue } = parameter;
   return allowed !== null && defaultValue && typeProblem(defaultValue, parameter) !== null ? null : allowed;
 }

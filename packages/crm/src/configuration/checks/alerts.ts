@@ -1,4 +1,4 @@
-/** Checks of who is told what: whether each alert has what its kind of receiver needs, and nothing that it would ignore, and whose clients are asked for. */
+/** Validates `alerts` (each alert has exactly the keys that its recipient type uses) and `clients`. */
 import { nearestWord } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import { listedNames, quoted } from '../text-forms.ts';
@@ -8,7 +8,7 @@ type Alert = NonNullable<NonNullable<PartialDocument['alerts']>[string]>;
 type Kind = NonNullable<Alert['to']>;
 type AddressKey = 'webhook' | 'recipients' | 'program' | 'parameters' | 'user';
 
-/** What each kind of receiver is addressed by: the key that it needs first. */
+/** The keys that each recipient type accepts. The first key is required. */
 const ADDRESSED_BY: Readonly<Record<Kind, readonly [AddressKey, ...AddressKey[]]>> = {
   mattermost: ['webhook'],
   webhook: ['webhook'],
@@ -77,7 +77,7 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
     });
   }
   for (const [index, recipient] of to === 'mail' ? (recipients ?? []).entries() : []) {
-    // A name without a host is a mailbox of this host, as `root`.
+    // A name without a domain, such as `root`, is a local mailbox.
     if (recipient === undefined || /^[^\s@<>,;-][^\s@<>,;]*(@[^\s@<>,;]+)?$/.test(recipient)) continue;
     const place = ['alerts', id, 'recipients', index];
     problems.report(places.value(place), {
@@ -89,7 +89,7 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
   }
 }
 
-/** Alert agents know what happens to nodes and resources, and nothing of what that means for people. */
+/** Alert agents receive only low-level node and resource events, not the summary events meant for operators. */
 function checkEvents({ places, problems }: CheckContext, id: string, { to, events = [] }: Alert): void {
   const index = events.findIndex((event) => event !== undefined && FOR_PEOPLE.includes(event));
   if (to !== 'ocf' || index < 0) return;

@@ -1,4 +1,4 @@
-/** What the checks are given: the document as far as it could be read, its places, and where to report. */
+/** The input of each check: the valid parts of the configuration, their source positions, and the problem list. */
 import type { PartialDocument } from '../document-schema.ts';
 import { linePosition, type Place } from '../document-text.ts';
 import { type Path, type Places, showPath } from '../places.ts';
@@ -15,19 +15,19 @@ export interface CheckContext {
   readonly surroundings: Surroundings;
 }
 
-/** `line 12`: where something else stands that a message refers to. */
+/** Formats a position as `line 12`, for messages that refer to a second location in the file. */
 export const lineOf = (context: CheckContext, place: Place): string =>
   `line ${linePosition(context.text, place.start).line}`;
 
-/** The path of a value in backquotes. */
+/** Formats a key path for a message, in backquotes. */
 export const pathName = (path: Path): string => `\`${showPath(path)}\``;
 
-/** The entries of a list that could be read, with their indices. */
+/** Returns the list items that were parsed successfully, with their indices. */
 export function readItems<Item>(list: readonly (Item | undefined)[] | undefined): readonly (readonly [number, Item])[] {
   return (list ?? []).flatMap((item, index) => (item === undefined ? [] : [[index, item] as const]));
 }
 
-/** The entries of a mapping that could be read. */
+/** Returns the mapping entries that were parsed successfully. */
 export function readEntriesOf<Value>(
   entries: Readonly<Record<string, Value | undefined>> | undefined,
 ): readonly (readonly [string, Value])[] {

@@ -1,4 +1,4 @@
-/** Checks of clones: that they copy one thing, and that their numbers fit together. */
+/** Validates clones: each wraps exactly one primitive or group, and its instance counts are consistent. */
 import type { Path } from '../places.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 import type { PartialClone } from './found-resources.ts';

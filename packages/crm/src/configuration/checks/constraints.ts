@@ -1,4 +1,4 @@
-/** Checks of the constraints: what they refer to, and that none contradicts another. */
+/** Validates constraints: their references must exist, and they must not repeat or contradict each other. */
 import { nearestWord } from '@nyx/foundation';
 import type { Condition } from '@nyx/scheduler';
 import { PREFERENCE_SCORE } from '../defaults.ts';
@@ -15,11 +15,11 @@ import { checkOrderLoops } from './order-loops.ts';
 type PartialConstraint = NonNullable<NonNullable<PartialDocument['constraints']>[number]>;
 type PartialLocation = Extract<PartialConstraint, { readonly locate?: unknown }>;
 
-/** What each part of the checks is given. */
+/** State shared by the constraint checks. */
 interface ConstraintChecks {
   readonly context: CheckContext;
   readonly resources: ReadonlySet<string>;
-  /** What constraints that were read already are about, with their places. */
+  /** The path of each constraint seen so far, keyed by what it constrains. Used to detect duplicates. */
   readonly subjects: Map<string, Path>;
 }
 
@@ -40,7 +40,7 @@ export function checkConstraints(context: CheckContext): void {
   checkOrderLoops(context);
 }
 
-/** A constraint with lists means one for each resource, or pair of them. True where they are not too many. */
+/** A constraint with lists expands to one constraint per resource or pair. True if the total is within the limit. */
 function checkPairs({ document, places, problems }: CheckContext): boolean {
   let count = 0;
   for (const [index, constraint] of readItems(document.constraints)) {
@@ -66,7 +66,7 @@ function pairsOf(constraint: PartialConstraint): number {
   return lists[0]?.length ?? 1;
 }
 
-/** One subject or several, as they are written, each with its place. */
+/** Normalizes one resource reference or a list of them to a list, with the path of each. */
 function subjectsAt(path: Path, written: string | readonly (string | undefined)[] | undefined) {
   if (written === undefined) return [];
   if (typeof written === 'string') return [{ path, text: written }];
@@ -111,7 +111,10 @@ function checkLocation(checks: ConstraintChecks, path: Path, constraint: Partial
   }
 }
 
-/** Nothing starts on a node whose score is below 0. Whoever avoids a node without `must` expects it to do when no other is left. */
+/**
+ * Warns if `avoid` acts as a ban. A resource never starts on a node with a negative score, but an operator who omits
+ * `must` expects that node to be used as a last resort.
+ */
 function checkLastResort(
   context: CheckContext,
   path: Path,
@@ -120,7 +123,7 @@ function checkLastResort(
 ): void {
   const { document, places, problems } = context;
   const named = instancesNamed(subject);
-  // For a promotion the agent's own score counts too.
+  // Skip role constraints, because the agent's promotion score is added to them.
   if (score === 'must' || named === null || named.role !== null) return;
   const preferred = readItems(document.constraints)
     .map(([, constraint]) => constraint as PartialLocation)
@@ -137,7 +140,7 @@ function checkLastResort(
   });
 }
 
-/** An attribute says how strongly, and by its sign whether the node is wanted. */
+/** The score attribute supplies both the strength and the sign, so it excludes `score` and `avoid`. */
 function checkScoreAttribute({ places, problems }: CheckContext, path: Path, constraint: PartialLocation): void {
   const key = constraint.score !== undefined ? 'score' : constraint.avoid !== undefined ? 'avoid' : null;
   if (key === null) return;
@@ -150,14 +153,14 @@ function checkScoreAttribute({ places, problems }: CheckContext, path: Path, con
   });
 }
 
-/** The nodes that a condition names. */
+/** Returns the node names that a condition tests for. */
 export function nodesInCondition(condition: Condition): readonly string[] {
   if (condition.kind === 'and' || condition.kind === 'or') return condition.parts.flatMap(nodesInCondition);
   const isName = condition.kind === 'attribute' && condition.attribute === '#uname' && condition.comparison === 'eq';
   return isName && condition.value !== undefined ? [condition.value] : [];
 }
 
-/** What a constraint is about: a resource, and whether only promotable ones can be meant. */
+/** A resource named in a constraint. `needsRoles` means that the constraint requires a promotable resource. */
 interface Subject {
   readonly resource: string;
   readonly needsRoles: boolean;
@@ -168,7 +171,7 @@ function named(text: string | undefined): Subject | null {
   return instances && { resource: instances.resource, needsRoles: instances.role !== null };
 }
 
-/** Reports what is not there, or has no roles. True for what is as it is named, and for what could not be read. */
+/** Reports a resource that does not exist, or that must be promotable and is not. False if it reported one. */
 function isKnown({ context, resources }: ConstraintChecks, path: Path, subject: Subject | null): boolean {
   if (subject === null) return true;
   const { resource, needsRoles } = subject;
@@ -186,7 +189,7 @@ function isKnown({ context, resources }: ConstraintChecks, path: Path, subject: 
   return false;
 }
 
-/** Each subject with the one other resource that the constraint names. */
+/** Checks each dependent resource of a colocation against the resource under `with` or `from`. */
 function checkEach(
   checks: ConstraintChecks,
   path: Path,
@@ -224,7 +227,7 @@ function checkStages(checks: ConstraintChecks, path: Path, order: Parameters<typ
   checkOnce(checks, path, JSON.stringify(['order', subject]), 'the same steps');
 }
 
-/** Which of several steps is enough can only be asked where all do the same. */
+/** All steps under `any` must have the same action. */
 function checkActions({ places, problems }: CheckContext, path: Path, steps: readonly string[]): void {
   const actions = new Set(steps.flatMap((text) => orderedStep(text)?.action ?? []));
   if (actions.size < 2) return;
@@ -236,7 +239,7 @@ function checkActions({ places, problems }: CheckContext, path: Path, steps: rea
   });
 }
 
-/** A resource belongs to its group and to itself already: there is nothing to keep between them. True where that was so. */
+/** Reports a constraint between a resource and itself or its own group. True if it reported one. */
 function reportWithin(context: CheckContext, path: Path, one: string, other: string): boolean {
   const isWithin = (outer: string, inner: string): boolean =>
     outer === inner || membersOf(context.document, outer).includes(inner);
@@ -263,7 +266,7 @@ function reportUnknownResource(context: CheckContext, path: Path, id: string, kn
   });
 }
 
-/** A location either prefers nodes or avoids them. True where that is so. */
+/** True if the location constraint has exactly one of `prefer` and `avoid`. Reports an error otherwise. */
 function checkDirection({ places, problems }: CheckContext, path: Path): boolean {
   const [prefers, avoids] = ['prefer', 'avoid'].map((key) => places.has([...path, key]));
   if (prefers !== avoids) return true;
@@ -276,7 +279,7 @@ function checkDirection({ places, problems }: CheckContext, path: Path): boolean
   return false;
 }
 
-/** Two constraints about the same thing would contradict or repeat each other. */
+/** Reports a second constraint on the same subject, which would repeat or contradict the first. */
 function checkOnce({ context, subjects }: ConstraintChecks, path: Path, subject: string, what: string): void {
   const other = subjects.get(subject);
   if (other === undefined) {

@@ -1,4 +1,4 @@
-/** Checks of fencing: whether it is settled at all, which nodes the devices isolate, and which nodes none isolates. */
+/** Validates fencing: it must be configured or explicitly disabled, and every node should have a fence device. */
 import { isNodeName, nearestWord } from '@nyx/foundation';
 import { isTwoEqualNodes } from '../defaults.ts';
 import type { DocumentValue } from '../document-schema.ts';
@@ -16,7 +16,7 @@ export function checkFencing(context: CheckContext): void {
   if (selfFencing) checkSelfFencing(context);
   if (document.fencing === 'unfenced') return;
   if (document.fencing === undefined) {
-    // A key that is there but could not be read was reported already.
+    // If the key is present but invalid, that error has already been reported.
     if (places.has(['fencing']) || selfFencing) return;
     if (names.length < 2) return reportNothingStarts(context, places.key([]));
     problems.report(places.key([]), {
@@ -33,7 +33,7 @@ export function checkFencing(context: CheckContext): void {
   const isolated = new Set<string>();
   for (const [id, device] of readEntriesOf(document.fencing)) {
     const targets = readItems(device.targets);
-    // A misspelt target is reported as such; the node that was meant is not without a device.
+    // A misspelled target gets its own error. Do not also warn that the intended node has no device.
     for (const [, target] of targets)
       isolated.add(names.includes(target) ? target : (nearestWord(target, names) ?? target));
     checkTargets(context, id, names);
@@ -57,7 +57,7 @@ export function checkDeviceDefects({ document, places, problems }: CheckContext)
   if (document.fencing === undefined || problems.hasErrors()) return;
   const section = document.fencing as NonNullable<DocumentValue['fencing']>;
   const targets = section === 'unfenced' ? [] : Object.values(section).flatMap((device) => device.targets ?? []);
-  // `checkTargets` reports such a name.
+  // `checkTargets` reports invalid target names.
   if (!targets.every(isNodeName)) return;
   const { devices } = fencing(section);
   for (const [id, { problem, remedy }] of deviceDefects(devices)) {
@@ -65,7 +65,7 @@ export function checkDeviceDefects({ document, places, problems }: CheckContext)
   }
 }
 
-/** Where fencing is wanted and impossible, the scheduler manages nothing. */
+/** Warns that the scheduler starts no resources while fencing is enabled but no fence device exists. */
 function reportNothingStarts({ document, problems }: CheckContext, place: Place): void {
   if (Object.keys(document.resources ?? {}).length === 0) return;
   const isAlone = Object.keys(document.nodes ?? {}).length < 2;
@@ -80,7 +80,7 @@ function reportNothingStarts({ document, problems }: CheckContext, place: Place)
   });
 }
 
-/** With two nodes each is quorate alone, so a watchdog that is fed while the node is quorate resets neither. */
+/** In two-node mode each node keeps quorum alone, so neither watchdog would fire in a network partition. */
 function checkSelfFencing({ document, places, problems }: CheckContext): void {
   const twoNode = document.quorum?.['two-node'] ?? isTwoEqualNodes(document.nodes ?? {});
   if (!twoNode) return;
@@ -134,7 +134,7 @@ function checkPlugs({ document, places, problems }: CheckContext, id: string): v
   }
 }
 
-/** A device that cuts off and lets in again at once isolates nobody. */
+/** Rejects `reboot` for fabric fencing, because it would restore the node's access right away. */
 function checkUnfencing(
   { places, problems }: CheckContext,
   id: string,
@@ -149,7 +149,7 @@ function checkUnfencing(
   });
 }
 
-/** Devices that are needed together isolate the same nodes. */
+/** Each device listed under `with` must exist and cover all targets of the device that lists it. */
 function checkCompanions({ document, places, problems }: CheckContext, id: string): void {
   const devices = document.fencing === 'unfenced' ? {} : (document.fencing ?? {});
   const targets = readItems(devices[id]?.targets).map(([, target]) => target);
@@ -174,7 +174,7 @@ function checkCompanions({ document, places, problems }: CheckContext, id: strin
   }
 }
 
-/** What is wrong with `name` as the name of a node. `place` says which value it is. */
+/** Returns an error if `name` is not a configured node, otherwise null. `place` names the value in the message. */
 export function nodeProblem(place: string, name: string, names: readonly string[]) {
   if (names.includes(name) || names.length === 0) return null;
   const near = nearestWord(name, names);

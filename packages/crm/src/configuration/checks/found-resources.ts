@@ -1,4 +1,4 @@
-/** Finds resources in a document, as far as it could be read: what the checks of several subjects go by. */
+/** Resource lookups in a configuration that may be only partly valid. Shared by several checks. */
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
 import { readEntriesOf, readItems } from './check-context.ts';
@@ -6,20 +6,20 @@ import { readEntriesOf, readItems } from './check-context.ts';
 export type PartialResource = NonNullable<NonNullable<PartialDocument['resources']>[string]>;
 type PartialGroup = Extract<PartialResource, { readonly group?: unknown }>;
 export type PartialClone = Extract<PartialResource, { readonly clone?: unknown } | { readonly promotable?: unknown }>;
-/** What stands at a primitive wherever it is. */
+/** The keys of a primitive that are the same at the top level, in a group and in a clone. */
 export type PartialPrimitive = Pick<
   Extract<PartialResource, { readonly agent?: unknown }>,
   'agent' | 'parameters' | 'parameters-on' | 'operations' | 'target-role'
 >;
 
-/** A primitive with its place, and what it belongs to. */
+/** A primitive with its path and the clone that contains it, if any. */
 export interface FoundPrimitive {
   readonly path: Path;
   readonly primitive: PartialPrimitive;
   readonly clone: PartialClone | null;
 }
 
-/** Every primitive, members of groups and what clones copy too. */
+/** Returns all primitives, including group members and cloned primitives. */
 export function readPrimitives(document: PartialDocument): readonly FoundPrimitive[] {
   return readEntriesOf(document.resources).flatMap(([id, resource]): readonly FoundPrimitive[] => {
     const path = ['resources', id];
@@ -33,7 +33,7 @@ export function readPrimitives(document: PartialDocument): readonly FoundPrimiti
   });
 }
 
-/** Every id of a resource, members of groups too, also of resources that could not be read. */
+/** Returns all resource IDs, including those of group members and of resources that could not be parsed. */
 export function resourceIds(document: PartialDocument): readonly string[] {
   return Object.entries(document.resources ?? {}).flatMap(([id, resource]) => [
     id,
@@ -41,27 +41,27 @@ export function resourceIds(document: PartialDocument): readonly string[] {
   ]);
 }
 
-/** The ids of a group's members, in order; none for anything else. */
+/** Returns the IDs of a group's members in order, or an empty list if the resource is not a group. */
 export function membersOf(document: PartialDocument, id: string): readonly string[] {
   const resource = document.resources?.[id];
   return isGroup(resource) ? Object.keys(resource.group ?? {}) : [];
 }
 
-/** Whether instances of the resource have roles, as far as the document can be read. */
+/** True if the resource is promotable. Also true if it could not be parsed, to avoid follow-on errors. */
 export function isPromotable(document: PartialDocument, id: string): boolean {
   const [, resource] =
     Object.entries(document.resources ?? {}).find(([top]) => top === id || membersOf(document, top).includes(id)) ?? [];
   return resource === undefined || 'promotable' in resource;
 }
 
-/** Whether it has members: a group, or a clone of one. */
+/** True for a group or a cloned group. */
 export const isGroup = (resource: PartialResource | undefined): resource is PartialGroup =>
   resource !== undefined && 'group' in resource;
 
 export const copiesSomething = (resource: PartialResource): resource is PartialClone =>
   'clone' in resource || 'promotable' in resource;
 
-/** The monitors of a primitive with their places. */
+/** Returns the monitor operations of a primitive with their paths. */
 export function monitorsOf({ path, primitive }: FoundPrimitive) {
   const monitor = primitive.operations?.monitor;
   const place = [...path, 'operations', 'monitor'];

@@ -1,4 +1,4 @@
-/** Checks of the files on this host that a document names: the cluster key and the secrets. */
+/** Checks the files on this host that the configuration refers to: the cluster key and the secrets. */
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
 import { SECRETS_DIRECTORY, writeSecret } from '../surroundings.ts';
@@ -6,10 +6,10 @@ import { quoted } from '../text-forms.ts';
 import { type CheckContext, readEntriesOf } from './check-context.ts';
 import { readPrimitives } from './found-resources.ts';
 
-/** Where the key is unless the document says otherwise. */
+/** The default path of the cluster key. */
 export const DEFAULT_KEY_FILE = '/etc/nyx/cluster.key';
 
-/** A key of the cipher; a file that holds it as text is longer. */
+/** The size of a raw cipher key. A file that stores the key as text is longer. */
 const KEY_BYTES_MIN = 32;
 const OTHERS = 0o077;
 
@@ -58,7 +58,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   }
 }
 
-/** Every secret that the document names, with the place where it does. */
+/** Returns every secret that the configuration refers to, with the path of the reference. */
 export function secretUses(document: PartialDocument): readonly (readonly [Path, string])[] {
   const devices = document.fencing === 'unfenced' ? [] : readEntriesOf(document.fencing);
   const values: (readonly [Path, unknown])[] = [

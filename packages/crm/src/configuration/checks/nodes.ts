@@ -1,4 +1,4 @@
-/** Checks of the nodes: ids and addresses that are used once, links that fit together, the quorum rule, this host. */
+/** Validates nodes: unique IDs and addresses, matching links, quorum settings, and that this host is listed. */
 import { nearestWord } from '@nyx/foundation';
 import { parseAddress } from '../ip-address.ts';
 import { listedNames, quoted } from '../text-forms.ts';
@@ -59,7 +59,7 @@ function checkAddresses(context: CheckContext): void {
   }
 }
 
-/** Link `n` of one node talks to link `n` of every other, so there must be one, and of the same family. */
+/** Link `n` of each node talks to link `n` of the others, so link counts and address families must match. */
 function checkLinks(context: CheckContext): void {
   const [first, ...others] = readEntriesOf(context.document.nodes).filter(([, node]) => node.links !== undefined);
   if (!first) return;

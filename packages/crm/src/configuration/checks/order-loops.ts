@@ -1,20 +1,20 @@
-/** Whether orders that must hold wait for each other in a circle: then none of their resources would ever start. */
+/** Detects cycles in mandatory order constraints. No resource in such a cycle could ever start. */
 import type { PartialDocument } from '../document-schema.ts';
 import { listedNames, orderedStep, stagesOf } from '../text-forms.ts';
 import { type CheckContext, pathName, readItems } from './check-context.ts';
 import { membersOf } from './found-resources.ts';
 
-/** One start or promotion that comes after another, and the constraint that says so; `null` for what is so anyway. */
+/** An ordering between two starts or promotions. `constraint` is the constraint's index, or null if it is implicit. */
 interface Order {
   readonly first: string;
   readonly then: string;
   readonly constraint: number | null;
 }
 
-/** Reports each constraint that closes a circle; the ones before it are taken for meant. */
+/** Reports each constraint that completes a cycle. Earlier constraints are assumed to be correct. */
 export function checkOrderLoops({ document, places, problems }: CheckContext): void {
   const within = [...ordersWithinGroups(document), ...promotions(document)];
-  // Members that are in two groups are reported as such.
+  // Implicit orderings form a cycle only if a member ID is duplicated, which is reported separately.
   if (hasCircle(within)) return;
   let orders = [...within, ...ordersOfConstraints(document)];
   while (hasCircle(orders)) {
@@ -37,7 +37,7 @@ const ordersWithinGroups = (document: PartialDocument): readonly Order[] =>
     return members.slice(1).map((then, index) => ({ first: members[index] ?? then, then, constraint: null }));
   });
 
-/** What is promoted has started. */
+/** The implicit orderings of promotable clones: start comes before promote. */
 const promotions = (document: PartialDocument): readonly Order[] =>
   Object.entries(document.resources ?? {}).flatMap(([id, resource]) =>
     resource !== undefined && 'promotable' in resource
@@ -54,7 +54,7 @@ function ordersOfConstraints(document: PartialDocument): readonly Order[] {
     const stages = stagesOf(value.order ?? []);
     for (const [position, { steps }] of stages.entries()) {
       const before = stages[position - 1];
-      // Where one of several is enough, none of them is waited for.
+      // With `any`, the next stage does not depend on one particular step.
       if (before === undefined || (before.isOneEnough && before.steps.length > 1)) continue;
       const ends = before.steps.flatMap((text) => endOf(document, orderedStep(text)) ?? []);
       const beginnings = steps.flatMap((text) => beginningOf(document, orderedStep(text)) ?? []);
@@ -68,7 +68,7 @@ function ordersOfConstraints(document: PartialDocument): readonly Order[] {
 
 type Step = ReturnType<typeof orderedStep>;
 
-/** What has to be over when the step is; `null` for what takes resources down. */
+/** Returns the last start or promotion that is part of the step, or null for a stop or demote. */
 function endOf(document: PartialDocument, step: Step): string | null {
   if (step === null) return null;
   const { action, resource } = step;
@@ -93,7 +93,7 @@ function successorsOf(orders: readonly Order[]): ReadonlyMap<string, readonly st
   return successors;
 }
 
-/** Whether something is left when whatever waits for nothing is taken away again and again. */
+/** Detects a cycle with Kahn's algorithm: repeatedly remove steps without predecessors, and see whether any remain. */
 function hasCircle(orders: readonly Order[]): boolean {
   const successors = successorsOf(orders);
   const waitsFor = new Map<string, number>();
@@ -109,7 +109,7 @@ function hasCircle(orders: readonly Order[]): boolean {
   return [...waitsFor.values()].some((left) => left > 0);
 }
 
-/** The index of the first order that has a circle together with those before it. The first `sound` have none. */
+/** Finds the first ordering that completes a cycle, by binary search. The first `sound` orderings have no cycle. */
 function firstClosing(orders: readonly Order[], sound: number): number {
   let without = sound;
   let having = orders.length;
@@ -121,7 +121,7 @@ function firstClosing(orders: readonly Order[], sound: number): number {
   return having - 1;
 }
 
-/** The shortest way from one resource to another along what comes after what. */
+/** Returns the shortest chain of orderings from one step to another. */
 function wayBetween(orders: readonly Order[], from: string, to: string): readonly string[] {
   const successors = successorsOf(orders);
   const reachedFrom = new Map<string, string | null>([[from, null]]);

@@ -1,4 +1,4 @@
-/** Checks of the resources: ids that are used once, groups with members, monitors that can be told apart. */
+/** Validates resources: unique IDs, non-empty groups, and distinct monitor intervals. */
 import { parseDurationMs } from '@nyx/foundation';
 import { LIMITS } from '../limits.ts';
 import type { Path } from '../places.ts';
@@ -39,7 +39,7 @@ export function checkResources(context: CheckContext): void {
   }
 }
 
-/** Capacity counts where the strategy says so, and whoever writes it down expects that. */
+/** Warns if `utilization` is set although the placement strategy ignores capacity. */
 function checkUtilization({ document, places, problems }: CheckContext): void {
   const user = readPrimitives(document).find(({ path }) => places.has([...path, 'utilization']));
   if (!user || (document.placement?.strategy ?? 'default') !== 'default') return;
@@ -66,7 +66,7 @@ function checkNodesOfParameters(
   }
 }
 
-/** The schema bounds the entries of `resources`; members of groups are planned for as well. */
+/** The schema limits only top-level resources. Group members also cost scheduler time, so count them too. */
 function checkCount({ document, places, problems }: CheckContext): void {
   const count = resourceIds(document).length;
   if (count <= LIMITS.resources || Object.keys(document.resources ?? {}).length > LIMITS.resources) return;
@@ -78,7 +78,7 @@ function checkCount({ document, places, problems }: CheckContext): void {
   });
 }
 
-/** Ids of resources, members and fencing devices share one name space: messages name them without their kind. */
+/** Resources, group members and fence devices share one namespace, because messages name them by ID alone. */
 function checkIds(context: CheckContext): void {
   const { document } = context;
   const users = new Map<string, Path>();
@@ -102,7 +102,7 @@ function checkIds(context: CheckContext): void {
   }
 }
 
-/** Two monitors with one interval are the same one, unless they never run at the same time. */
+/** A monitor is identified by its interval, so two can share an interval only if they apply to different roles. */
 function checkMonitors(context: CheckContext, found: FoundPrimitive): void {
   const seen: { readonly intervalMs: number; readonly role: string }[] = [];
   for (const { path, monitor } of monitorsOf(found)) {

@@ -1,10 +1,10 @@
-/** Checks that roles and promotions are written at what can be promoted alone. */
+/** Checks that only promotable resources use the roles and operations of promotion. */
 import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 import { type FoundPrimitive, monitorsOf } from './found-resources.ts';
 
-/** What has one role is not promoted, and is not watched while it is. */
+/** Rejects promotion operations and role-specific monitors on a resource that is not promotable. */
 export function checkRoles(context: CheckContext, found: FoundPrimitive): void {
   const { path, primitive, clone } = found;
   if (clone !== null && 'promotable' in clone) return;

@@ -1,4 +1,4 @@
-/** Checks that the timings fit together, by the ring's own rules where they are known here. */
+/** Checks that the timing values are consistent, using the membership layer's rules if the caller supplies them. */
 import { TIMING_KEYS } from '../timing-keys.ts';
 import { timing, watchdog } from '../to-configuration.ts';
 import type { CheckContext } from './check-context.ts';
@@ -20,6 +20,6 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
   });
 }
 
-/** The ring names its timings as programs do; people know them by the keys of the document. */
+/** Replaces the internal timing names in a message with the configuration keys that operators know. */
 const inKeys = (problem: string): string =>
   TIMING_KEYS.reduce((words, [key, name]) => words.replaceAll(name, `\`${key}\``), problem);
