@@ -83,7 +83,7 @@ it('a reader has eight questions about agents open at most, and others may ask m
   const { local, reader } = await callers({ equipment: { ...scriptedEquipment, agents } });
   const open = Array.from({ length: 8 }, () => reader.agents());
   await expect.poll(() => asked, { timeout: 20_000 }).toBe(8);
-  await expect(reader.manualOf('lsb:web')).rejects.toMatchObject({ code: 'NYX_CLUSTER_ADVISOR_BUSY' });
+  await expect(reader.manualOf('lsb:web')).rejects.toMatchObject({ code: 'NYX_CLUSTER_TOO_MANY_QUERIES' });
   expect(await local.manualOf('lsb:web')).toMatchObject({ agent: 'lsb:web' });
   slow.resolve();
   await Promise.all(open);

@@ -11,7 +11,7 @@ import { EXIT, type ExitCode } from './exit-code.ts';
 import { differenceLines } from './screens/document-difference.ts';
 import { consequenceLines } from './screens/plan-lines.ts';
 
-export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask' }, ...CHANGE_OPTIONS };
+export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask for confirmation' }, ...CHANGE_OPTIONS };
 
 /**
  * Prints the diff and the plan for a change without applying it. Returns `EXIT.done` if the change would be accepted.
@@ -33,8 +33,8 @@ async function showDifference(context: CommandContext, change: ConfigurationChan
 
 const LATE: ReadonlySet<string> = new Set<NyxErrorCode>([
   'NYX_API_TIMED_OUT',
-  'NYX_CLUSTER_ADVICE_TOO_COSTLY',
-  'NYX_CLUSTER_ADVISOR_BUSY',
+  'NYX_CLUSTER_QUERY_TOO_COSTLY',
+  'NYX_CLUSTER_TOO_MANY_QUERIES',
 ]);
 
 /**
@@ -46,7 +46,7 @@ export async function adviceInTime<Answer>(context: CommandContext, question: Pr
     return await question;
   } catch (error) {
     if (!isNyxError(error) || !LATE.has(error.code)) throw error;
-    context.terminal.note('This host is busy: what the change would lead to could not be found out in time.');
+    context.terminal.note('This host is busy and could not compute the effect of the change in time.');
     return null;
   }
 }
@@ -62,7 +62,7 @@ function tellPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCo
     for (const line of consequenceLines(consequences, terminal)) terminal.print(line);
   }
   if (refusal !== null) {
-    terminal.note(`${terminal.noteStyles.bad('It would be refused:')} ${refusal.message}`);
+    terminal.note(`${terminal.noteStyles.bad('The change would be refused:')} ${refusal.message}`);
     terminal.note(`  ${refusal.remedy}`);
   }
   return exitCodeOfPlan(plan);
@@ -94,7 +94,7 @@ export async function submitDraft(
     const plan = await adviceInTime(context, context.api().planConfiguration(change));
     const code = plan === null ? EXIT.done : tellPlan(context, plan);
     if (code !== EXIT.done) return code;
-    if (!(await confirm('Put it in force?'))) {
+    if (!(await confirm('Apply this configuration?'))) {
       context.terminal.note('The configuration was not changed.');
       return EXIT.refused;
     }

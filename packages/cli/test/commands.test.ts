@@ -31,11 +31,11 @@ const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
 /** Makes the status show the resource as running but unmanaged. */
 function leaveAlone(id: string): void {
   const { resources } = statuses.healthyStatus();
-  const left = { managed: false, why: 'it is left as it is' };
+  const left = { managed: false, why: 'it is unmanaged' };
   bed.service.show({ resources: resources.map((each) => (each.id === id ? { ...each, ...left } : each)) });
 }
 
-describe('a change', () => {
+describe('a command that changes the cluster', () => {
   it.each<[string[], ClusterCommand]>([
     [['standby', 'nyx-primary'], { type: 'standby', nodes: ['nyx-primary'], stopServices: false }],
     [['standby', '--all', '--yes'], { type: 'standby', nodes: 'all', stopServices: true }],
@@ -68,33 +68,33 @@ describe('a change', () => {
     [['leave', '--yes'], { type: 'leave', stopServices: true }],
     [['leave'], { type: 'leave', stopServices: false }],
     [['announce-restart', '--within', '30s'], { type: 'announce-restart', withinMs: 30_000 }],
-  ])('%j is asked for as %j', async (argv, command) => {
+  ])('%j sends %j', async (argv, command) => {
     const { code, stderr } = await bed.ask(...argv);
     expect([code, stderr]).toEqual([0, '']);
     expect(bed.service.commands).toEqual([command]);
   });
 
-  it('of one resource ends with the truth about it', async () => {
+  it('prints the final state of the resource', async () => {
     const { stdout } = await bed.ask('restart', 'nyx-service');
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-restarted.txt');
   });
 
-  it('of something that is neither a node nor a resource is refused with what there is', async () => {
+  it('rejects an unknown node or resource and suggests a similar name', async () => {
     const { code, stderr } = await bed.ask('maintenance', 'on', 'nyx-primry');
     expect(code).toBe(2);
     expect(stderr).toContain('Did you mean nyx-primary?');
   });
 
-  it('that moves something says what moved where and what to do next', async () => {
+  it('prints the moved resources and the next command', async () => {
     bed.service.outcome = { ...NOTHING, moved: MOVES };
     const { code, stdout } = await bed.ask('standby', 'nyx-primary');
     expect(code).toBe(0);
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-moved.txt');
   });
 
-  it('that leaves something blocked ends with 1 and says why', async () => {
+  it('exits with 1 and gives the reason if a resource becomes blocked', async () => {
     const why =
-      'It may run nowhere: nyx-primary is in standby and nyx-secondary failed 3 times, which is its threshold.';
+      'No node can run it: nyx-primary is in standby, and it has reached its migration threshold (3) on nyx-secondary.';
     bed.service.outcome = {
       ...NOTHING,
       moved: MOVES,
@@ -106,7 +106,7 @@ describe('a change', () => {
     expect(await bed.ask('standby', 'nyx-primary', '--yes')).toMatchObject({ code: 0 });
   });
 
-  it('that stops something on purpose says so once and offers the way back', async () => {
+  it('lists each intentionally stopped resource once and shows how to undo the change', async () => {
     bed.service.outcome = {
       ...NOTHING,
       moved: MOVES.map((move) => ({ ...move, to: null })),
@@ -121,7 +121,7 @@ describe('a change', () => {
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-stopped.txt');
   });
 
-  it('is not blamed for what was blocked before it, and says in a line that it is still', async () => {
+  it('succeeds if a resource was already blocked, and mentions it in one line', async () => {
     const blocked = { resource: 'res_ip', why: 'It has failed too often.', wasBefore: true };
     bed.service.outcome = { ...NOTHING, blocked: [blocked] };
     const { code, stdout } = await bed.ask('unstandby', 'nyx-secondary');
@@ -131,7 +131,7 @@ describe('a change', () => {
     expect(await bed.ask('cleanup', 'res_ip')).toMatchObject({ code: 1 });
   });
 
-  it('fails where what it was to start is blocked as before', async () => {
+  it('fails if the resource to start is still blocked', async () => {
     const blocked = { resource: 'res_ip', why: 'It has failed too often.', wasBefore: true };
     bed.service.outcome = { ...NOTHING, blocked: [blocked] };
     expect(await bed.ask('start', 'res_ip')).toMatchObject({ code: 1, stdout: expect.stringContaining(blocked.why) });
@@ -139,20 +139,20 @@ describe('a change', () => {
     expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 0 });
   });
 
-  it('fails where what it was to stop runs on, because the cluster leaves it alone', async () => {
+  it('fails if the resource to stop is unmanaged and keeps running', async () => {
     leaveAlone('res_ip');
-    const stdout = expect.stringContaining('res_ip  runs on nyx-primary; it is left as it is');
+    const stdout = expect.stringContaining('res_ip  running on nyx-primary; it is unmanaged');
     expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 1, stdout });
   });
 
-  it('says what has failed on the way, also where all is well in the end', async () => {
+  it('reports intermediate failures even if the change succeeds', async () => {
     const message = 'res_ip failed on nyx-secondary: migrate_from exit code 1';
     bed.service.outcome = { ...NOTHING, moved: MOVES, incidents: [{ resource: 'res_ip', message }] };
-    const stdout = expect.stringContaining(`Meanwhile: ${message}`);
+    const stdout = expect.stringContaining(`Also occurred: ${message}`);
     expect(await bed.ask('move', 'res_ip')).toMatchObject({ code: 0, stdout });
   });
 
-  it('names what it has stopped for good, promoted and restarted', async () => {
+  it('lists removed, promoted and restarted resources', async () => {
     const [here, there] = ['nyx-primary', 'nyx-secondary'];
     const move = { from: here, to: there, isPromotion: false, isRemoved: false };
     bed.service.outcome = {
@@ -169,28 +169,28 @@ describe('a change', () => {
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-removed.txt');
   });
 
-  it('that does not settle in time ends with 5 and goes on', async () => {
+  it('exits with 5 if the cluster does not settle in time', async () => {
     bed.service.outcome = { ...NOTHING, settled: false };
     const { code, stdout } = await bed.ask('move', 'res_ip', '--timeout', '50ms');
     expect(code).toBe(5);
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-late.txt');
   });
 
-  it('with --no-wait returns once it is accepted', async () => {
+  it('returns as soon as the change is accepted with --no-wait', async () => {
     bed.service.settle = () => new Promise(() => {});
     const { code, stdout } = await bed.ask('move', 'res_ip', '--no-wait');
     expect(code).toBe(0);
     await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/change-accepted.txt');
   });
 
-  it('is bounded by --timeout even where no answer comes', async () => {
+  it('honors --timeout even if the API never responds', async () => {
     bed.service.submit = () => new Promise(() => {});
     const { code, stderr } = await bed.ask('move', 'res_ip', '--timeout', '100ms');
     expect(code).toBe(5);
     expect(stderr).toContain('NYX_API_TIMED_OUT');
   });
 
-  it('with --json prints the answer alone', async () => {
+  it('prints only the API response with --json', async () => {
     const { stdout } = await bed.ask('move', 'res_ip', '--json');
     expect(JSON.parse(stdout)).toEqual({
       acceptance: { seq: 1, version: 5, summary: 'Asked for: move.' },
@@ -198,7 +198,7 @@ describe('a change', () => {
     });
   });
 
-  it('that is refused ends with 4, the reason and the remedy', async () => {
+  it('exits with 4 and prints the reason and remedy if refused', async () => {
     bed.service.refusal = new NyxError(
       'NYX_CLUSTER_SERVICE_STOPS',
       'nyx-service would then run nowhere: no other node is online.',
@@ -208,20 +208,20 @@ describe('a change', () => {
     await expect(timeless(stderr, bed)).toMatchFileSnapshot('golden/change-refused.txt');
   });
 
-  it('that the manager fails at ends with 1', async () => {
+  it('exits with 1 on an internal error in the manager', async () => {
     bed.service.submit = async () => {
       throw new Error('boom');
     };
     expect(await bed.ask('cleanup')).toMatchObject({ code: 1, stdout: '' });
   });
 
-  it('ends with 3 where the manager does not answer', async () => {
+  it('exits with 3 if the manager is unreachable', async () => {
     expect(await runHere('--socket', '/nonexistent', 'cleanup')).toMatchObject({ code: 3, stdout: '' });
   });
 });
 
 describe('fence', () => {
-  it('with another name in --confirm is refused before anything is asked', async () => {
+  it('rejects a mismatched --confirm without contacting the cluster', async () => {
     const { code, stderr } = await bed.ask('fence', 'nyx-secondary', '--confirm=nyx-primary');
     expect(code).toBe(4);
     expect(stderr).toContain('NYX_CLUSTER_CONFIRMATION');
@@ -243,7 +243,7 @@ describe('recover', () => {
 });
 
 describe('leave', () => {
-  it('is done when the manager is gone before it could answer and no ring is left', async () => {
+  it('succeeds if the manager exits before responding and the ring has stopped', async () => {
     const api = await bed.startApi({ socketPath: join(bed.directory, 'leaving.sock') });
     bed.service.settle = () => {
       void api.close();
@@ -254,26 +254,28 @@ describe('leave', () => {
     expect(stdout).toContain('This node has left');
   });
 
-  it('is told by the moves and the end of the ring', async () => {
+  it('prints the moved resources and confirms that nyxd has stopped', async () => {
     bed.service.outcome = { ...NOTHING, moved: MOVES };
     const { code, stdout } = await bed.ask('leave');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/res_ip +nyx-primary → nyx-secondary\n.*This node has left, and nyxd has ended\.\n$/s);
+    expect(stdout).toMatch(
+      /res_ip +nyx-primary → nyx-secondary\n.*This node has left the cluster, and nyxd has stopped\.\n$/s,
+    );
   });
 
-  it('names what runs on behind it', async () => {
+  it('lists unmanaged resources that keep running', async () => {
     leaveAlone('res_ip');
-    expect((await bed.ask('leave')).stdout).toContain('Not stopped, because not managed: res_ip.');
+    expect((await bed.ask('leave')).stdout).toContain('Left running (unmanaged or in maintenance mode): res_ip.');
   });
 
-  it('does not say that what others are about to start runs nowhere', async () => {
+  it('does not report resources that are about to start elsewhere as running nowhere', async () => {
     bed.service.outcome = { ...NOTHING, settled: false, moved: MOVES.map((move) => ({ ...move, to: null })) };
     const { code, stdout } = await bed.ask('leave');
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/^Stopped here: .*res_ip/)]);
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/^Stopped on this node: .*res_ip/)]);
     expect(stdout).not.toContain('nowhere');
   });
 
-  it('ends with 3 where nothing runs', async () => {
+  it('exits with 3 if nyxd is not running', async () => {
     expect(await runHere('--socket', '/nonexistent', 'leave')).toMatchObject({ code: 3 });
   });
 });
@@ -281,7 +283,7 @@ describe('leave', () => {
 describe('events', () => {
   const tell = () => {
     bed.service.append('node-lost', 'nyx-secondary stopped answering.', { node: 'nyx-secondary' });
-    bed.service.append('fencing-started', 'fence_ipmilan isolates nyx-secondary, attempt 1.', { cause: 1 });
+    bed.service.append('fencing-started', 'Fencing nyx-secondary with fence_ipmilan, attempt 1.', { cause: 1 });
     bed.service.append(
       'failover',
       'res_filesystem runs on nyx-primary now, after nyx-secondary was fenced by power-secondary within 1.9 s.',
@@ -289,7 +291,7 @@ describe('events', () => {
     );
   };
 
-  it('are lines with their causes', async () => {
+  it('prints each event with its cause', async () => {
     tell();
     const { code, stdout } = await bed.ask('events');
     expect(code).toBe(0);
@@ -300,14 +302,14 @@ describe('events', () => {
     ['1', [2, 3]],
     ['2026-01-01 12:00:01', [3]],
     ['2026-01-01T12:00:03Z', []],
-  ])('after %s are those alone, as JSON lines', async (since, expected) => {
+  ])('prints only the events after %s, as JSON lines', async (since, expected) => {
     tell();
     const { stdout } = await bed.ask('events', '--since', since, '--json');
     const lines = stdout.split('\n').filter((line) => line !== '');
     expect(lines.map((line) => (JSON.parse(line) as { seq: number }).seq)).toEqual(expected);
   });
 
-  it('are followed over a restart of the manager without a gap', async () => {
+  it('follows events across a manager restart without missing any', async () => {
     const api = await bed.startApi({ socketPath: join(bed.directory, 'other.sock') });
     tell();
     const following = bed.watch('events', '--follow', '--json', '--socket', api.socketPath);
@@ -322,7 +324,7 @@ describe('events', () => {
 });
 
 describe('keygen', () => {
-  it('writes a key that the ring reads, for its owner alone, and shows nothing of it', async () => {
+  it('writes a valid key that only its owner can read, and does not print it', async () => {
     const path = join(bed.directory, 'etc', 'cluster.key');
     const { code, stdout } = await runHere('keygen', '--out', path);
     expect(code).toBe(0);
@@ -331,7 +333,7 @@ describe('keygen', () => {
     expect(stdout).not.toContain(Buffer.from(key ?? []).toString('hex'));
   });
 
-  it('offers a way to copy it that works where the directory is missing', async () => {
+  it('suggests a copy command that works if the target directory is missing', async () => {
     const path = join(bed.directory, 'cluster.key');
     const there = join(bed.directory, 'other', 'etc', 'cluster.key');
     const [, remote = 'false'] = (await runHere('keygen', path)).stdout.split('ssh root@NODE ');
@@ -339,7 +341,7 @@ describe('keygen', () => {
     expect([readKeyFile(there), statSync(there).mode & 0o777]).toEqual([readKeyFile(path), 0o600]);
   });
 
-  it('refuses to overwrite without --force, which replaces permissions too', async () => {
+  it('overwrites an existing key only with --force', async () => {
     const path = join(bed.directory, 'cluster.key');
     writeFileSync(path, 'old');
     chmodSync(path, 0o644);
@@ -359,7 +361,7 @@ describe('config', () => {
     return path;
   };
 
-  it('show prints the document and from which version it is, which apply gives to the cluster and keeps up to date', async () => {
+  it('show adds a version line, which apply sends as the base version and then updates', async () => {
     const shown = await bed.ask('config', 'show');
     expect(shown).toMatchObject({ code: 0, stderr: '' });
     expect(shown.stdout).toMatch(/^# Taken from version 4 of .*\ncluster: nyx\n$/);
@@ -378,7 +380,7 @@ describe('config', () => {
     blocked: [{ resource: 'res_late', sentence: 'no node may run it' }],
   };
 
-  it('plan shows what a file says otherwise and what it would lead to, and changes nothing', async () => {
+  it('plan shows the diff and the planned actions without changing anything', async () => {
     bed.service.consequences = CONSEQUENCES;
     const path = file('cluster: nyx\ntiming: fast\n');
     const planned = await bed.ask('config', 'plan', path);
@@ -389,17 +391,17 @@ describe('config', () => {
     expect(bed.service.commands).toEqual([]);
   });
 
-  it('plan of what would be refused ends as apply would', async () => {
+  it('plan exits with 4 if apply would be refused', async () => {
     const { code, stderr } = await bed.ask(
       'config',
       'plan',
       file('# Taken from version 2 of the configuration.\na: 1\n'),
     );
     expect(code).toBe(4);
-    expect(stderr).toContain('It would be refused: the document was made from version 2');
+    expect(stderr).toContain('The change would be refused: the document was made from version 2');
   });
 
-  it('apply before a person shows the plan, asks, and holds the cluster to what was agreed to', async () => {
+  it('apply on a terminal shows the plan, asks for confirmation, and sends the confirmed base version', async () => {
     bed.service.consequences = CONSEQUENCES;
     const path = file('cluster: nyx\ntiming: fast\n');
     const declined = await bed.answer([false], 'config', 'apply', path);
@@ -408,13 +410,13 @@ describe('config', () => {
     expect(bed.service.commands).toEqual([]);
     expect(await bed.answer([true], 'config', 'apply', path)).toMatchObject({ code: 0 });
     expect(bed.service.commands).toMatchObject([{ type: 'configure', base: 4 }]);
-    expect((await bed.answer([], 'config', 'apply', path, '--yes')).stdout).not.toContain('Put it in force?');
+    expect((await bed.answer([], 'config', 'apply', path, '--yes')).stdout).not.toContain('Apply this configuration?');
     expect(bed.service.commands).toHaveLength(2);
   });
 
-  it('apply asks, and goes on, where the plan cannot be had in time', async () => {
+  it('apply still asks and proceeds if the plan times out', async () => {
     bed.service.planConfiguration = async () => {
-      throw new NyxError('NYX_CLUSTER_ADVICE_TOO_COSTLY', 'The question was given up.');
+      throw new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', 'The question was given up.');
     };
     const path = file('cluster: nyx\ntiming: fast\n');
     const { code, stderr } = await bed.answer([true], 'config', 'apply', path);
@@ -422,12 +424,12 @@ describe('config', () => {
     expect(bed.service.commands).toMatchObject([{ type: 'configure', base: 4 }]);
   });
 
-  it('history, diff and restore tell of earlier versions and go back to one', async () => {
+  it('history, diff and restore list, compare and restore previous versions', async () => {
     expect(await bed.ask('config', 'show', '--version', '3')).toMatchObject({ code: 0, stdout: 'cluster: old\n' });
     const history = await bed.ask('config', 'history');
     await expect(history.stdout).toMatchFileSnapshot('golden/config-history.txt');
     expect((await bed.ask('config', 'diff', '1')).stdout).toBe('line 1:\n-cluster: old\n+cluster: nyx\n');
-    expect((await bed.ask('config', 'diff', '2', '3')).stdout).toBe('The document is the same.\n');
+    expect((await bed.ask('config', 'diff', '2', '3')).stdout).toBe('No differences.\n');
     expect(await bed.ask('config', 'restore', '1', '-m', 'it was better')).toMatchObject({ code: 0 });
     expect(bed.service.commands).toEqual([
       { type: 'configure', document: 'cluster: old\n', origin: 'nyxctl config restore 1' },
@@ -435,13 +437,13 @@ describe('config', () => {
     expect(bed.service.askers).toMatchObject([{ reason: 'it was better' }]);
   });
 
-  it('apply gives the whole file to the cluster', async () => {
+  it('apply sends the whole file to the cluster', async () => {
     const path = file('cluster: nyx\n');
     expect(await bed.ask('config', 'apply', path)).toMatchObject({ code: 0 });
     expect(bed.service.commands).toEqual([{ type: 'configure', document: 'cluster: nyx\n', origin: path }]);
   });
 
-  it('apply of a document with a mistake ends with 4 and shows it', async () => {
+  it('apply exits with 4 and prints the errors of an invalid file', async () => {
     const rendered = 'nyx.yaml:1:1: error NYX_CONFIG_UNKNOWN_KEY\n  there is no key clutser\n  remedy:  Write cluster.';
     bed.service.refusal = new NyxError('NYX_CONFIG_UNKNOWN_KEY', rendered);
     const { code, stderr } = await bed.ask('config', 'apply', file('clutser: nyx\n'));
@@ -449,7 +451,7 @@ describe('config', () => {
     expect(stderr).toBe(`${rendered}\n`);
   });
 
-  it('check tells what the manager says of the file', async () => {
+  it('check prints the problems that the manager finds', async () => {
     bed.service.check = {
       valid: false,
       problems: [
@@ -468,18 +470,18 @@ describe('config', () => {
     const { code, stdout } = await bed.ask('config', 'check', file('clutser: nyx\n'));
     expect(code).toBe(1);
     expect(timeless(stdout, bed)).toBe(
-      'nyx.yaml:1:1: error NYX_CONFIG_UNKNOWN_KEY\n  there is no key clutser\n\n✗ /bed/nyx.yaml has 1 mistake.\n',
+      'nyx.yaml:1:1: error NYX_CONFIG_UNKNOWN_KEY\n  there is no key clutser\n\n✗ /bed/nyx.yaml has 1 error.\n',
     );
   });
 
-  it('check works without the manager, and looks at agents too', async () => {
-    const document = 'cluster: nyx\nfencing: { power: { agent: fence_nobody_has, targets: [a] } }\n';
+  it('check works without the manager and also validates agents', async () => {
+    const document = 'cluster: nyx\nfencing: { power: { agent: fence_not_installed, targets: [a] } }\n';
     const { code, stdout } = await runHere('--socket', '/nonexistent', 'config', 'check', file(document));
     expect(code).toBe(1);
     expect(stdout).toContain('NYX_CONFIG_UNKNOWN_AGENT');
   });
 
-  it('check does not wait for a manager that takes the question and never answers', async () => {
+  it('check falls back to local validation if the manager accepts the request but never responds', async () => {
     const socketPath = join(bed.directory, 'silent.sock');
     const asked = Promise.withResolvers<void>();
     const silent = createServer(() => asked.resolve()).listen(socketPath);
@@ -499,10 +501,10 @@ describe('config', () => {
     }
   });
 
-  it.each([['check'], ['apply']])('%s of a file that is not there ends with 1', async (verb) => {
+  it.each([['check'], ['apply']])('%s exits with 1 for a missing file', async (verb) => {
     const { code, stderr } = await bed.ask('config', verb, join(bed.directory, 'nowhere.yaml'));
     expect(code).toBe(1);
-    expect(stderr).toContain('nowhere.yaml cannot be read: there is no such file.');
+    expect(stderr).toContain('nowhere.yaml: no such file.');
   });
 });
 
@@ -511,16 +513,16 @@ describe('edit', () => {
     vi.stubEnv('VISUAL', editor);
     return bed.answer(answers, 'edit').finally(() => vi.unstubAllEnvs());
   };
-  const kept = (stderr: string): string => /kept in (\S+)/.exec(stderr)?.[1] ?? '';
+  const kept = (stderr: string): string => /saved in (\S+)/.exec(stderr)?.[1] ?? '';
 
-  it('puts what was written in force after a question', async () => {
+  it('applies the edited configuration after confirmation', async () => {
     expect(await editWith("sed -i 's/nyx/other/'", [true])).toMatchObject({ code: 0, stderr: '' });
     expect(bed.service.commands).toEqual([
       { type: 'configure', document: 'cluster: other\n', origin: 'an editor', base: 4 },
     ]);
   });
 
-  it('changes nothing where nothing was written or the editor fails', async () => {
+  it('changes nothing if the file is unchanged or the editor fails', async () => {
     expect(await editWith('true', [])).toMatchObject({ code: 0, stdout: 'Nothing was changed.\n' });
     expect(await editWith('false', [])).toMatchObject({
       code: 1,
@@ -529,7 +531,7 @@ describe('edit', () => {
     expect(bed.service.commands).toEqual([]);
   });
 
-  it('keeps what nobody wants in force, and what has mistakes', async () => {
+  it('saves the edits if they are declined or invalid', async () => {
     const declined = await editWith("sed -i 's/nyx/other/'", [false]);
     expect(declined.code).toBe(4);
     expect(readFileSync(kept(declined.stderr), 'utf8')).toBe('cluster: other\n');
@@ -548,8 +550,8 @@ describe('edit', () => {
   });
 });
 
-describe('a process', () => {
-  it('ends with the code of what came of it, results on stdout, messages on stderr', async () => {
+describe('the nyxctl process', () => {
+  it('sets the exit code and prints results on stdout and messages on stderr', async () => {
     const move = ['move', 'res_ip'];
     const run = (...argv: string[]) => bed.run(...bed.sockets, ...argv);
     expect(await run(...move)).toMatchObject({ code: 0, stderr: '' });
@@ -566,15 +568,15 @@ describe('a process', () => {
     expect(await run(...move)).toMatchObject({ code: 4, stdout: '' });
   });
 
-  it('needs no quiet reader: one that goes early is no failure', async () => {
+  it('exits with 0 if the reader closes the pipe early', async () => {
     for (let index = 0; index < 2000; index++) bed.service.append('settled', 'x'.repeat(200));
     const reader = bed.watch('events', '--since', '0');
     expect(await reader.closeOutput()).toBe(0);
   });
 });
 
-describe('another host', () => {
-  it('is reached with a token and a fingerprint, which token create tells', async () => {
+describe('remote access', () => {
+  it('works with the token and fingerprint that token create prints', async () => {
     const path = join(bed.directory, 'remote.sock');
     const api = await bed.startApi({ socketPath: path, tls: { host: '127.0.0.1', port: 0 } });
     const created = await bed.run('--socket', path, 'token', 'create', 'alice', '--scope', 'admin');
@@ -600,17 +602,17 @@ describe('another host', () => {
   });
 });
 
-describe('what is asked of the ring', () => {
+describe('requests to the ring process', () => {
   it.each([
     [['key', 'rotate'], 'rotate-key', 'It was asked to rotate-key.\n'],
     [['reload'], 'reload', 'It was asked to reload.\n'],
-    [['votes', 'expect', '5'], 'expect-votes 5', 'The expected votes are 5, on the disk of every present member.\n'],
+    [['votes', 'expect', '5'], 'expect-votes 5', 'Expected votes set to 5 and saved on every current member.\n'],
   ])('%j goes through the API', async (words, asked, stdout) => {
     expect(await bed.ask(...words)).toEqual({ code: 0, stdout, stderr: '' });
     expect(bed.service.askedOfRing).toEqual([asked]);
   });
 
-  it('ends with 5 while a member has not written the expected votes, and with 4 where it is refused', async () => {
+  it('exits with 5 until every member has saved the expected votes, and with 4 if refused', async () => {
     bed.service.durable = false;
     expect(await bed.ask('votes', 'expect', '5')).toMatchObject({ code: 5, stdout: '' });
     bed.service.refusal = new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', 'The expected votes cannot be 1.');

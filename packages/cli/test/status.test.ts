@@ -48,13 +48,13 @@ const aloneRing = async (
 };
 
 describe('the status screen', () => {
-  it('says what an exit code means', () => {
+  it('explains an OCF exit code', () => {
     const status = statuses.failedResourceStatus();
     status.failures = status.failures.map((failure) => ({ ...failure, exitCode: 5 }));
     expect(statusScreen(status, { columns: 200, styles: plainStyles }).join()).toContain('exit code 5 (not installed)');
   });
 
-  it.each(['exit code 5', 'exit code 5, no such file'])('says an exit code once: %s', (reason) => {
+  it.each(['exit code 5', 'exit code 5, no such file'])('prints the exit code only once: %s', (reason) => {
     const status = statuses.failedResourceStatus();
     status.failures = status.failures.slice(0, 1).map((failure) => ({ ...failure, exitCode: 5, reason }));
     const screen = statusScreen(status, { columns: 200, styles: plainStyles }).join();
@@ -62,12 +62,14 @@ describe('the status screen', () => {
     expect(screen.includes('no such file')).toBe(reason.includes('no such file'));
   });
 
-  it('says once why this node waits', () => {
+  it('prints only once why this node is waiting', () => {
     const status = statuses.healthyStatus();
     const reason = 'a peer may know more';
     status.manager = { state: 'joining', reason };
     status.nodes = status.nodes.map((node) => (node.name === status.seenBy ? { ...node, pending: reason } : node));
-    status.warnings = [{ code: 'NYX_CLUSTER_PEERS_AWAITED', message: `${status.seenBy} waits: ${reason}`, remedy: '' }];
+    status.warnings = [
+      { code: 'NYX_CLUSTER_WAITING_FOR_PEERS', message: `${status.seenBy} waits: ${reason}`, remedy: '' },
+    ];
     const lines = statusScreen(status, { columns: 200, styles: plainStyles });
     expect(lines.filter((line) => line.includes(reason))).toHaveLength(1);
   });
@@ -81,7 +83,7 @@ describe('the status screen', () => {
     await expect(stdout).toMatchFileSnapshot(`golden/status-${name}.txt`);
   });
 
-  it('tells in one entry what was held by one act, with the command that ends it', async () => {
+  it('groups the overrides of one command in one entry, with the command that ends them', async () => {
     const act = {
       kind: 'maintenance',
       node: null,
@@ -92,11 +94,11 @@ describe('the status screen', () => {
     bed.service.show({ overrides: ['data', 'web'].map((resource) => ({ ...act, resource })) });
     await bed.startApi();
     const { stdout } = await bed.ask('status');
-    expect(stdout.match(/^Left alone.*$/gm)).toEqual([expect.stringMatching(/ data and web, since/)]);
+    expect(stdout.match(/^Unmanaged.*$/gm)).toEqual([expect.stringMatching(/ data and web, since/)]);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain('nyxctl maintenance off data web');
   });
 
-  it('has the resources and a remedy on top where a watched screen is too short, and leaves nothing out', () => {
+  it('moves resources and remedies to the top of a short screen without dropping any line', () => {
     const styles = { good: String, warn: String, bad: String, dim: String, bold: String };
     const linesIn = (rows?: number) => statusScreen(statuses.lostUnfencedStatus(), { columns: 80, styles }, rows);
     expect(linesIn().slice(0, 22).join(' ')).not.toContain('→');
@@ -104,14 +106,14 @@ describe('the status screen', () => {
     expect(linesIn(23).toSorted()).toEqual(linesIn().toSorted());
   });
 
-  it('and the journal agree that a node waits', async () => {
+  it('reports a waiting node in both status and events', async () => {
     bed.service.show({ manager: { state: 'joining', reason: 'it waits for beta' } });
     await bed.startApi();
     expect((await bed.ask('status')).stdout).toContain('it waits for beta');
-    expect((await bed.ask('events')).stderr).toContain('last took part. Now: it waits for beta');
+    expect((await bed.ask('events')).stderr).toContain('last a cluster member. Current state: it waits for beta');
   });
 
-  it('as JSON is the document of the API', async () => {
+  it('prints the API response unchanged with --json', async () => {
     await bed.startApi();
     const { stdout } = await bed.ask('status', '--json');
     expect(JSON.parse(stdout)).toEqual(bed.service.status());
@@ -119,7 +121,7 @@ describe('the status screen', () => {
 });
 
 describe('the status while the manager is down', () => {
-  it('comes from the ring and says so', async () => {
+  it('comes from the ring process and reports that the manager is down', async () => {
     const ring = await aloneRing();
     try {
       const { code, stdout, stderr } = await bed.ask('status');
@@ -140,7 +142,7 @@ describe('the status while the manager is down', () => {
   it.each([
     [0, '▲ nyx: the manager is starting'],
     [1, '✗ nyx: the manager is down'],
-  ])('tells a start from a death: after %i restarts', async (restarts, words) => {
+  ])('distinguishes a starting manager from a crashed one after %i restarts', async (restarts, words) => {
     const ring = await aloneRing({ state: 'up', restarts, reason: '' });
     try {
       expect((await bed.ask('status')).stdout).toContain(words);
@@ -149,7 +151,7 @@ describe('the status while the manager is down', () => {
     }
   });
 
-  it.each(['ring', 'links', 'quorum'])('%s shows what the ring knows', async (command) => {
+  it.each(['ring', 'links', 'quorum'])('%s shows the state of the ring', async (command) => {
     const ring = await aloneRing();
     try {
       const { code, stdout } = await bed.ask(command);
@@ -168,19 +170,19 @@ describe('the status while the manager is down', () => {
   it.each([
     [['votes', 'expect', '1'], 'NYX_RING_QUORUM_IMPOSSIBLE'],
     [['reload'], 'The process of this ring does not do that.'],
-  ])('%j is asked of the ring itself while no manager answers', async (words, refusal) => {
+  ])('sends %j directly to the ring process', async (words, refusal) => {
     const ring = await aloneRing();
     try {
       const { code, stderr } = await bed.ask(...words);
       expect(code).toBe(4);
-      expect(stderr).toContain('The manager does not answer; the ring is asked itself.');
+      expect(stderr).toContain('The manager is not responding. Sending the request directly to the ring process.');
       expect(stderr).toContain(refusal);
     } finally {
       await ring.close();
     }
   });
 
-  it('can be watched, one document a line, until it is interrupted', async () => {
+  it('ring --watch --json prints one line per update until interrupted', async () => {
     const ring = await aloneRing();
     try {
       const watched = bed.watch('ring', '--watch', '--json');
@@ -192,16 +194,16 @@ describe('the status while the manager is down', () => {
     }
   });
 
-  it('groups shows who has joined which', async () => {
+  it('groups lists the members of each process group', async () => {
     const ring = await aloneRing();
     const client = await connectRing({ socketPath: bed.ringSocketPath });
     try {
-      expect((await bed.ask('groups')).stdout).toBe('No program has joined a group.\n');
+      expect((await bed.ask('groups')).stdout).toBe('No client has joined a process group.\n');
       const joined = await client.join('orders');
       for await (const event of joined.events) if (event.type === 'configuration' && event.members.length === 1) break;
       const { stdout } = await bed.ask('groups');
       expect(stdout).toMatch(
-        /^GROUP +NODE +CLIENT\norders +nyx-primary +\d+\n\nCLIENT HERE +SENT .*\n\d+ +0 +\d+ +free\n$/,
+        /^GROUP +NODE +CLIENT\norders +nyx-primary +\d+\n\nLOCAL CLIENT +SENT .*\n\d+ +0 +\d+ +free\n$/,
       );
     } finally {
       client.close();
@@ -209,7 +211,7 @@ describe('the status while the manager is down', () => {
     }
   });
 
-  it('ends with 3 where no process answers, naming the socket', async () => {
+  it('exits with 3 and names the socket if no process responds', async () => {
     const { code, stdout, stderr } = await bed.ask('status');
     expect([code, stdout]).toEqual([3, '']);
     expect(timeless(stderr, bed)).toContain('The API does not answer at /bed/api.sock: there is no such socket.');
@@ -218,7 +220,7 @@ describe('the status while the manager is down', () => {
 });
 
 describe('status --watch', () => {
-  it('shows each change, one line each with --json', async () => {
+  it('prints one line per change with --json', async () => {
     await bed.startApi();
     const watching = bed.watch('status', '--watch', '--json');
     await expect.poll(watching.lineCount, { timeout: 20_000 }).toBeGreaterThanOrEqual(2);
@@ -227,7 +229,7 @@ describe('status --watch', () => {
     expect(await watching.interrupt()).toBe(0);
   });
 
-  it('goes on with the ring when the manager dies, and with the manager when it is back', async () => {
+  it('falls back to the ring process while the manager is down, and switches back afterwards', async () => {
     const ring = await aloneRing();
     const api = await bed.startApi();
     const state = () => (JSON.parse(watching.lastLine()) as StatusView).manager.state;

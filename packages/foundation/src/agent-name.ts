@@ -28,7 +28,7 @@ export function parseAgentName(text: string): AgentName | NyxError {
       return { class: agentClass, type: first };
     }
   }
-  return new NyxError('NYX_AGENT_NAME_INVALID', `${JSON.stringify(text)} does not name an agent`, {
+  return new NyxError('NYX_AGENT_NAME_INVALID', `${JSON.stringify(text)} is not a valid agent name`, {
     data: { agent: text },
   });
 }

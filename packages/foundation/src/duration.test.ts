@@ -17,13 +17,13 @@ describe('durations', () => {
   });
 
   test.each(['', '10', '10 s', '-1s', 's', '1m', '1sec', '1e3s', '.5s', '1.s', '10S', ' 10s', '10s ', '1h30min'])(
-    '%j is no duration',
+    'rejects %j',
     (text) => {
       expect(parseDurationMs(text)).toBeNull();
     },
   );
 
-  test('a number of milliseconds that is not safe is no duration', () => {
+  test('rejects a duration whose milliseconds exceed the safe integer range', () => {
     expect(parseDurationMs(`${Number.MAX_SAFE_INTEGER}ms`)).toBe(Number.MAX_SAFE_INTEGER);
     expect(parseDurationMs(`${Number.MAX_SAFE_INTEGER}s`)).toBeNull();
     expect(parseDurationMs(`${'9'.repeat(400)}d`)).toBeNull();
@@ -36,11 +36,11 @@ describe('durations', () => {
     [3_600_000, '1h'],
     [86_400_000, '1d'],
     [86_400_001, '86400001ms'],
-  ])('%d milliseconds are written as %s', (milliseconds, text) => {
+  ])('formats %d milliseconds as %s', (milliseconds, text) => {
     expect(formatDuration(milliseconds)).toBe(text);
   });
 
-  test('what is written is read as the same', () => {
+  test('parsing a formatted duration returns the original value', () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom(1, 1000, 60_000, 3_600_000), (count, unitMs) => {
         const milliseconds = count * unitMs;

@@ -13,23 +13,23 @@ describe('nearestWord', () => {
     ['Timeout', 'timeout'],
     ['paramters', 'parameters'],
     ['plug', 'plugs'],
-  ])('a word with a slip, %s, is taken for %s', (word, meant) => {
+  ])('corrects the typo %s to %s', (word, meant) => {
     expect(nearestWord(word, KEYS)).toBe(meant);
   });
 
-  test.each(['x', 'stickiness', '', 'node'])('a word like none of them, %j, is taken for none', (word) => {
+  test.each(['x', 'stickiness', '', 'node'])('suggests nothing for the unrelated word %j', (word) => {
     expect(nearestWord(word, KEYS)).toBeNull();
   });
 
-  test('a single letter is not taken for another one', () => {
+  test('does not suggest one single letter for another', () => {
     expect(nearestWord('x', ['y'])).toBeNull();
   });
 
-  test('of words equally near the first is taken', () => {
+  test('picks the first of equally close words', () => {
     expect(nearestWord('cat', ['bat', 'rat'])).toBe('bat');
   });
 
-  test('a known word is nearest to itself, whatever else is known', () => {
+  test('returns a known word unchanged, whatever the other known words are', () => {
     fc.assert(
       fc.property(fc.array(fc.string({ minLength: 1 })), fc.string({ minLength: 1 }), (others, word) => {
         const nearest = nearestWord(word, [word, ...others]);
@@ -38,7 +38,7 @@ describe('nearestWord', () => {
     );
   });
 
-  test('what is offered is always one of the known words', () => {
+  test('only suggests known words', () => {
     fc.assert(
       fc.property(fc.string(), fc.array(fc.string()), (word, known) => {
         const nearest = nearestWord(word, known);

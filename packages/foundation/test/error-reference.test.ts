@@ -6,11 +6,11 @@ import { errorReference } from '../tools/error-reference.ts';
 
 const PAGE = join(import.meta.dirname, '../../../docs/reference/errors.md');
 
-test('docs/reference/errors.md is current: after a change of the catalogue run `pnpm gen`', () => {
+test('docs/reference/errors.md is up to date (run `pnpm gen` after changing the catalog)', () => {
   expect(readFileSync(PAGE, 'utf8')).toBe(errorReference());
 });
 
-test('the page has each code once', () => {
+test('the page lists each code once', () => {
   const rows = errorReference().match(/^\| `NYX_\w+` \|/gm) ?? [];
   expect(rows.toSorted()).toEqual(
     Object.keys(ERROR_CATALOGUE)

@@ -40,7 +40,7 @@ const alternativeValues = (field: protobuf.Field): fc.Arbitrary<Value> =>
   messageValues(field).map((value) => ({ type: words(field.name), ...value }));
 
 function messageValues(field: protobuf.Field): fc.Arbitrary<Value> {
-  if (!(field.resolve().resolvedType instanceof protobuf.Type)) throw new Error(`${field.fullName} is no message`);
+  if (!(field.resolve().resolvedType instanceof protobuf.Type)) throw new Error(`${field.fullName} is not a message`);
   return valuesOf(field.resolvedType as protobuf.Type);
 }
 

@@ -259,7 +259,7 @@ function userCalls(transport: Transport, change: Change): UserCalls {
 
 type Change = (path: string, body: unknown, wait: Wait | null, method?: string) => Promise<CommandAnswer>;
 
-const rehearsalCalls = (change: Change): Pick<ApiClient, 'rehearse' | 'reportRehearsal'> => ({
+const rehearsalCalls = (change: Change): Pick<ApiClient, 'startFailoverTest' | 'reportFailoverTest'> => ({
   startFailoverTest: (node, wait) => change(`/api/v1/nodes/${segment(node)}/failover-test`, undefined, wait),
   reportFailoverTest: (node, report) =>
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),

@@ -17,8 +17,8 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
   const open = new Set<{ readonly caller: string }>();
   const withinShare = <Answer>(caller: string, ask: () => Promise<Answer>): Promise<Answer> => {
     if ([...open].filter((each) => each.caller === caller).length >= OPEN_MAX) {
-      const detail = 'Several questions of this caller about agents wait for their answers already.';
-      throw new NyxError('NYX_CLUSTER_ADVISOR_BUSY', detail, { data: { retryAfterS: 5 } });
+      const detail = 'This caller has too many agent queries in progress.';
+      throw new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', detail, { data: { retryAfterS: 5 } });
     }
     const question = { caller };
     open.add(question);
@@ -30,7 +30,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
     {
       schema: {
         operationId: 'listAgents',
-        summary: 'The resource agents and fence agents of the answering node',
+        summary: 'List the resource agents and fence agents installed on this node',
         tags: ['configuration'],
         response: { 200: Type.Ref('InstalledAgents') },
       },
@@ -43,7 +43,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
     {
       schema: {
         operationId: 'describeAgent',
-        summary: 'The parameters of an agent',
+        summary: 'Get the parameters of an agent',
         tags: ['configuration'],
         params,
         response: { 200: Type.Ref('AgentManual') },
@@ -59,8 +59,8 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
     {
       schema: {
         operationId: 'testFenceDevice',
-        summary: 'Ask a fence device now, from every node that would use it',
-        description: 'It is asked for the power of its targets. Nothing is switched.',
+        summary: 'Test a fence device from every node that would use it',
+        description: 'Queries the power status of its targets. No node is powered off.',
         tags: ['status'],
         params,
         response: { 200: Type.Ref('TestReport') },
@@ -74,7 +74,7 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
     {
       schema: {
         operationId: 'listAlerts',
-        summary: 'The receivers of alerts',
+        summary: 'List the alert recipients',
         tags: ['events'],
         response: { 200: Type.Array(Type.Ref('AlertRecipientSummary')) },
       },
@@ -87,7 +87,7 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
     {
       schema: {
         operationId: 'testAlert',
-        summary: 'Send a test message to a receiver of alerts, once and from the answering node',
+        summary: 'Send one test message from this node to an alert recipient',
         tags: ['events'],
         params,
         response: { 200: Type.Ref('TestReport') },

@@ -38,8 +38,8 @@ const STATUS_OF_CODE: Partial<Record<NyxErrorCode, number>> = {
   NYX_CLUSTER_UNKNOWN_ALERT: 404,
   NYX_AGENT_NOT_INSTALLED: 404,
   NYX_AGENT_NAME_INVALID: 400,
-  NYX_CLUSTER_ADVISOR_BUSY: 429,
-  NYX_CLUSTER_ADVICE_TOO_COSTLY: 422,
+  NYX_CLUSTER_TOO_MANY_QUERIES: 429,
+  NYX_CLUSTER_QUERY_TOO_COSTLY: 422,
   NYX_API_INTERNAL: 500,
   NYX_API_NOT_STORED: 507,
   NYX_API_STORED_FILE_INVALID: 500,
@@ -123,7 +123,7 @@ function describePart(request: FastifyRequest, part: string, issues: readonly Va
   const forms = schema.anyOf?.filter((form) => typeOf(form) !== undefined) ?? [];
   if (forms.length === 0) return describeIssue(keysOf(schema), part, issues);
   const named = forms.find((form) => typeOf(form) === (request.body as { type?: unknown } | null)?.type);
-  if (named === undefined) return `The body needs one of these as its type: ${forms.map(typeOf).join(', ')}.`;
+  if (named === undefined) return `The type of the body must be one of: ${forms.map(typeOf).join(', ')}.`;
   const verdict: unknown = request.compileValidationSchema(named, 'body')(request.body);
   return describeIssue(keysOf(named), part, (verdict as { error?: readonly ValidationIssue[] }).error ?? []);
 }
@@ -161,14 +161,14 @@ function describeIssue(known: readonly string[], part: string, issues: readonly 
   if (unknown !== undefined) {
     const near = nearestWord(unknown, known);
     const offer = near === null ? '' : ` Did you mean ${JSON.stringify(near)}?`;
-    const list = known.length === 0 ? 'It takes none.' : `It takes: ${known.join(', ')}.`;
+    const list = known.length === 0 ? 'No keys are allowed.' : `Allowed keys: ${known.join(', ')}.`;
     return `${where} has an unknown key ${JSON.stringify(unknown)}.${offer} ${list}`;
   }
   const [first] = issues;
-  if (first === undefined) return `${where} does not fit.`;
+  if (first === undefined) return `${where} is invalid.`;
   const place = first.instancePath === '' ? '' : ` at ${first.instancePath}`;
   const sayings = issues.filter((issue) => issue.instancePath === first.instancePath).flatMap(sayingOf);
-  return `${where} does not fit${place}: ${[...new Set(sayings)].join(', or ')}.`;
+  return `${where} is invalid${place}: ${[...new Set(sayings)].join(', or ')}.`;
 }
 
 const CODE_OF_FRAMEWORK: Readonly<Record<string, NyxErrorCode>> = {
@@ -203,7 +203,7 @@ export function sendProblem(
 ): FastifyReply {
   const known = asNyxError(thrown, request);
   if (known === null) onFault(thrown);
-  const error = known ?? new NyxError('NYX_API_INTERNAL', 'The manager could not answer this request.');
+  const error = known ?? new NyxError('NYX_API_INTERNAL', 'The request failed with an internal error in the manager.');
   const problem = problemOf(error, pathOf(request.url));
   return reply.code(problem.status).headers(problemHeaders(problem)).send(problem);
 }

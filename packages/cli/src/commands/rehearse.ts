@@ -38,7 +38,7 @@ export interface RehearsalFindings {
 }
 
 const refusal = (message: string, remedy?: string): NyxError =>
-  new NyxError('NYX_CLUSTER_REHEARSAL_REFUSED', message, remedy === undefined ? {} : { remedy });
+  new NyxError('NYX_CLUSTER_FAILOVER_TEST_REFUSED', message, remedy === undefined ? {} : { remedy });
 
 const isThere = ({ state }: StatusView['nodes'][number]): boolean => state === 'online';
 
@@ -59,7 +59,10 @@ function chosenNode(status: StatusView, given: string | undefined): string {
   );
   if (leftAlone.length > 0) {
     const services = listed([...new Set(leftAlone.map(({ id, group }) => group ?? id))]);
-    throw refusal(`nobody would take ${services} over during the maintenance`, 'End it first: nyxctl maintenance off');
+    throw refusal(
+      `${services} would not fail over in maintenance mode`,
+      'End maintenance mode first: nyxctl maintenance off',
+    );
   }
   if (given !== undefined) {
     const isPromoted = status.resources.some(({ instances }) =>
@@ -67,22 +70,26 @@ function chosenNode(status: StatusView, given: string | undefined): string {
     );
     // If the cluster has only clones, any node may be tested.
     if (only === undefined || isPromoted || holders.includes(given)) return given;
-    throw refusal(`no service runs on ${given}, so there is nothing to take over`, `Name ${holders.join(' or ')}.`);
+    throw refusal(
+      `no service is running on ${given}, so there is nothing to fail over`,
+      `Specify ${holders.join(' or ')} instead.`,
+    );
   }
-  if (only === undefined) throw refusal('no service runs, so there is nothing to take over');
-  if (others.length > 0) throw new UsageError(`Services run on ${listed(holders)}.`, 'Name the node to switch off.');
+  if (only === undefined) throw refusal('no service is running, so there is nothing to fail over');
+  if (others.length > 0)
+    throw new UsageError(`Services are running on ${listed(holders)}.`, 'Specify the node to power off.');
   return only;
 }
 
 /** Throws if the cluster would refuse the test, so that the user is not asked to confirm it first. */
 function refuseUseless(status: StatusView, node: string, program: string): void {
   const gap = status.takeoverGaps?.find((each) => each.node === node);
-  if (gap) throw refusal(`no other node could take ${listed(gap.resources)} over: ${gap.why}`);
+  if (gap) throw refusal(`no other node can take over ${listed(gap.resources)}: ${gap.why}`);
   if (status.seenBy !== node) return;
   const other = status.nodes.find((each) => each.name !== node && isThere(each))?.name ?? 'another node';
   throw refusal(
-    `${node} is the node that would be switched off, and this command with it`,
-    `On ${other}: ${program} rehearse`,
+    `the test would power off ${node}, where this command is running`,
+    `Run it on ${other}: ${program} failover test`,
   );
 }
 
@@ -94,12 +101,12 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
   const given = options.value('ask');
   if (given !== null) {
     const url = serviceAddress(given);
-    if (url === null) throw new UsageError(`--ask ${given} is no address.`, `Write ${SERVICE_ADDRESS_WORDS}.`);
-    if (!(await asks(url))) throw refusal(`${given} does not answer now, so nothing could be measured`);
+    if (url === null) throw new UsageError(`Invalid value for --ask: ${given}.`, `Use ${SERVICE_ADDRESS_WORDS}.`);
+    if (!(await asks(url))) throw refusal(`${given} is not responding, so the downtime cannot be measured`);
     return url;
   }
   const { floatingAddresses, readConfiguration } = await import('@nyx/crm/configuration');
-  const read = readConfiguration((await api.configuration()).document, 'the configuration in force');
+  const read = readConfiguration((await api.configuration()).document, 'the current configuration');
   if (!read.ok) return null;
   for (const { address } of read.configuration.clients) {
     const url = serviceAddress(address);
@@ -119,19 +126,19 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
 async function agree(context: CommandContext, { node, services, url }: Plan, options: GivenOptions): Promise<boolean> {
   const { terminal } = context;
   const { seenBy, lastFailoverTest } = await context.api().status();
-  terminal.note(`${node} loses its power now, without warning, and is switched on again once that is certain.`);
-  terminal.note(`What runs there is taken over: ${listed(services)}. Clients are without it meanwhile.`);
+  terminal.note(`${node} will be powered off without a shutdown, and powered on again once the fencing is verified.`);
+  terminal.note(`These services will be unavailable while they fail over: ${listed(services)}.`);
   if (lastFailoverTest?.downtimeMs != null)
-    terminal.note(`Last time that took ${spokenDuration(lastFailoverTest.downtimeMs)}.`);
-  const from = context.isRemote ? 'from here' : `from ${seenBy}`;
+    terminal.note(`The downtime in the last test was ${spokenDuration(lastRehearsal.awayMs)}.`);
+  const from = context.isRemote ? 'from this host' : `from ${seenBy}`;
   terminal.note(
     url === null
-      ? 'Nothing answers at a floating address: name the service with --ask to measure it.'
-      : `Asked is ${url} ${from}.`,
+      ? 'No service responds on a floating address. To measure the downtime, specify a URL with --ask.'
+      : `Probing ${url} ${from}.`,
   );
   if (options.has('yes')) return true;
-  if (terminal.confirm === null) throw new UsageError('Nobody is there to be asked.', 'If that is meant, add --yes.');
-  return terminal.confirm(`Switch ${node} off?`);
+  if (terminal.confirm === null) throw new UsageError('No terminal to confirm on.', 'Pass --yes to proceed.');
+  return terminal.confirm(`Power off ${node}?`);
 }
 
 /**
@@ -141,9 +148,9 @@ async function agree(context: CommandContext, { node, services, url }: Plan, opt
 export function slowestPart(events: readonly JournalEntry[]): string {
   const parts = events.flatMap(({ kind, data, resource, node }): { readonly words: string; readonly ms: number }[] => {
     const ms = typeof data.durationMs === 'number' ? data.durationMs : 0;
-    if (kind === 'fencing-succeeded') return [{ words: `switching ${node} off`, ms }];
+    if (kind === 'fencing-succeeded') return [{ words: `fencing ${node}`, ms }];
     if (kind !== 'operation-finished' || typeof data.operation !== 'string') return [];
-    return ['start', 'promote'].includes(data.operation) ? [{ words: `the ${data.operation} of ${resource}`, ms }] : [];
+    return ['start', 'promote'].includes(data.operation) ? [{ words: `${data.operation} of ${resource}`, ms }] : [];
   });
   const [slowest] = parts.toSorted((left, right) => right.ms - left.ms);
   return slowest === undefined ? '' : `${slowest.words}, ${spokenDuration(slowest.ms)}`;
@@ -167,7 +174,7 @@ async function awaitReturn(context: CommandContext, node: string, deadlineMs: nu
 }
 
 const failure = (message: string, remedy?: string): NyxError =>
-  new NyxError('NYX_CLI_REHEARSAL_FAILED', message, remedy === undefined ? {} : { remedy });
+  new NyxError('NYX_CLI_FAILOVER_TEST_FAILED', message, remedy === undefined ? {} : { remedy });
 
 const REPORTED_CHARACTERS_MAX = 200;
 
@@ -204,20 +211,20 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
       throw await remembered(
         api,
         node,
-        new NyxError('NYX_API_TIMED_OUT', `Nobody has taken over from ${node} in time.`),
+        new NyxError('NYX_API_TIMED_OUT', `Timed out waiting for the failover from ${node}.`),
       );
     const { events } = await api.events(acceptance.seq);
     const givenUp = events.find(({ data }) => data.endsRehearsal === true);
     if (givenUp)
       throw failure(
         givenUp.message,
-        'A real takeover would fail too. Mend the device, type nyxctl cleanup, and rehearse again.',
+        'A real failover would fail too. Fix the fence device, run nyxctl cleanup, and repeat the test.',
       );
     const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
     if (blocked)
-      throw await remembered(api, node, failure(`${blocked.resource} was not taken over from ${node}: ${blocked.why}`));
+      throw await remembered(api, node, failure(`${blocked.resource} did not fail over from ${node}: ${blocked.why}`));
     if (watch !== null && !(await answersBy(watch, deadlineMs)))
-      throw await remembered(api, node, failure(`${url} does not answer since ${node} was switched off`));
+      throw await remembered(api, node, failure(`${url} has not responded since ${node} was powered off`));
     slowest = slowestPart(events);
   } finally {
     downtimeMs = watch?.end() ?? null;
@@ -232,40 +239,41 @@ function tell({ terminal, program }: CommandContext, findings: RehearsalFindings
   const { good, bad, dim } = terminal.styles;
   terminal.print(
     downtimeMs === null
-      ? 'The services were taken over. Nobody asked them meanwhile, so nobody knows what clients saw.'
-      : good(`Clients were without the service for ${spokenDuration(downtimeMs)}.`),
+      ? 'The services failed over. The downtime is unknown because no service URL was probed.'
+      : good(`The service was unavailable to clients for ${spokenDuration(awayMs)}.`),
   );
-  if (slowest !== '') terminal.print(`Slowest was ${printable(slowest)}.`);
+  if (slowest !== '') terminal.print(`Slowest step: ${printable(slowest)}.`);
   terminal.print(
     rejoined
-      ? `${node} is back and could take over again.`
-      : bad(`${node} is not back, or could not take over yet. If it is off, switch it on by hand.`),
+      ? `${node} is back online and ready to take over.`
+      : bad(`${node} is not back online, or not yet ready to take over. If it is still off, power it on manually.`),
   );
   terminal.print(
     dim(
       rejoined
-        ? `The other way round was not tried. For that, while another node serves, on ${node}: nyxctl failover test`
+        ? `The reverse direction was not tested. While another node runs the services, run on ${node}: nyxctl failover test`
         : `Next: ${program} status`,
     ),
   );
 }
 
 export const rehearseFailover: Command = {
-  summary: 'Try a real failover, and measure what clients see of it',
+  summary: 'Power off a node to test failover and measure downtime',
   argumentsUsage: '[NODE]',
   argumentCount: [0, 1],
   options: {
-    yes: { help: 'Do not ask' },
-    ask: { value: 'URL', help: 'What clients use: http://…, https://… or tcp://ADDRESS:PORT' },
-    both: { help: 'Move the services back at the end; no second node is switched off' },
-    timeout: { value: 'DURATION', help: 'Wait at most this long for the node to come back (10min)' },
-    json: { help: 'Print the findings as JSON' },
+    yes: { help: 'Do not ask for confirmation' },
+    ask: { value: 'URL', help: 'Service URL to probe: http://…, https://… or tcp://ADDRESS:PORT' },
+    both: { help: 'Move the services back afterwards, without powering off a second node' },
+    timeout: { value: 'DURATION', help: 'Maximum time to wait for the node to return (default: 10min)' },
+    json: { help: 'Print the result as JSON' },
   },
   details: [
-    'The node that runs the services is switched off through its fence device, as if it had died, and on again. It is refused where no other ' +
-      'node could take over. Type it on a node that stays.',
-    'A node that dies by itself is also noticed first, and in a cluster of two its isolation may be held back: `status` says for how long.',
-    'The service is asked ten times a second from where the command runs. Without --ask that is what the configuration has under `clients`, or a floating address, if one answers.',
+    'Powers off the node that runs the services through its fence device, as if it had crashed, and then powers it on again. ' +
+      'The test is refused if no other node can take over. Run the command on a node that stays up.',
+    'A real crash takes longer to recover from: the failure must be detected first, and a two-node cluster may delay fencing. `status` shows the delay.',
+    'The service is probed ten times per second from the host that runs the command. Without --ask, the command uses an address ' +
+      'under `clients` in the configuration, or else a floating address that responds.',
   ],
   examples: ['nyxctl failover test', 'nyxctl failover test --yes --ask http://192.168.2.235/'],
   async run(context, [given], options): Promise<ExitCode> {
@@ -299,9 +307,11 @@ async function serveAgain(context: CommandContext, { node, services }: Plan, opt
     const { outcome } = await context.api().move(service, node, { timeoutMs });
     const isThereAgain = outcome?.moved.some(({ to }) => to === node) ?? false;
     if (!isThereAgain)
-      throw refusal(`${service} did not come back to ${node}`, `See why: ${context.program} why ${service}`);
+      throw refusal(`${service} did not move back to ${node}`, `For the reason: ${context.program} why ${service}`);
   }
   if (!options.has('json'))
-    context.terminal.print(`${listed(services)} on ${node} again, by an orderly move: that was no second failover.`);
+    context.terminal.print(
+      `Moved ${listed(services)} back to ${node}. This was a normal move, not a second failover test.`,
+    );
   return EXIT.done;
 }

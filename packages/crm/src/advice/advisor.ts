@@ -54,7 +54,7 @@ function useOf(thread: string): ProcessorUse {
   try {
     text = readFileSync(`/proc/${thread}/schedstat`, 'utf8');
   } catch {
-    // // The thread has exited. Its `exit` event handles that.
+    // The thread has exited. Its `exit` event handles that.
     return NO_USE;
   }
   const [workedNs = 0, queuedNs = 0] = text.split(' ').map(Number);
@@ -62,7 +62,7 @@ function useOf(thread: string): ProcessorUse {
 }
 
 const tooCostly = (what: string): NyxError =>
-  new NyxError('NYX_CLUSTER_ADVICE_TOO_COSTLY', `The question was given up: its answer takes more than ${what}.`);
+  new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', `The query was canceled because it exceeded its limit (${what}).`);
 
 export class Advisor {
   readonly #program: URL;
@@ -85,8 +85,8 @@ export class Advisor {
    * Runs a query in the worker. `about` supplies the arguments when the query starts. Callers, identified by any
    * string, are served round-robin.
    *
-   * Rejects with the error of the query or of `about`, with `NYX_CLUSTER_ADVISOR_BUSY` if the caller has too many
-   * queries waiting, and with `NYX_CLUSTER_ADVICE_TOO_COSTLY` if the query exceeds a limit.
+   * Rejects with the error of the query or of `about`, with `NYX_CLUSTER_TOO_MANY_QUERIES` if the caller has too many
+   * queries waiting, and with `NYX_CLUSTER_QUERY_TOO_COSTLY` if the query exceeds a limit.
    */
   ask<Name extends AdviceQuestion>(
     caller: string,
@@ -94,11 +94,11 @@ export class Advisor {
     about: () => Parameters<Advice[Name]>,
   ): Promise<ReturnType<Advice[Name]>> {
     const answer = Promise.withResolvers<unknown>();
-    if (this.#closed) answer.reject(new NyxError('NYX_CLUSTER_NOT_READY', 'the manager has ended'));
+    if (this.#closed) answer.reject(new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped'));
     else if (this.#turns.add(caller, { question, about, answer })) this.#next();
     else {
-      const message = 'Several questions of this caller wait for their answers already.';
-      answer.reject(new NyxError('NYX_CLUSTER_ADVISOR_BUSY', message, { data: { retryAfterS: 5 } }));
+      const message = 'This client already has too many queries waiting.';
+      answer.reject(new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', message, { data: { retryAfterS: 5 } }));
     }
     return answer.promise as Promise<ReturnType<Advice[Name]>>;
   }
@@ -106,7 +106,7 @@ export class Advisor {
   /** Terminates the thread and rejects all pending queries. */
   close(): void {
     this.#closed = true;
-    const ended = new NyxError('NYX_CLUSTER_NOT_READY', 'the manager has ended');
+    const ended = new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
     this.#end(ended);
     for (let asked = this.#turns.take(); asked !== null; asked = this.#turns.take()) asked.answer.reject(ended);
   }
@@ -138,12 +138,12 @@ export class Advisor {
     this.#timer = setInterval(() => {
       const tookMs = performance.now() - beganMs;
       if (this.#use === null) {
-        if (tookMs > startMs) this.#end(tooCostly(`${startMs / 1000} s to begin with`));
+        if (tookMs > startMs) this.#end(tooCostly(`${startMs / 1000} s to start the worker`));
         return;
       }
       const { workedMs, queuedMs } = this.#use();
       const ownMs = workedMs - before.workedMs;
-      if (ownMs > workMs) this.#end(tooCostly(`${workMs / 1000} s of work`));
+      if (ownMs > workMs) this.#end(tooCostly(`${workMs / 1000} s of CPU time`));
       else if (tookMs - ownMs - (queuedMs - before.queuedMs) > hangMs) this.#end(tooCostly(`${hangMs / 1000} s`));
     }, LOOK_EVERY_MS);
   }
@@ -170,7 +170,7 @@ export class Advisor {
       this.#end(outOfMemory ? tooCostly(`${heapMegabytes} MB of memory`) : error);
     });
     thread.on('exit', () => {
-      if (thread === this.#thread) this.#end(new Error('the advisor ended by itself'));
+      if (thread === this.#thread) this.#end(new Error('the query worker exited unexpectedly'));
     });
     return thread;
   }
@@ -194,6 +194,6 @@ export class Advisor {
 
 function take(message: AnswerMessage, answer: PromiseWithResolvers<unknown>): void {
   if (message.type === 'answer') answer.resolve(message.answer);
-  else if (message.type === 'too-long') answer.reject(tooCostly('what can be handed over'));
+  else if (message.type === 'too-long') answer.reject(tooCostly('the maximum result size'));
   else answer.reject(new NyxError(message.code, message.message, { remedy: message.remedy, data: message.data }));
 }

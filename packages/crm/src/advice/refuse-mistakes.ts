@@ -18,7 +18,7 @@ export async function refuseMistakes(
   storedDocument = '',
 ): Promise<void> {
   const { valid, problems } = await check().catch((error: unknown) => {
-    if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_ADVICE_TOO_COSTLY') throw error;
+    if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_QUERY_TOO_COSTLY') throw error;
     return advisor.ask(caller, 'checkAlone', () => [document, origin, storedDocument]);
   });
   const mistakes = problems.filter((problem) => problem.severity === 'error');

@@ -49,8 +49,8 @@ export interface ClusterQueries {
    * nothing. Validation errors are returned in the result, not thrown.
    *
    * This query and the following ones run in the query worker, outside the controller's thread, with time and memory
-   * limits. Callers, identified by `caller`, are served in turn. Each query may reject with `NYX_CLUSTER_ADVISOR_BUSY`
-   * or `NYX_CLUSTER_ADVICE_TOO_COSTLY`.
+   * limits. Callers, identified by `caller`, are served in turn. Each query may reject with `NYX_CLUSTER_TOO_MANY_QUERIES`
+   * or `NYX_CLUSTER_QUERY_TOO_COSTLY`.
    */
   checkConfiguration(document: string, origin: string, caller: string, sight?: FileAccess): Promise<ConfigurationCheck>;
   /**

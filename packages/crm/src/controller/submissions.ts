@@ -138,7 +138,7 @@ function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfigurat
   const gap = takeoverGap(known, model, view.schedule(model), node);
   return (
     gap && {
-      code: 'NYX_CLUSTER_REHEARSAL_REFUSED',
+      code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
       message: `the services could not fail over from ${node}: ${gap.why}`,
     }
   );

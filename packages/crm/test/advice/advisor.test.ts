@@ -60,7 +60,7 @@ describe('the advisor', () => {
     const costly = check(advisor, 'a', document(file));
     const next = check(advisor, 'b');
     await expect(costly).rejects.toMatchObject({
-      code: 'NYX_CLUSTER_ADVICE_TOO_COSTLY',
+      code: 'NYX_CLUSTER_QUERY_TOO_COSTLY',
       message: expect.stringContaining(reason),
     });
     expect(await next).toMatchObject({ valid: true });
@@ -90,7 +90,7 @@ describe('the advisor', () => {
     const advisor = advisorWith();
     const asked = Array.from({ length: 9 }, () => check(advisor, 'a', document('/endless')));
     const answers = Promise.allSettled(asked);
-    await expect(asked.at(-1)).rejects.toMatchObject({ code: 'NYX_CLUSTER_ADVISOR_BUSY' });
+    await expect(asked.at(-1)).rejects.toMatchObject({ code: 'NYX_CLUSTER_TOO_MANY_QUERIES' });
     advisor.close();
     const codes = (await answers).map((answer) => answer.status === 'rejected' && answer.reason.code);
     expect(codes.filter((code) => code === 'NYX_CLUSTER_NOT_READY')).toHaveLength(5);

@@ -27,7 +27,7 @@ export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
 
 const SEVERITIES = ['fault', 'warning', 'hint'] as const;
 
-export function judge(examined: Examined): Pick<Examination, 'findings' | 'fine'> {
+export function judge(examined: Examined): Pick<Examination, 'findings' | 'passed'> {
   const findings = [
     ...Object.entries(FINDING_KINDS).flatMap(([kind, { severity, look }]) =>
       look(examined).map((found) => ({ kind, severity, ...found })),
@@ -43,14 +43,14 @@ function fine(examined: Examined): readonly string[] {
   const links = pairs(hosts).flatMap(([one, other]) => {
     const up = (one.facts.ring?.links ?? []).filter(({ peer, isUp }) => peer === other.node && isUp);
     const what = `${up.length === 1 ? 'link' : 'links'} ${listed(up.map(({ link }) => String(link)))}`;
-    return up.length === 0 ? [] : [`${one.node} and ${other.node} hear each other on ${what}`];
+    return up.length === 0 ? [] : [`${one.node} and ${other.node} are connected on ${what}`];
   });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
       .filter((answer) => answer.trouble === '' && !isFalselyOff(answer, hosts))
       .map(
         ({ device, target, durationMs }) =>
-          `${node} can ask ${device} for the power of ${target}, which took ${seconds(durationMs)}`,
+          `${node} queried the power status of ${target} through ${device} in ${seconds(durationMs)}`,
       ),
   );
   return [
@@ -61,6 +61,6 @@ function fine(examined: Examined): readonly string[] {
 }
 
 function rehearsalWords({ node, at, downtimeMs }: FailoverTestResult): string {
-  const gap = downtimeMs === null ? '' : `, and clients were without the services for ${seconds(downtimeMs)}`;
-  return `the last rehearsed failover was on ${at.slice(0, 10)}: ${node} was switched off${gap}`;
+  const gap = downtimeMs === null ? '' : `, and the downtime was ${seconds(downtimeMs)}`;
+  return `the last failover test passed on ${at.slice(0, 10)}: ${node} was powered off${gap}`;
 }

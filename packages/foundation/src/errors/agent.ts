@@ -7,32 +7,32 @@ export const AGENT_ERRORS = {
     remedy: 'Install the package that contains the agent, on every node that may run the resource.',
   },
   NYX_AGENT_NAME_INVALID: {
-    meaning: 'The text does not name an agent.',
+    meaning: 'The agent name is not valid.',
     remedy:
       'Write a resource agent as ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME, for example ocf:heartbeat:IPaddr2, and a fence agent as fence_NAME.',
   },
   NYX_AGENT_NOT_RUNNABLE: {
-    meaning: 'The agent is there but its process could not be started.',
-    remedy: 'See that the file is executable and that the interpreter in its first line is installed.',
+    meaning: 'The agent is installed but could not be executed.',
+    remedy: 'Check that the file is executable and that the interpreter in its first line is installed.',
   },
   NYX_AGENT_METADATA_UNREADABLE: {
-    meaning: 'The agent did not describe itself: its metadata could not be obtained or understood.',
-    remedy: 'Run the agent by hand with the action meta-data (fence agents: -o metadata) and see what it prints.',
+    meaning: "The agent's metadata could not be obtained or parsed.",
+    remedy: 'Run the agent manually with the action meta-data (fence agents: -o metadata) and check its output.',
   },
   NYX_AGENT_PARAMETER_UNKNOWN: {
-    meaning: 'The agent has no parameter of this name.',
-    remedy: 'Remove it, or write the known parameter that the message offers.',
+    meaning: 'The agent has no parameter with this name.',
+    remedy: 'Remove the parameter, or use the name that the message suggests.',
   },
   NYX_AGENT_PARAMETER_MISSING: {
-    meaning: 'A parameter that the agent requires is not given.',
+    meaning: 'A required parameter of the agent is not set.',
     remedy: 'Add the parameter that the message names.',
   },
   NYX_AGENT_PARAMETER_INVALID: {
-    meaning: 'The value of a parameter does not fit what the agent expects or what can be passed to it.',
+    meaning: 'A parameter value is not valid for the agent, or cannot be passed to it.',
     remedy: 'Correct the value that the message names.',
   },
   NYX_AGENT_PARAMETER_DEPRECATED: {
-    meaning: 'The agent advises against this parameter.',
-    remedy: 'Use the parameter that the message offers.',
+    meaning: 'The agent marks this parameter as deprecated.',
+    remedy: 'Use the parameter that the message suggests.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

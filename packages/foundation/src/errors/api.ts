@@ -3,169 +3,170 @@ import type { ErrorDescription } from './error-description.ts';
 /** Errors of the REST API and its clients, including `nyxctl`. */
 export const API_ERRORS = {
   NYX_API_UNREACHABLE: {
-    meaning: 'The REST API does not answer.',
-    remedy: 'See whether the service runs: systemctl status nyxd',
+    meaning: 'The REST API does not respond.',
+    remedy: 'Check that the service is running: systemctl status nyxd',
   },
   NYX_API_UNEXPECTED_ANSWER: {
-    meaning: 'The REST API answered with something that this client does not understand.',
-    remedy: 'See that the address is that of a Nyx node, and that both sides have the same version: nyxctl --version',
+    meaning: 'The client could not understand the response of the REST API.',
+    remedy: 'Check that the address belongs to a Nyx node, and that both sides run the same version: nyxctl --version',
   },
   NYX_API_TIMED_OUT: {
-    meaning: 'The answer did not come in the time that was given.',
-    remedy: 'The change may still be going on; see it with: nyxctl status',
+    meaning: 'The request timed out.',
+    remedy: 'The change may still be in progress. Check with: nyxctl status',
   },
   NYX_API_CERTIFICATE_MISMATCH: {
     meaning:
-      'The server showed no certificate that the given fingerprint vouches for. A new key of the cluster is a new fingerprint too.',
-    remedy: 'Compare with the fingerprint that the node itself shows: nyxctl token fingerprint',
+      "The server's certificate does not match the given fingerprint. The fingerprint also changes when the cluster key is replaced.",
+    remedy: 'Compare it with the fingerprint shown on the node itself: nyxctl token fingerprint',
   },
   NYX_API_INVALID_REQUEST: {
-    meaning: 'The request does not fit the API.',
-    remedy: 'Correct the place that the message names; /openapi.json describes every request.',
+    meaning: 'The request is not valid.',
+    remedy: 'Correct the field that the message names; /openapi.json describes every request.',
   },
   NYX_API_UNKNOWN_ROUTE: {
     meaning: 'The API has no such route.',
     remedy: 'See the routes in /openapi.json.',
   },
   NYX_API_METHOD_NOT_ALLOWED: {
-    meaning: 'The API has this route, but not with this method.',
-    remedy: 'Use a method that the header "Allow" names; see the routes in /openapi.json.',
+    meaning: 'The route does not support this HTTP method.',
+    remedy: 'Use a method listed in the "Allow" header; see the routes in /openapi.json.',
   },
   NYX_API_UNKNOWN_NODE: {
-    meaning: 'The cluster has no node of this name.',
-    remedy: 'See the names with: nyxctl status',
+    meaning: 'The cluster has no node with this name.',
+    remedy: 'List the nodes with: nyxctl status',
   },
   NYX_API_UNKNOWN_RESOURCE: {
-    meaning: 'The cluster has no resource of this name.',
-    remedy: 'See the names with: nyxctl status',
+    meaning: 'The cluster has no resource with this name.',
+    remedy: 'List the resources with: nyxctl status',
   },
   NYX_API_UNKNOWN_TOKEN: {
-    meaning: 'This node has no token of this name.',
-    remedy: 'See the names with: nyxctl token list',
+    meaning: 'This node has no API token with this name.',
+    remedy: 'List the tokens with: nyxctl token list',
   },
   NYX_API_TOKEN_EXISTS: {
-    meaning: 'This node already has a token of this name.',
-    remedy: 'Choose another name, or revoke the old one first: nyxctl token revoke NAME',
+    meaning: 'This node already has an API token with this name.',
+    remedy: 'Choose another name, or revoke the old token first: nyxctl token revoke NAME',
   },
   NYX_API_UNAUTHENTICATED: {
-    meaning: 'The request carries no token that this node knows.',
-    remedy: 'Make one on the node itself: nyxctl token create NAME',
+    meaning: 'The request has no valid token.',
+    remedy: 'Create a token on the node itself: nyxctl token create NAME',
   },
   NYX_API_SIGN_IN_FAILED: {
-    meaning: 'Nobody could be signed in with these words.',
-    remedy: 'Try again. Root sets a new password on any node with: nyxctl passwd NAME',
+    meaning: 'The user name, password or sign-in code is wrong.',
+    remedy: 'Try again. Root can reset the password on any node: nyxctl passwd NAME',
   },
   NYX_API_WRONG_PASSWORD: {
-    meaning: 'A user changes their password by giving the old one too, and that was wrong.',
-    remedy: 'Try again. Root sets a new password on any node with: nyxctl passwd NAME',
+    meaning: 'The password was not changed, because the old password is wrong.',
+    remedy: 'Try again. Root can reset the password on any node: nyxctl passwd NAME',
   },
   NYX_API_SIGN_IN_BUSY: {
-    meaning: 'More people sign in at once than the manager has time for.',
+    meaning: 'Too many sign-in requests are in progress.',
     remedy: 'Try again in a moment.',
   },
   NYX_API_NOT_SIGNED_IN: {
-    meaning: 'Only a user of the cluster who has signed in has a session and a password.',
-    remedy: 'Sign in, or see the users with: nyxctl user list',
+    meaning: 'This request requires the session of a signed-in cluster user.',
+    remedy: 'Sign in first. List the users with: nyxctl user list',
   },
   NYX_API_FORBIDDEN: {
-    meaning: 'This token or user may read only.',
-    remedy: 'Use a token made with: nyxctl token create NAME --scope admin. Or sign in as a user of that scope.',
+    meaning: 'This token or user has read-only access.',
+    remedy: 'Sign in as an admin user, or create an admin token: nyxctl token create NAME --scope admin',
   },
   NYX_API_INVITATION_INVALID: {
-    meaning: 'The text is no invitation, or not all of one.',
-    remedy: 'Copy the whole line that nyxctl invite has shown, from nyxi_ to its end.',
+    meaning: 'The invitation is malformed or incomplete.',
+    remedy: 'Copy the whole invitation that nyxctl invite printed, from nyxi_ to the end of the line.',
   },
   NYX_API_INVITATION_OVER: {
-    meaning: 'The invitation has expired, or has been used.',
-    remedy: 'Make another one on a node of the cluster: nyxctl invite',
+    meaning: 'The invitation has expired or has already been used.',
+    remedy: 'Create a new invitation on a cluster node: nyxctl invite',
   },
   NYX_API_TOO_MANY_FAILURES: {
-    meaning: 'Too many requests with a wrong token or password came from this address, or from many together.',
-    remedy: 'Wait as long as the answer says, then use the right one. A link signs in at once: nyxctl console',
+    meaning: 'Too many requests with a wrong token or password came from this address, or from all addresses together.',
+    remedy: 'Wait for the time given in the response, then retry. A sign-in link works without waiting: nyxctl console',
   },
   NYX_API_BODY_TOO_LARGE: {
-    meaning: 'The body of the request is larger than the API takes.',
-    remedy: 'A configuration may have at most 1 MiB, any other body 16 KiB.',
+    meaning: 'The request body is too large.',
+    remedy: 'The limit is 1 MiB for a configuration and 16 KiB for any other body.',
   },
   NYX_API_BODIES_PENDING: {
-    meaning: 'The open requests of one token or user have more than 16 MiB of bodies together.',
-    remedy: 'Send the request again after the earlier ones have been answered.',
+    meaning: 'The bodies of the pending requests of one token or user exceed 16 MiB in total.',
+    remedy: 'Retry after the earlier requests have completed.',
   },
   NYX_API_UNSUPPORTED_MEDIA_TYPE: {
-    meaning: 'The body of the request is of a kind that the API does not read.',
-    remedy: 'Send application/json, or application/yaml where the body is a configuration.',
+    meaning: 'The API does not support the content type of the request body.',
+    remedy: 'Send application/json. A configuration may also be sent as application/yaml.',
   },
   NYX_API_INTERNAL: {
-    meaning: 'The manager failed to answer because of a fault of its own.',
-    remedy: 'See what happened with: journalctl -u nyxd',
+    meaning: 'The request failed because of an internal error in the resource manager.',
+    remedy: 'Check the log: journalctl -u nyxd',
   },
   NYX_API_SOCKET_IN_USE: {
-    meaning: 'Another process answers on the socket of the REST API.',
-    remedy: 'See which with: ss -xlp src /run/nyx/api.sock',
+    meaning: 'Another process is listening on the socket of the REST API.',
+    remedy: 'Find the process with: ss -xlp src /run/nyx/api.sock',
   },
   NYX_API_LISTENER_DOWN: {
     meaning: 'The REST API is not reachable from other hosts, because its TLS listener could not start.',
-    remedy: 'Settle what the message names, then restart the service: systemctl restart nyxd',
+    remedy: 'Fix the cause that the message names, then restart the service: systemctl restart nyxd',
   },
   NYX_API_NOT_STORED: {
-    meaning: 'A file of the REST API cannot be written, so nothing was changed.',
-    remedy: 'Make room on the disk of /var/lib/nyx, or repair it, and repeat the command.',
+    meaning: 'The REST API could not write one of its files, so nothing was changed.',
+    remedy: 'Free up space on the disk of /var/lib/nyx, or repair the disk, and repeat the command.',
   },
   NYX_API_STORED_FILE_INVALID: {
-    meaning: 'A file in which the REST API keeps its tokens or its certificate cannot be used.',
-    remedy: 'Restore it from a backup, or remove it and restart the service, which makes a new one.',
+    meaning: 'A token file or certificate file of the REST API is unusable.',
+    remedy: 'Restore the file from a backup, or delete it and restart the service to create a new one.',
   },
   NYX_CLI_NOT_EDITED: {
-    meaning: 'A command could not change that place of the document and leave the rest as it was written.',
-    remedy: 'Change it by hand with: nyxctl edit',
+    meaning: 'The command could not edit this part of the configuration without altering the rest of the file.',
+    remedy: 'Make the change manually: nyxctl edit',
   },
   NYX_CLI_EDITOR_FAILED: {
-    meaning: 'The editor did not end well, so nothing was changed.',
-    remedy: 'Name another one in the variable EDITOR, such as: EDITOR=nano nyxctl edit',
+    meaning: 'The editor exited with an error, so nothing was changed.',
+    remedy: 'Choose another editor with the EDITOR variable, for example: EDITOR=nano nyxctl edit',
   },
   NYX_CLI_FILE_UNREADABLE: {
     meaning: 'A file named on the command line cannot be read.',
-    remedy: 'See that it exists and that you may read it.',
+    remedy: 'Check that the file exists and that you have permission to read it.',
   },
   NYX_CLI_FILE_NOT_WRITTEN: {
     meaning: 'A file named on the command line cannot be written.',
-    remedy: 'See that its directory exists and that you may write there.',
+    remedy: 'Check that the directory exists and that you have permission to write to it.',
   },
   NYX_CLI_FILE_EXISTS: {
-    meaning: 'The command would overwrite a file that exists.',
-    remedy: 'Choose another file, or add --force where the old one is not needed any more.',
+    meaning: 'The command would overwrite an existing file.',
+    remedy: 'Choose another file, or add --force to overwrite it.',
   },
   NYX_CLI_DISK_NOT_EMPTY: {
-    meaning: 'The disk that is to be replicated has data, which would be destroyed.',
-    remedy: 'Choose another one, or add --overwrite where nobody needs them.',
+    meaning: 'The disk to be replicated contains data, which would be destroyed.',
+    remedy: 'Choose another disk, or add --overwrite if the data is no longer needed.',
   },
   NYX_CLI_DISK_FAILED: {
-    meaning: 'The disk could not be made one that is replicated.',
+    meaning: 'Replication could not be set up for the disk.',
     remedy:
-      'Mend what the message names, and repeat the command: it goes on where it was left. Its programs are in the packages drbd-utils and e2fsprogs.',
+      'Fix the cause that the message names, and repeat the command to resume. It needs the packages drbd-utils and e2fsprogs.',
   },
-  NYX_CLI_REHEARSAL_FAILED: {
-    meaning: 'A node could not be switched off for a rehearsal, or its services are not back for their clients.',
-    remedy: 'This is a real outage. See what is missing with: nyxctl status',
+  NYX_CLI_FAILOVER_TEST_FAILED: {
+    meaning: 'The failover test failed: the node could not be powered off, or clients still cannot reach its services.',
+    remedy: 'This is a real outage. Check the cluster with: nyxctl status',
   },
   NYX_CLI_NO_BACKUP: {
-    meaning: 'The file is no backup of a cluster, or one of another version.',
-    remedy: 'Name a file that nyxctl backup has written.',
+    meaning: 'The file is not a cluster backup, or its format version is not supported.',
+    remedy: 'Use a file written by nyxctl backup.',
   },
   NYX_CLI_NO_NETWORK: {
-    meaning: 'A node needs a network that leads to others and has an address that lasts.',
-    remedy: 'Give this host one, or name the address of each link: nyxctl setup --link ADDRESS',
+    meaning: 'This host has no network with a permanent address over which it could reach other nodes.',
+    remedy: 'Configure such a network, or give the address of each link: nyxctl setup --link ADDRESS',
   },
   NYX_CLI_SERVICE_NOT_STARTED: {
-    meaning: 'The service nyxd of this host could not be started.',
-    remedy: 'See why with: journalctl -u nyxd -n 20. Then repeat the command, which goes on from there.',
+    meaning: 'The nyxd service could not be started on this host.',
+    remedy: 'Check the log: journalctl -u nyxd -n 20. Then repeat the command to resume.',
   },
   NYX_CLI_PACEMAKER_FAILED: {
-    meaning: 'A program of the Pacemaker on this host is missing, or did not do what it was asked.',
-    remedy: 'See whether Pacemaker runs and has a DC: crm_mon -1',
+    meaning: 'A Pacemaker command on this host is missing or failed.',
+    remedy: 'Check that Pacemaker is running and has a DC: crm_mon -1',
   },
   NYX_CLI_NOT_ADOPTED: {
-    meaning: 'What runs cannot be handed over between Pacemaker and Nyx as it is now without a service noticing.',
-    remedy: 'Settle what the message names and repeat the command. Whoever managed everything still does.',
+    meaning: 'The running resources cannot be handed over between Pacemaker and Nyx now without affecting a service.',
+    remedy:
+      'Fix the cause that the message names and repeat the command. The previous cluster manager is still in control.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -3,208 +3,212 @@ import type { ErrorDescription } from './error-description.ts';
 /** Errors and warnings of the resource manager. */
 export const CLUSTER_ERRORS = {
   NYX_CLUSTER_NOT_QUORATE: {
-    meaning: 'The change needs a quorate partition and this one is not.',
-    remedy: 'Start the missing nodes. If you have seen that they are off, say so with: nyxctl recover',
+    meaning: 'The change was refused because this partition has no quorum.',
+    remedy: 'Start the missing nodes. If you have verified that they are powered off, confirm it with: nyxctl recover',
   },
   NYX_CLUSTER_NOT_READY: {
-    meaning: 'This node does not have the state of the cluster yet, or the cluster has not been founded.',
-    remedy: 'See what it waits for, and how to end that, with: nyxctl recover',
+    meaning: 'This node has not received the cluster state yet, or the cluster has not been created yet.',
+    remedy: 'See what the node is waiting for, and how to proceed, with: nyxctl recover',
   },
-  NYX_CLUSTER_PEERS_AWAITED: {
-    meaning: 'The nodes that are here wait for others before they decide for the cluster.',
-    remedy: 'Start the others. If you have seen that they are off, say so with: nyxctl recover',
+  NYX_CLUSTER_WAITING_FOR_PEERS: {
+    meaning: 'The nodes in this partition are waiting for other nodes before they manage resources.',
+    remedy: 'Start the other nodes. If you have verified that they are powered off, confirm it with: nyxctl recover',
   },
   NYX_CLUSTER_FORMER_NODE: {
     meaning:
-      'A host that was removed while it was off is back with its files. It and the cluster cannot isolate each other, so whichever begins later starts nothing.',
+      'A host that was removed while powered off is back with its old configuration. That host and the cluster cannot fence each other, so the side that started later runs no resources.',
     remedy:
-      'On the host that was removed: systemctl disable --now nyxd. Where its status says that it waits while services run there, switch it off instead. The cluster then goes on by itself.',
+      'On the removed host, run: systemctl disable --now nyxd. If its status says that it is waiting while services run on it, power it off instead. The cluster then continues automatically.',
   },
   NYX_CLUSTER_PEER_LOST: {
     meaning:
-      'Of two nodes that lost each other neither may change the cluster until the other one is back, was isolated or is known to be off.',
-    remedy: 'Wait for its isolation. If you have seen that it is off, say so with: nyxctl recover',
+      'The two nodes have lost contact. Changes are refused until the peer is back, fenced, or confirmed to be powered off.',
+    remedy:
+      'Wait until the peer is fenced. If you have verified that it is powered off, confirm it with: nyxctl recover',
   },
   NYX_CLUSTER_PEER_ANSWERS: {
-    meaning: 'A node that is said to be off answers on a network.',
-    remedy: 'Switch it off, or find out what keeps it from taking part: nyxctl links',
+    meaning: 'A node that you confirmed as powered off still responds on a network.',
+    remedy: 'Power the node off, or find out why it cannot join: nyxctl links',
   },
   NYX_CLUSTER_NOTHING_TO_RECOVER: {
-    meaning: 'The cluster waits for no absent node.',
-    remedy: 'See what it does wait for with: nyxctl status',
+    meaning: 'The cluster is not waiting for any absent node.',
+    remedy: 'Check the state of the cluster with: nyxctl status',
   },
   NYX_CLUSTER_NODE_IN_USE: {
-    meaning: 'A node can be taken out of the configuration once it runs nothing, and only by a majority of the nodes.',
-    remedy: 'Let it leave first: nyxctl leave',
+    meaning:
+      'A node can be removed from the configuration only if it runs no resources and a majority of the nodes is present.',
+    remedy: 'Run this on that node first: nyxctl leave',
   },
   NYX_CLUSTER_NODE_EXISTS: {
-    meaning: 'The cluster has a node of this name already, and has met it.',
+    meaning: 'A node with this name has already joined the cluster.',
     remedy:
-      'If this host takes its place, have the other one leave, then on a member: nyxctl remove NODE. Else give this host another name.',
+      'To replace that node, make it leave, then run on a member: nyxctl remove NODE. Otherwise rename this host.',
   },
   NYX_CLUSTER_NO_COMMON_NETWORK: {
-    meaning: 'A new node must share a network with all others for each link.',
-    remedy: 'Give it an address there, or name its address for each link: nyxctl join ADDRESS --link ADDRESS',
+    meaning: 'For each link, a new node must share a network with all other nodes.',
+    remedy:
+      'Give the host an address in that network, or give its address for each link: nyxctl join ADDRESS --link ADDRESS',
   },
   NYX_CLUSTER_RESOURCE_IN_USE: {
     meaning:
-      'A resource that may run and is not managed cannot be taken out of the configuration: it would run on unseen. Nor can a unique clone that runs become something else.',
-    remedy: 'Stop it by hand, then: nyxctl cleanup. Or have it managed, and it is stopped when it is taken out.',
+      'An unmanaged resource that may be running cannot be removed, because it would keep running unmonitored. A running unique clone cannot be changed into another kind of resource.',
+    remedy: 'Stop the resource manually, then run: nyxctl cleanup. Or make it managed, so that removing it stops it.',
   },
   NYX_CLUSTER_REMOVED_RUNS: {
-    meaning: 'A resource that was taken out of the configuration has not been stopped yet.',
-    remedy: 'Nothing: it is stopped as soon as its node answers and no maintenance forbids it.',
+    meaning: 'A resource that was removed from the configuration has not been stopped yet.',
+    remedy: 'No action is needed. The resource is stopped once its node is reachable and maintenance mode is off.',
   },
   NYX_CLUSTER_OVERTAKEN: {
-    meaning: 'The document was made from an earlier version, and would undo what somebody else has changed since.',
-    remedy: 'Make the change from what is in force: nyxctl edit',
+    meaning: 'The submitted configuration is based on an outdated version and would undo a later change.',
+    remedy: 'Repeat the change on the current configuration: nyxctl edit',
   },
   NYX_CLUSTER_UNKNOWN_VERSION: {
-    meaning: 'That version of the configuration is not kept: it never was, or others have taken its place.',
-    remedy: 'See those that are with: nyxctl config history',
+    meaning: 'That version of the configuration never existed or is no longer in the history.',
+    remedy: 'List the available versions with: nyxctl config history',
   },
   NYX_CLUSTER_DIVERGED: {
-    meaning: 'Two histories of the configuration were found; the one that is not in force was kept in a file.',
-    remedy: 'Compare the file with the configuration in force and apply what is right: nyxctl config apply FILE',
+    meaning: 'The configuration diverged between nodes. The version that was not chosen has been saved to a file.',
+    remedy: 'Compare the file with the current configuration and apply the correct one: nyxctl config apply FILE',
   },
   NYX_CLUSTER_NOT_DURABLE: {
     meaning: 'A member could not write the change to its disk, so the change was not made.',
-    remedy: 'Make room on that disk, or repair it, and repeat the command.',
+    remedy: 'Free up space on that disk, or repair it, and repeat the command.',
   },
-  NYX_CLUSTER_ADVISOR_BUSY: {
-    meaning: 'Several questions of the same caller wait for their answers already.',
-    remedy: 'Wait for the answers to the questions that were asked before.',
+  NYX_CLUSTER_TOO_MANY_QUERIES: {
+    meaning: 'This caller has too many queries in progress.',
+    remedy: 'Wait for the earlier queries to complete, then retry.',
   },
-  NYX_CLUSTER_ADVICE_TOO_COSTLY: {
-    meaning: 'An answer would take more time or memory than is given to one question. Nothing was changed.',
+  NYX_CLUSTER_QUERY_TOO_COSTLY: {
+    meaning: 'The query exceeded its time or memory limit. Nothing was changed.',
     remedy:
-      'Ask for less at once: a smaller document, or fewer assumptions. If nothing can be smaller, something hangs on this host, such as a file system.',
+      'Use a smaller configuration or fewer assumptions. If even a small query fails, check for a hang on this host, such as a stuck file system.',
   },
   NYX_CLUSTER_OUTCOME_UNKNOWN: {
-    meaning: 'The change was under way when a member or the connection was lost; it may come into force or not.',
-    remedy: 'See which version is in force with: nyxctl config show',
+    meaning: 'A member or the connection was lost during the change. The change may or may not be applied.',
+    remedy: 'Check the current configuration with: nyxctl config show',
   },
   NYX_CLUSTER_UNKNOWN_NODE: {
-    meaning: 'The command names a node that the configuration does not have.',
-    remedy: 'See the names with: nyxctl status',
+    meaning: 'The command names a node that is not in the configuration.',
+    remedy: 'List the nodes with: nyxctl status',
   },
   NYX_CLUSTER_UNKNOWN_RESOURCE: {
-    meaning: 'The command names a resource that the configuration does not have.',
-    remedy: 'See the names with: nyxctl status',
+    meaning: 'The command names a resource that is not in the configuration.',
+    remedy: 'List the resources with: nyxctl status',
   },
   NYX_CLUSTER_UNKNOWN_DEVICE: {
-    meaning: 'The configuration has no fence device of that name.',
-    remedy: 'See the names under fencing with: nyxctl config show',
+    meaning: 'The configuration has no fence device with this name.',
+    remedy: 'The devices are listed under fencing in: nyxctl config show',
   },
   NYX_CLUSTER_UNKNOWN_ALERT: {
-    meaning: 'The configuration has no receiver of alerts of that name.',
-    remedy: 'See the names under alerts with: nyxctl config show',
+    meaning: 'The configuration has no alert recipient with this name.',
+    remedy: 'The recipients are listed under alerts in: nyxctl config show',
   },
   NYX_CLUSTER_UNKNOWN_TICKET: {
-    meaning: 'No constraint of the configuration is about a ticket of that name.',
-    remedy: 'See the constraints with: nyxctl constraint list',
+    meaning: 'No constraint refers to a ticket with this name.',
+    remedy: 'List the constraints with: nyxctl constraint list',
   },
   NYX_CLUSTER_UNKNOWN_USER: {
-    meaning: 'The cluster has no user of that name.',
-    remedy: 'See the names with: nyxctl user list. To add one: nyxctl passwd NAME',
+    meaning: 'The cluster has no user with this name.',
+    remedy: 'List the users with: nyxctl user list. To add a user: nyxctl passwd NAME',
   },
   NYX_CLUSTER_USER_CHANGED: {
-    meaning: 'Somebody else has changed the user at the same time, so nothing was changed.',
-    remedy: 'Sign in again, and repeat it.',
+    meaning: 'Another request changed the user at the same time, so this change was not made.',
+    remedy: 'Sign in again and repeat the change.',
   },
   NYX_CLUSTER_TOO_MANY_USERS: {
-    meaning: 'The cluster has as many users as it keeps.',
-    remedy: 'Remove one who does not need it any more: nyxctl user remove NAME',
+    meaning: 'The cluster has reached the maximum number of users.',
+    remedy: 'Delete a user who no longer needs access: nyxctl user remove NAME',
   },
   NYX_CLUSTER_OLDER_MEMBER: {
-    meaning: 'A member runs an earlier version of Nyx, which does not know this command.',
-    remedy: 'Install the same version on all nodes, and repeat it.',
+    meaning: 'A member runs an older version of Nyx that does not support this command.',
+    remedy: 'Install the same version on all nodes, and repeat the command.',
   },
   NYX_CLUSTER_SERVICE_STOPS: {
     meaning: 'The command would leave a running service without any node to run on.',
     remedy: 'Bring another node back first, or repeat the command with --yes to stop the service.',
   },
   NYX_CLUSTER_MOVE_REFUSED: {
-    meaning: 'The resource cannot move to where it was asked to.',
+    meaning: 'The resource cannot be moved to the requested node.',
     remedy: 'See where it runs, and why, with: nyxctl status',
   },
   NYX_CLUSTER_NOT_MANAGED: {
-    meaning: 'The resource is neither started nor stopped at present, because somebody wants it to be left alone.',
-    remedy: 'See who, and why, with: nyxctl status',
+    meaning: 'The resource cannot be started or stopped, because it is unmanaged or in maintenance mode.',
+    remedy: 'See who set this, and why, with: nyxctl status',
   },
   NYX_CLUSTER_START_REFUSED: {
     meaning: 'The resource cannot be started or restarted in this way.',
-    remedy: 'See why it does not run with: nyxctl why RESOURCE',
+    remedy: 'Find out why it is not running with: nyxctl why RESOURCE',
   },
-  NYX_CLUSTER_REHEARSAL_REFUSED: {
-    meaning: 'A failover cannot be rehearsed now: a service would run nowhere, or nobody would see what comes of it.',
-    remedy: 'See what is missing with: nyxctl status',
+  NYX_CLUSTER_FAILOVER_TEST_REFUSED: {
+    meaning:
+      'A failover test cannot run now: a service would have no node to run on, or the result could not be observed.',
+    remedy: 'Check the cluster with: nyxctl status',
   },
   NYX_CLUSTER_RESTART_REFUSED: {
     meaning: 'A restart cannot be announced, because the peers would not wait for this node to come back.',
     remedy: 'Move the resources away instead: nyxctl leave',
   },
   NYX_CLUSTER_OTHER_RESTARTS: {
-    meaning: 'Another node is being restarted: while it is away this one must stay.',
+    meaning: 'Another node is restarting, so this node must stay in the cluster.',
     remedy: 'Wait until that node is online again.',
   },
   NYX_CLUSTER_CONFIRMATION: {
-    meaning: 'What cannot be undone was not confirmed with the names of the nodes that it concerns.',
+    meaning: 'This irreversible action must be confirmed with the names of the affected nodes.',
     remedy: 'Repeat the command with --confirm=NODE.',
   },
   NYX_CLUSTER_NO_FENCE_DEVICE: {
-    meaning: 'Nothing can isolate that node: no device is configured for it, or no other node is there to use it.',
+    meaning: 'The node cannot be fenced: it has no fence device, or no other node is available to use the device.',
     remedy: 'Configure a fence device for the node.',
   },
   NYX_CLUSTER_FENCING_FAILS: {
-    meaning: 'A lost node could not be isolated yet, so nothing of it is taken over.',
+    meaning: 'Failover is blocked, because a lost node could not be fenced yet.',
     remedy:
-      'Repair the fence device; it is tried again by itself. If you have seen that the node is off, say so with: nyxctl recover',
+      'Repair the fence device; fencing is retried automatically. If you have verified that the node is powered off, confirm it with: nyxctl recover',
   },
   NYX_CLUSTER_UNFENCING_FAILS: {
     meaning:
-      'A node has no access yet to what a fence device can cut it off from, such as a shared disk, so what needs that runs elsewhere.',
-    remedy: 'Mend what the agent complains of on that node; it is tried again by itself.',
+      'A node could not be unfenced (given access to a shared disk, for example), so resources that require unfencing run on other nodes.',
+    remedy: 'Fix the error that the fence agent reports on that node; unfencing is retried automatically.',
   },
   NYX_CLUSTER_STANDBY_ON_FAIL: {
-    meaning: 'A node runs nothing, because an operation with on-fail: standby has failed there.',
-    remedy: 'Mend what has failed, then: nyxctl cleanup --node NODE',
+    meaning: 'A node is in standby, because an operation with on-fail: standby failed on it.',
+    remedy: 'Fix the cause of the failure, then run: nyxctl cleanup --node NODE',
   },
   NYX_CLUSTER_UNFENCED: {
-    meaning: 'The cluster runs without fencing by an explicit setting: a service may run on two nodes at once.',
+    meaning: 'Fencing is disabled in the configuration, so a service may run on two nodes at once.',
     remedy: 'Configure a fence device for every node.',
   },
   NYX_CLUSTER_FILE_DIFFERS: {
-    meaning: "A node's configuration file differs from the configuration in force.",
+    meaning: "A node's configuration file differs from the cluster's current configuration.",
     remedy:
-      'To keep what is in force: nyxctl config show > FILE. To see what the file would change: nyxctl config plan FILE',
+      'To keep the current configuration: nyxctl config show > FILE. To preview what the file would change: nyxctl config plan FILE',
   },
   NYX_CLUSTER_LINKS_DIFFER: {
-    meaning: 'The ring of a node uses other links than the configuration in force names.',
-    remedy:
-      'Write what is in force to the file of that node, then take it over there: nyxctl config show > /etc/nyx/nyx.yaml && nyxctl reload',
+    meaning: 'The links that a node is using differ from the links in the current configuration.',
+    remedy: 'On that node, update the file and reload it: nyxctl config show > /etc/nyx/nyx.yaml && nyxctl reload',
   },
   NYX_CLUSTER_PROMOTION_CLAIMED: {
-    meaning: 'A replicated resource may be promoted on one node alone, because the data of the others may be older.',
-    remedy: 'Bring that node back: the others catch up by themselves, and can be promoted then.',
+    meaning:
+      'A replicated resource can be promoted on only one node, because the data on the other nodes may be outdated.',
+    remedy: 'Bring that node back online. The other nodes then resynchronize automatically and can be promoted again.',
   },
   NYX_CLUSTER_NETWORK_BROKEN: {
-    meaning: "A node's own networks are broken: clients do not reach what runs there.",
+    meaning: 'A node has a local network failure, so clients cannot reach its services.',
     remedy:
-      'Look at its interfaces, cables and switch ports. Services move meanwhile to a node that their clients reach, if there is one.',
+      'Check its interfaces, cables and switch ports. Meanwhile, services move to a node that clients can reach, if there is one.',
   },
   NYX_CLUSTER_FILES_DISAGREE: {
-    meaning: 'The cluster cannot be founded, because the configuration files of its nodes differ.',
-    remedy: 'Make the files equal on every node.',
+    meaning: 'The cluster cannot be created, because its nodes have different configuration files.',
+    remedy: 'Use the same configuration file on every node.',
   },
-  NYX_CLUSTER_FOUNDED_APART: {
-    meaning: 'Two clusters that were founded apart have met; they do not merge.',
-    remedy: 'Decide which configuration is right, and remove the state directory on the nodes of the other.',
+  NYX_CLUSTER_CREATED_SEPARATELY: {
+    meaning: 'The nodes belong to two clusters that were created separately and cannot be merged.',
+    remedy: 'Decide which cluster to keep, and delete the state directory on the nodes of the other cluster.',
   },
   NYX_CLUSTER_SETTINGS_DIFFER: {
-    meaning: 'What must be the same on all nodes differs between two of them.',
+    meaning: 'Two nodes differ in a setting that must be the same on all nodes.',
     remedy:
-      'Make that part of the configuration file equal on both nodes and restart the service. If the cluster has removed that host: systemctl disable --now nyxd there.',
+      'Make the setting the same in both configuration files and restart the service. If that host was removed from the cluster, run on it: systemctl disable --now nyxd',
   },
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The state directory cannot be read or was written by a newer version.',
@@ -212,48 +216,48 @@ export const CLUSTER_ERRORS = {
       'Restore the directory or install the version that wrote it; a node without state catches up from its peers.',
   },
   NYX_CLUSTER_STATE_UNWRITABLE: {
-    meaning: 'The state directory cannot be written: what runs goes on, and changes are refused.',
-    remedy: 'Make room on that disk, or repair it.',
+    meaning: 'The state directory cannot be written. Resources keep running, but changes are refused.',
+    remedy: 'Free up space on that disk, or repair it.',
   },
   NYX_CLUSTER_MULTIPLY_ACTIVE: {
     meaning:
-      'A resource was found running on more than one node. What follows, its setting multiple-active says: by default it is stopped everywhere and started once.',
-    remedy: 'Find out what started it outside of the cluster, such as a unit that is enabled at boot.',
+      'A resource is running on more than one node. Its multiple-active setting decides the recovery: by default it is stopped everywhere and started on one node.',
+    remedy: 'Find out what started the resource outside the cluster, such as a unit that is enabled at boot.',
   },
   NYX_CLUSTER_ALERT_UNDELIVERED: {
-    meaning: 'An alert could not be delivered. It is kept, and tried again for a day.',
-    remedy: 'See whether its receiver is addressed rightly and can be reached from that node.',
+    meaning: 'An alert could not be delivered. It is queued and retried for one day.',
+    remedy: "Check the recipient's address, and that the node can reach it.",
   },
   NYX_CLUSTER_DATA_FROZEN: {
     meaning:
-      'The promoted copy of a replicated disk has lost its peer. Programs that use it wait until it is certain that the other copy is not promoted.',
-    remedy: 'If the other host is off and cannot be isolated: nyxctl recover',
+      'The primary of a replicated disk has lost its peer. I/O is suspended until it is certain that the peer is not promoted.',
+    remedy: 'If the peer is powered off and cannot be fenced, run: nyxctl recover',
   },
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
-      'The copies of a replicated disk are not kept the same any more: both were written while they were apart, or somebody has disconnected them.',
-    remedy: 'Decide whose changes are given up, as docs/guides/drbd.md says.',
+      'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',
+    remedy: "Decide which node's changes to discard, as described in docs/guides/drbd.md.",
   },
   NYX_CLUSTER_DATA_DISK_LOST: {
-    meaning: 'The disk below a replicated one has failed, or was detached. Its data are read from the other copy.',
+    meaning: 'The backing disk of a replicated disk has failed or was detached. Data is read from the peer.',
     remedy: 'Replace the disk, then on that node: drbdadm create-md NAME; drbdadm attach NAME',
   },
   NYX_CLUSTER_RESOURCE_BANNED: {
     meaning:
-      'Somebody has called crm_resource --ban: a person, or the agent of the resource, such as for a node whose data is not that of the others.',
-    remedy: 'If it was the agent, mend what it complains of. Then: nyxctl cleanup RESOURCE',
+      'The resource was banned from a node with crm_resource --ban, either by an operator or by its agent (for example, because the data on that node differs from the others).',
+    remedy: 'If the agent set the ban, fix the problem that it reports. Then run: nyxctl cleanup RESOURCE',
   },
   NYX_CLUSTER_ATTRIBUTE_UNFIT: {
-    meaning: 'An agent gave an attribute no name, or one or a value that is too long.',
-    remedy: 'Have the agent write less: attributes are for states and scores, and every node keeps all of them.',
+    meaning: 'An agent set a node attribute with an empty name, or with a name or value that is too long.',
+    remedy: 'Make the agent write less. Attributes are meant for states and scores, and every node stores all of them.',
   },
   NYX_CLUSTER_TOO_MANY_ATTRIBUTES: {
-    meaning: 'Agents have written so many attributes, or so long ones, that no more are taken for that node.',
-    remedy:
-      'Find the agent that gives each attribute a new name: crm_attribute and attrd_updater are called by agents.',
+    meaning:
+      'The attributes that agents set for a node have reached their count or size limit, so new ones are refused.',
+    remedy: 'Find the agent that keeps creating new attribute names with crm_attribute or attrd_updater.',
   },
   NYX_CLUSTER_MESSAGE_INVALID: {
-    meaning: 'A member of the group sent what this version does not understand; it was dropped.',
+    meaning: 'A member sent a message that this version does not understand. The message was dropped.',
     remedy: 'Install the same version on every node.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -3,129 +3,129 @@ import type { ErrorDescription } from './error-description.ts';
 /** Validation errors in the configuration file, and in the files and agents that it refers to. */
 export const CONFIG_ERRORS = {
   NYX_CONFIG_NOT_TEXT: {
-    meaning: 'The configuration is not a text in UTF-8.',
+    meaning: 'The configuration is not UTF-8 text.',
     remedy: 'Save the file as UTF-8 text without control characters.',
   },
   NYX_CONFIG_TOO_LARGE: {
-    meaning: 'The configuration is larger than a configuration may be.',
-    remedy: 'Remove what does not belong to it.',
+    meaning: 'The configuration exceeds the size limit.',
+    remedy: 'Remove unneeded content from the file.',
   },
   NYX_CONFIG_EMPTY: {
-    meaning: 'The configuration has no content.',
-    remedy: 'Write at least the keys cluster and nodes.',
+    meaning: 'The configuration is empty.',
+    remedy: 'Add at least the keys cluster and nodes.',
   },
   NYX_CONFIG_SYNTAX: {
-    meaning: 'The configuration is not correct YAML.',
+    meaning: 'The configuration is not valid YAML.',
     remedy: 'Correct the line that the message shows.',
   },
   NYX_CONFIG_TAB: {
     meaning: 'A line is indented with a tab, which YAML does not allow.',
-    remedy: 'Replace the tab by spaces.',
+    remedy: 'Replace the tab with spaces.',
   },
   NYX_CONFIG_MULTIPLE_DOCUMENTS: {
-    meaning: 'The file holds more than one YAML document.',
+    meaning: 'The file contains more than one YAML document.',
     remedy: 'Keep one of them and remove the line with ---.',
   },
   NYX_CONFIG_ALIAS: {
     meaning: 'The configuration uses a YAML alias.',
-    remedy: 'Write the value out at this place; what holds for all resources belongs into defaults.',
+    remedy: 'Write the value out in full. Put settings for all resources under defaults.',
   },
   NYX_CONFIG_DUPLICATE_KEY: {
-    meaning: 'A key is written twice in the same mapping.',
+    meaning: 'A key appears twice in the same mapping.',
     remedy: 'Remove one of the two.',
   },
   NYX_CONFIG_UNKNOWN_KEY: {
-    meaning: 'The configuration has a key that does not exist at that place.',
-    remedy: 'Remove it, or write the known key that the message offers.',
+    meaning: 'The configuration has an unknown key.',
+    remedy: 'Remove the key, or use the key that the message suggests.',
   },
   NYX_CONFIG_MISSING_KEY: {
-    meaning: 'A key that is needed is missing.',
+    meaning: 'A required key is missing.',
     remedy: 'Add the key.',
   },
   NYX_CONFIG_WRONG_TYPE: {
-    meaning: 'A value is of another kind than the key needs, such as a list instead of a number.',
-    remedy: 'Write a value of the kind that the message names.',
+    meaning: 'A value has the wrong type, such as a list instead of a number.',
+    remedy: 'Use a value of the type that the message names.',
   },
   NYX_CONFIG_WRONG_VALUE: {
-    meaning: 'A value is none of those that are allowed.',
-    remedy: 'Write one of the allowed values.',
+    meaning: 'A value is not one of the allowed values.',
+    remedy: 'Use one of the allowed values.',
   },
   NYX_CONFIG_OUT_OF_RANGE: {
-    meaning: 'A number or a duration is smaller or larger than allowed.',
-    remedy: 'Write a value in the range that the message names.',
+    meaning: 'A number or duration is out of range.',
+    remedy: 'Use a value in the range that the message names.',
   },
   NYX_CONFIG_DURATION_WITHOUT_UNIT: {
-    meaning: 'A duration has no unit, so it could mean seconds as well as milliseconds.',
-    remedy: 'Write the unit: ms, s, min, h or d.',
+    meaning: 'A duration has no unit, so it could mean seconds or milliseconds.',
+    remedy: 'Add a unit: ms, s, min, h or d.',
   },
   NYX_CONFIG_DURATION: {
     meaning: 'A duration is not written as a number and a unit.',
     remedy: 'Write a number and one of the units ms, s, min, h, d, such as 10s.',
   },
   NYX_CONFIG_NAME: {
-    meaning: 'A name has characters that names may not have, or is too long.',
+    meaning: 'A name contains invalid characters or is too long.',
     remedy: 'Choose a name of the form that the message describes.',
   },
   NYX_CONFIG_DUPLICATE_ID: {
-    meaning: 'Two resources or fencing devices have the same id.',
+    meaning: 'Two resources or fence devices have the same id.',
     remedy: 'Rename one of the two.',
   },
   NYX_CONFIG_UNKNOWN_REFERENCE: {
-    meaning: 'A name refers to something that the configuration does not have.',
-    remedy: 'Correct the name, or add what it refers to.',
+    meaning: 'A name refers to an object that is not in the configuration.',
+    remedy: 'Correct the name, or add the missing object.',
   },
   NYX_CONFIG_DUPLICATE_NODE_ID: {
     meaning: 'Two nodes have the same id.',
-    remedy: 'Give each node an id of its own, and never reuse the id of a node that was removed.',
+    remedy: 'Give each node a unique id, and never reuse the id of a removed node.',
   },
   NYX_CONFIG_ADDRESS: {
-    meaning: 'An address of a link is not the IP address of a host.',
-    remedy: 'Write an IPv4 or IPv6 address that the node has on that network.',
+    meaning: 'A link address is not a valid host IP address.',
+    remedy: "Use the node's IPv4 or IPv6 address on that network.",
   },
   NYX_CONFIG_DUPLICATE_ADDRESS: {
     meaning: 'An address is used twice.',
-    remedy: 'Give each link of each node an address of its own.',
+    remedy: 'Use a unique address for each link of each node.',
   },
   NYX_CONFIG_UNEQUAL_LINKS: {
     meaning: 'The nodes do not have the same number of links.',
-    remedy: 'List one address a link for each node, in the same order of links.',
+    remedy: 'List one address per link for each node, with the links in the same order.',
   },
   NYX_CONFIG_MIXED_FAMILIES: {
     meaning: 'A link has IPv4 addresses on some nodes and IPv6 addresses on others.',
-    remedy: 'Use one family for each link.',
+    remedy: 'Use one address family per link.',
   },
   NYX_CONFIG_HOST_NOT_LISTED: {
-    meaning: 'This host is not among the nodes of the configuration.',
+    meaning: 'This host is not listed as a node in the configuration.',
     remedy: 'Add the host under nodes, or correct the name of the node or of the host.',
   },
   NYX_CONFIG_TIMING: {
-    meaning: 'The timings of the ring do not fit together.',
-    remedy: 'Change the value that the message names, or use a profile as it is.',
+    meaning: 'The ring timing settings are inconsistent with each other.',
+    remedy: 'Change the value that the message names, or use a profile without overrides.',
   },
   NYX_CONFIG_TWO_NODE: {
-    meaning: 'The quorum rule for two nodes is set in a cluster that does not have two nodes of one vote each.',
+    meaning: 'The two-node quorum option requires exactly two nodes with one vote each.',
     remedy: 'Remove two-node, or list exactly two nodes.',
   },
   NYX_CONFIG_NO_VOTES: {
     meaning: 'No node has a vote.',
-    remedy: 'Give at least one node a vote, or leave votes out: then each has one.',
+    remedy: 'Give at least one node a vote, or omit votes so that each node has one.',
   },
   NYX_CONFIG_NO_WAIT_FOR_ALL: {
-    meaning: 'Two nodes that do not wait for each other at start fence each other when the network is down at boot.',
+    meaning: 'Without wait-for-all, two nodes fence each other if the network is down at boot.',
     remedy: 'Remove wait-for-all: false.',
   },
   NYX_CONFIG_FENCE_DEVICE_WITHOUT_TARGETS: {
-    meaning: 'A fencing device names no node that it can isolate.',
+    meaning: 'A fence device has no targets.',
     remedy: 'List the nodes under targets.',
   },
   NYX_CONFIG_NOTHING_STARTS: {
     meaning:
-      'There is no fencing device, and nothing says that the cluster shall do without: it starts no resource then.',
-    remedy: 'List fencing devices, or write fencing: unfenced.',
+      'No fence device is configured and fencing is not explicitly disabled, so the cluster starts no resources.',
+    remedy: 'Add fence devices, or set fencing: unfenced.',
   },
   NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE: {
-    meaning: 'No fencing device can isolate a node, so what it ran is never taken over when it is lost.',
-    remedy: 'Add the node to the targets of a fencing device.',
+    meaning: 'A node has no fence device, so its resources cannot fail over if the node is lost.',
+    remedy: 'Add the node to the targets of a fence device.',
   },
   NYX_CONFIG_UNSAFE_FENCE_DEVICE: {
     meaning:
@@ -133,35 +133,35 @@ export const CONFIG_ERRORS = {
     remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl edit',
   },
   NYX_CONFIG_SELF_FENCING: {
-    meaning: 'Self-fencing by a watchdog is asked for in a cluster whose nodes are quorate by themselves.',
-    remedy: 'Remove self-fencing, and list fencing devices; or use three nodes and a majority.',
+    meaning: 'Watchdog self-fencing is enabled in a cluster where a single node has quorum on its own.',
+    remedy: 'Remove self-fencing and add fence devices, or use three nodes with majority quorum.',
   },
   NYX_CONFIG_EMPTY_GROUP: {
     meaning: 'A group has no members.',
     remedy: 'Add a member, or remove the group.',
   },
   NYX_CONFIG_DUPLICATE_MONITOR: {
-    meaning: 'Two monitors of a resource have the same interval, so their results could not be told apart.',
-    remedy: 'Give each monitor an interval of its own.',
+    meaning: 'Two monitors of a resource have the same interval, so their results cannot be distinguished.',
+    remedy: 'Give each monitor a different interval.',
   },
   NYX_CONFIG_CONSTRAINT_WITHIN: {
     meaning: 'A constraint ties a resource to itself or to its own group.',
     remedy: 'Name another resource, or remove the constraint.',
   },
   NYX_CONFIG_ORDER_LOOP: {
-    meaning: 'Orders that must hold wait for each other in a circle.',
-    remedy: 'Remove one of these orders, or make it optional.',
+    meaning: 'Mandatory order constraints form a cycle.',
+    remedy: 'Remove one of these constraints, or make it optional.',
   },
   NYX_CONFIG_DUPLICATE_CONSTRAINT: {
-    meaning: 'Two constraints say something about the same resource and the same node.',
+    meaning: 'Two constraints apply to the same resource and the same node.',
     remedy: 'Keep one of them.',
   },
   NYX_CONFIG_NOT_YET: {
-    meaning: 'The configuration uses something that this version of Nyx knows and cannot do yet.',
-    remedy: 'Remove it, or wait for the version that can do it.',
+    meaning: 'The configuration uses a feature that this version of Nyx does not support yet.',
+    remedy: 'Remove the setting, or wait for a version that supports it.',
   },
   NYX_CONFIG_AGENT_CLASS: {
-    meaning: 'The name of an agent does not have the form of any class of agents.',
+    meaning: 'An agent name does not match any agent class.',
     remedy: 'Write ocf:PROVIDER:TYPE, such as ocf:heartbeat:IPaddr2, or systemd:UNIT, lsb:SCRIPT, service:NAME.',
   },
   NYX_CONFIG_UNKNOWN_AGENT: {
@@ -170,16 +170,16 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_OPEN_PASSWORD: {
     meaning:
-      'A password stands in the document, which every user and token that may read is shown, with its earlier versions.',
+      'The configuration contains a plain-text password. Every user and token with read access can see it, also in earlier versions.',
     remedy:
-      'Write `{ secret: NAME }`, and put the password into /etc/nyx/secrets/NAME on every node. Change one that has been in force.',
+      'Write `{ secret: NAME }`, and put the password into /etc/nyx/secrets/NAME on every node. If the configuration was already applied, change the password.',
   },
   NYX_CONFIG_STARTED_AT_BOOT: {
-    meaning: 'The host starts a service at boot that the cluster is to run: it may then run on two nodes.',
+    meaning: 'A service that the cluster manages is also started at boot, so it may run on two nodes.',
     remedy: 'Disable it on every node with the command that the message names.',
   },
   NYX_CONFIG_PROGRAM_MISSING: {
-    meaning: 'An agent runs a program that the host does not have.',
+    meaning: 'An agent needs a program that is not installed on this host.',
     remedy: 'Install the package that the message names, on every node.',
   },
   NYX_CONFIG_MISSING_PARAMETER: {
@@ -187,39 +187,40 @@ export const CONFIG_ERRORS = {
     remedy: 'Add the parameter.',
   },
   NYX_CONFIG_UNKNOWN_PARAMETER: {
-    meaning: 'The agent does not know a parameter.',
-    remedy: 'Remove it, or write the known parameter that the message offers.',
+    meaning: 'A parameter is unknown to the agent.',
+    remedy: 'Remove the parameter, or use the name that the message suggests.',
   },
   NYX_CONFIG_WITHOUT_EFFECT: {
-    meaning: 'Something is written that does nothing as the document is.',
-    remedy: 'Add what it needs, which the message names, or remove it.',
+    meaning: 'A setting has no effect in this configuration.',
+    remedy: 'Add the prerequisite that the message names, or remove the setting.',
   },
   NYX_CONFIG_NO_LAST_RESORT: {
-    meaning: 'A node is avoided without `must`, and yet the resource would not start there: its score is below 0.',
-    remedy: 'Prefer the other nodes instead, or write `score: must` if it is never to run there.',
+    meaning:
+      'A resource avoids a node with a finite score. A negative score prevents it from starting there, even if no other node is left.',
+    remedy: 'Prefer the other nodes instead, or write `score: must` if the resource must never run there.',
   },
   NYX_CONFIG_PARAMETER_VALUE: {
-    meaning: 'The value of a parameter is not of the kind that the agent asks for.',
-    remedy: 'Write a value of the kind that the message names.',
+    meaning: 'A parameter value does not have the type that the agent expects.',
+    remedy: 'Use a value of the type that the message names.',
   },
   NYX_CONFIG_KEY_FILE_MISSING: {
     meaning: 'The configuration names a key file that does not exist.',
-    remedy: 'Make a key with nyxctl keygen on one node, and copy it to the same path on the others.',
+    remedy: 'Generate a key with nyxctl keygen on one node, and copy it to the same path on the others.',
   },
   NYX_CONFIG_KEY_FILE_EXPOSED: {
-    meaning: 'Others than root can read the cluster key.',
-    remedy: 'Forbid it with chmod 0600, and make a new key if others may have read it.',
+    meaning: 'The cluster key is readable by users other than root.',
+    remedy: 'Restrict access with chmod 0600, and replace the key if other users may have read it.',
   },
   NYX_CONFIG_KEY_FILE_SHORT: {
-    meaning: 'The cluster key is too short to protect anything.',
-    remedy: 'Make a key with nyxctl keygen on one node, and copy it to the same path on the others.',
+    meaning: 'The cluster key is too short to be secure.',
+    remedy: 'Generate a key with nyxctl keygen on one node, and copy it to the same path on the others.',
   },
   NYX_CONFIG_SECRET_MISSING: {
     meaning: 'The configuration names a secret that this host does not have.',
-    remedy: 'Write it to the file that the message names, with the permissions 0600.',
+    remedy: 'Write the secret to the file that the message names, with mode 0600.',
   },
   NYX_CONFIG_SECRET_EXPOSED: {
-    meaning: 'Others than root can read a secret.',
-    remedy: 'Forbid it with chmod 0600, and change the secret if others may have read it.',
+    meaning: 'A secret named in the configuration is readable by users other than root.',
+    remedy: 'Restrict access with chmod 0600, and change the secret if other users may have read it.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

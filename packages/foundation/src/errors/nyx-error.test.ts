@@ -4,8 +4,8 @@ import { isNyxError, NyxError } from './nyx-error.ts';
 
 const described = Object.entries(ERROR_CATALOGUE);
 
-describe('the error catalogue', () => {
-  test.each(described)('%s is named by its area and says what happened and what to do', (code, { meaning, remedy }) => {
+describe('the error catalog', () => {
+  test.each(described)('%s has an area prefix, a meaning and a remedy', (code, { meaning, remedy }) => {
     expect(code).toMatch(/^NYX_[A-Z]+(_[A-Z0-9]+)+$/);
     expect(meaning).toMatch(/^[A-Z0-9`].*\.$/s);
     expect(remedy.length).toBeGreaterThan(0);
@@ -13,28 +13,28 @@ describe('the error catalogue', () => {
     expect(remedy).not.toContain('\n');
   });
 
-  test('no two codes mean the same', () => {
+  test('no two codes have the same meaning', () => {
     const meanings = described.map(([, { meaning }]) => meaning);
     expect(new Set(meanings).size).toBe(meanings.length);
   });
 });
 
 describe('NyxError', () => {
-  test('has the remedy of the catalogue unless a more exact one is given', () => {
+  test("uses the catalog's remedy unless a more specific one is given", () => {
     const plain = new NyxError('NYX_RING_UNREACHABLE', 'no answer on /run/nyx/ring.sock');
     expect(plain.remedy).toBe(ERROR_CATALOGUE.NYX_RING_UNREACHABLE.remedy);
     const exact = new NyxError('NYX_RING_UNREACHABLE', 'no answer', { remedy: 'Start it.' });
     expect(exact.remedy).toBe('Start it.');
   });
 
-  test('keeps its code, its data and what caused it', () => {
+  test('keeps its code, data and cause', () => {
     const cause = new Error('refused');
     const error = new NyxError('NYX_RING_UNREACHABLE', 'no answer', { data: { path: '/run/x' }, cause });
     expect(error).toMatchObject({ name: 'NyxError', code: 'NYX_RING_UNREACHABLE', data: { path: '/run/x' }, cause });
     expect(error.message).toBe('no answer');
   });
 
-  test('is told from other errors', () => {
+  test('isNyxError distinguishes it from other errors', () => {
     expect(isNyxError(new NyxError('NYX_RING_UNREACHABLE', 'no answer'))).toBe(true);
     expect(isNyxError(new Error('no answer'))).toBe(false);
     expect(isNyxError(undefined)).toBe(false);

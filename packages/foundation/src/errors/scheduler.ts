@@ -3,23 +3,23 @@ import type { ErrorDescription } from './error-description.ts';
 /** Errors for invalid scheduler input. */
 export const SCHEDULER_ERRORS = {
   NYX_SCHEDULER_INVALID_MODEL: {
-    meaning: 'The cluster model given to the scheduler contradicts itself.',
-    remedy: 'Correct the place that the message names.',
+    meaning: 'The cluster model given to the scheduler is inconsistent.',
+    remedy: 'Correct the item that the message names.',
   },
   NYX_SCHEDULER_UNKNOWN_NAME: {
-    meaning: 'A question or an assumption names something that the cluster has not.',
-    remedy: 'Name one that the cluster has.',
+    meaning: 'A query or assumption names an object that does not exist in the cluster.',
+    remedy: 'Use the name of an existing object.',
   },
   NYX_SCHEDULER_INVALID_CIB: {
-    meaning: 'The document is not a cluster information base that the scheduler can read.',
+    meaning: 'The document is not a valid Pacemaker CIB (cluster information base).',
     remedy: 'Correct the document at the line and column that the message names.',
   },
   NYX_SCHEDULER_UNSETTLED: {
-    meaning: 'What the orders of a plan entail does not come to rest, so that there is no plan.',
-    remedy: 'Look at the orders of the resource that the message names: two of them contradict each other.',
+    meaning: 'The scheduler could not compute a plan, because applying the order constraints did not converge.',
+    remedy: 'Check the order constraints of the resource that the message names: two of them contradict each other.',
   },
   NYX_SCHEDULER_ASSUMPTION: {
-    meaning: 'What is to be assumed of the cluster was not understood.',
-    remedy: 'Write it in one of the forms that the message names.',
+    meaning: 'A what-if assumption could not be parsed.',
+    remedy: 'Use one of the forms that the message lists.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -47,7 +47,7 @@ const scalar = <Value>(
 });
 
 function safeInteger(value: number): number {
-  if (!Number.isSafeInteger(value)) throw new RangeError(`${value} is no safe integer`);
+  if (!Number.isSafeInteger(value)) throw new RangeError(`${value} is not a safe integer`);
   return value;
 }
 
@@ -142,9 +142,9 @@ export function list<Value>(element: ElementType<Value>): FieldType<readonly Non
 export function readWithin(reader: Reader, readNext: () => void): void {
   const outerEnd = reader.len;
   const end = reader.uint32() + reader.pos;
-  if (end > outerEnd) throw new RangeError('a length does not fit its content');
+  if (end > outerEnd) throw new RangeError('a length prefix exceeds the enclosing message');
   reader.len = end;
   while (reader.pos < end) readNext();
-  if (reader.pos !== end) throw new RangeError('a length does not fit its content');
+  if (reader.pos !== end) throw new RangeError('a length prefix does not match its content');
   reader.len = outerEnd;
 }

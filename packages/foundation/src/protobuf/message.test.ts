@@ -15,20 +15,20 @@ const EMPTY = { name: '', points: [], weights: [], image: new Uint8Array(0), sha
 const hex = (text: string): Uint8Array => Buffer.from(text.replaceAll(' ', ''), 'hex');
 
 describe('a decoded message', () => {
-  it('has all its fields, whatever was sent', () => {
+  it('has default values for missing fields', () => {
     expect(Drawing.decode(new Uint8Array(0))).toEqual(EMPTY);
   });
 
-  it('lacks what a later release has added, of every wire type', () => {
+  it('skips unknown fields of every wire type', () => {
     const added = '78 ffffffffffffffffff01  79 0102030405060708  7a 02 0102  7b 08 01 7c  7d 01020304';
     expect(Point.decode(hex(`08 07 ${added} 10 01`))).toEqual({ x: 7, y: 1 });
   });
 
-  it('holds the last of several alternatives', () => {
+  it('keeps the last of several oneof alternatives', () => {
     expect(Drawing.decode(hex('2a 02 08 07  32 02 08 01')).shape).toEqual({ type: 'two-words', isFilled: true });
   });
 
-  it('has the text that was sent, also where another one was read before it', () => {
+  it('has the encoded string, regardless of strings decoded earlier', () => {
     const texts = fc.string({ unit: fc.constantFrom('a', 'b', 'é', '\u{1f4a5}'), maxLength: 4 });
     fc.assert(
       fc.property(fc.array(texts), (names) => {
@@ -42,21 +42,21 @@ describe('a decoded message', () => {
 
 it.each([
   ['a number beyond the safe integers', '08 ffffffffffffff1f'],
-  ['a number of more than 64 bits', '08 8080808080808080808000'],
-  ['a number that does not end', '08 80'],
+  ['a varint of more than 64 bits', '08 8080808080808080808000'],
+  ['a truncated varint', '08 80'],
   ['a length beyond the end', '7a 05 01'],
   ['a field with the number 0', '00 00'],
-  ['a group that does not end', '7b 08 01'],
-])('%s is refused', (_, encoded) => {
+  ['an unterminated group', '7b 08 01'],
+])('rejects %s', (_, encoded) => {
   expect(() => Point.decode(hex(encoded))).toThrow();
 });
 
-it('a message in a message ends where its length says', () => {
+it('does not read past the length of a nested message', () => {
   expect(() => Drawing.decode(hex('12 02 08 80  01'))).toThrow();
   expect(() => Drawing.decode(hex('1a 01 80  01'))).toThrow();
 });
 
-it('no bytes make a decoder do anything but give a message or throw', () => {
+it('decoding arbitrary bytes either returns a message or throws an Error', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (encoded) => {
       try {
@@ -70,12 +70,12 @@ it('no bytes make a decoder do anything but give a message or throw', () => {
 });
 
 describe('encoding', () => {
-  it('leaves the next message whole where a value was of another type', () => {
+  it('encodes the next message correctly after a type error', () => {
     expect(() => Drawing.encode({ ...EMPTY, name: 'begun', image: null as never })).toThrow();
     expect(Point.decode(Point.encode({ x: 300, y: 1 }))).toEqual({ x: 300, y: 1 });
   });
 
-  it('leaves earlier messages as they were, however long the later ones are', () => {
+  it('does not overwrite earlier results when encoding later messages of any length', () => {
     const lengths = fc.array(fc.oneof(fc.nat({ max: 200 }), fc.nat({ max: 200_000 })), { maxLength: 20 });
     fc.assert(
       fc.property(lengths, (all) => {

@@ -171,11 +171,11 @@ class OneOf<Value extends Alternative> implements FieldType<Value | null> {
 
   write(writer: Writer, _tag: number, value: Value): void {
     const field = this.#fields.get(value.type);
-    if (!field) throw new TypeError(`there is no message of the type ${value.type}`);
+    if (!field) throw new TypeError(`unknown oneof alternative ${value.type}`);
     field.type.write(writer, field.tag, value);
   }
 
   read(): never {
-    throw new TypeError('each message is read by its own tag');
+    throw new TypeError('a oneof is decoded through the tags of its alternatives');
   }
 }

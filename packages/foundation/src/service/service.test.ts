@@ -4,14 +4,14 @@ import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { serviceAddress, watchService } from './index.ts';
 
-test('what can be asked is a page or a port', () => {
+test('accepts only HTTP URLs and TCP addresses with a port', () => {
   expect(serviceAddress('http://192.168.2.235/')?.href).toBe('http://192.168.2.235/');
   expect(serviceAddress('tcp://[fd00::1]:5432')?.port).toBe('5432');
   for (const text of ['192.168.2.235', 'tcp://192.168.2.235', 'ftp://a/', 'http://'])
     expect(serviceAddress(text)).toBeNull();
 });
 
-test('the time without an answer is told with the next answer, and none before the first', async () => {
+test('reports a gap when the next response arrives, but not before the first response', async () => {
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());

@@ -11,8 +11,8 @@ describe('founding', () => {
     for (const name of ['node-1', 'node-2']) {
       const status = cluster.core(name).status();
       expect(status.manager.state).toBe('refused');
-      expect(status.manager.reason).toContain('of node-1');
-      expect(status.manager.reason).toContain('of node-2');
+      expect(status.manager.reason).toContain('on node-1');
+      expect(status.manager.reason).toContain('on node-2');
       expect(status.configuration.version).toBe(0);
       expect(cluster.warnings(name)).toContain('NYX_CLUSTER_FILES_DISAGREE');
     }
@@ -37,7 +37,7 @@ describe('founding', () => {
     first.runFor(5000);
     const { manager } = first.core('node-2').status();
     expect(manager.state).toBe('refused');
-    expect(first.warnings('node-2')).toContain('NYX_CLUSTER_FOUNDED_APART');
+    expect(first.warnings('node-2')).toContain('NYX_CLUSTER_CREATED_SEPARATELY');
     first.expectService('node-1');
   });
 });

@@ -45,20 +45,22 @@ function threeNodes(): Scene {
 describe('a lost node that cannot be isolated', () => {
   it('is taken over from once a person has seen that it is off, and the way there is shown', () => {
     const cluster = deadWithItsDevice();
-    expect(remedies(cluster, 'node-2')).toContain('If you have seen that node-1 is off: nyxctl recover.');
+    expect(remedies(cluster, 'node-2')).toContain(
+      'If you have verified that node-1 is powered off, run: nyxctl recover.',
+    );
     const { absent, blockedBy, lastRan, risk } = cluster.core('node-2').recovery();
-    expect(blockedBy).toMatch(/^node-2 waits for node-1: it must be isolated .* that fails: /);
+    expect(blockedBy).toMatch(/^node-2 is waiting for node-1; failover is blocked: node-1 could not be fenced \(/);
     expect(absent).toMatchObject([
       {
         name: 'node-1',
-        how: expect.stringContaining('stopped answering'),
+        how: expect.stringContaining('stopped responding'),
         answers: null,
         mayRun: ['disk', 'address', 'web'],
       },
     ]);
     expect(absent[0]?.addresses).toEqual(['10.1.0.1']);
     expect(lastRan).toContainEqual({ resource: 'web', node: 'node-1' });
-    expect(risk).toContain('service runs twice');
+    expect(risk).toContain('service will run on two nodes at once');
     expect(cluster.placeOf('web')).toBeNull();
     expect(refusalOf(cluster, 'node-2', 'node-1')).toBeUndefined();
     cluster.settle();
@@ -97,13 +99,15 @@ describe('one of two nodes that comes back alone', () => {
     const { warnings } = cluster.core('node-2').status();
     const { blockedBy, absent, disks, risk } = cluster.core('node-2').recovery();
     expect(warnings).toContainEqual({
-      code: 'NYX_CLUSTER_PEERS_AWAITED',
+      code: 'NYX_CLUSTER_WAITING_FOR_PEERS',
       message: blockedBy,
-      remedy: `Start node-1. If you have seen that node-1 is off: nyxctl recover. ${risk}`,
+      remedy: `Start node-1. If you have verified that node-1 is powered off, run: nyxctl recover. ${risk}`,
     });
-    expect(blockedBy).toContain('node-1 may have gone on alone');
-    expect(risk).toContain('what was changed there since is set aside');
-    expect(absent).toMatchObject([{ name: 'node-1', how: 'it was there when node-2 last wrote to its disk' }]);
+    expect(blockedBy).toContain('node-1 may have run the cluster alone');
+    expect(risk).toContain('any configuration changes made there will be overridden');
+    expect(absent).toMatchObject([
+      { name: 'node-1', how: 'node-1 was online when node-2 last saved the cluster state' },
+    ]);
     expect(disks).toMatchObject([{ node: 'node-2', version: 1, decidedWith: ['node-1', 'node-2'] }]);
     expect(disks[0]?.lastEventAt).toMatch(/^\d{4}-/);
   });
@@ -125,8 +129,10 @@ describe('a minority', () => {
     cluster.kill('node-1');
     cluster.kill('node-2');
     cluster.runUntil(() => cluster.core('node-3').recovery().absent.length === 2);
-    expect(cluster.core('node-3').recovery().blockedBy).toContain('only node-3 of 3 nodes is here');
-    expect(remedies(cluster, 'node-3')).toContain('If you have seen that node-1 and node-2 are off: nyxctl recover.');
+    expect(cluster.core('node-3').recovery().blockedBy).toContain('of 3 nodes, only node-3 is online');
+    expect(remedies(cluster, 'node-3')).toContain(
+      'If you have verified that node-1 and node-2 are powered off, run: nyxctl recover.',
+    );
     expect(refusalOf(cluster, 'node-3', 'node-1')).toBe('NYX_CLUSTER_CONFIRMATION');
     expect(refusalOf(cluster, 'node-3', 'node-1', 'node-2')).toBeUndefined();
     cluster.settle();
@@ -169,7 +175,7 @@ describe('a lone survivor', () => {
     cluster.boot('node-2');
     cluster.runFor(120_000);
     expect(cluster.core('node-2').status().manager).toMatchObject({ state: 'joining' });
-    expect(cluster.core('node-2').status().manager.reason).toContain('node-1 may have gone on alone');
+    expect(cluster.core('node-2').status().manager.reason).toContain('node-1 may have run the cluster alone');
     expect(cluster.placeOf('disk')).toBeNull();
     expect(cluster.ask('node-2', { type: 'recover', confirm: ['node-1'] }).acceptance).toBeDefined();
     cluster.settle();
@@ -188,13 +194,13 @@ describe('the survivor of two, after its reboot', () => {
     cluster.runFor(1500);
     const { delay, devices } = cluster.core('node-2').status().fencing;
     expect(devices.map(({ state }) => state)).toEqual(['unknown', 'unknown']);
-    expect(delay.origin).toBe('this node takes no part at present');
+    expect(delay.origin).toBe('this node is not an active cluster member');
     cluster.runFor(60_000);
     cluster.expectService('node-2');
     const { journal } = cluster.core('node-2').state;
     const joined = journal.findLast(({ kind }) => kind === 'node-joined');
     expect(journal.find(({ seq }) => seq === joined?.cause)?.message).toBe(
-      'the cluster begins again after a reboot of node-2; every other node is off',
+      'the cluster is starting again after a reboot of node-2; all other nodes are powered off',
     );
   });
 });

@@ -83,7 +83,7 @@ describe('an announced restart', () => {
     cluster.runUntil(() => leave() === undefined);
     cluster.runFor(30_000);
     cluster.expectService(restarted);
-    expect(cluster.warnings(restarted)).not.toContain('NYX_CLUSTER_PEERS_AWAITED');
+    expect(cluster.warnings(restarted)).not.toContain('NYX_CLUSTER_WAITING_FOR_PEERS');
   });
 
   it('is refused while another node is leaving', () => {

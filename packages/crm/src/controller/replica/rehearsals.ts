@@ -11,7 +11,7 @@ import { decideFence } from './fence-requests.ts';
 type Report = Extract<ClusterCommand, { type: 'report-rehearsal' }>;
 
 const refused = (message: string, remedy?: string): Refusal => ({
-  code: 'NYX_CLUSTER_REHEARSAL_REFUSED',
+  code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
   message,
   ...(remedy === undefined ? {} : { remedy }),
 });

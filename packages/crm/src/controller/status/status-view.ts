@@ -103,7 +103,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       standby: !isConfigured || (input.state.attributes[name]?.standby ?? false),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
-      awaiting: awaitedWithEnd(input, name, record),
+      pending: awaitedWithEnd(input, name, record),
     };
   });
 }

@@ -145,7 +145,7 @@ export function waitWarnings(input: StatusInput): Warning[] {
   if (agreement.kind === 'waiting' && agreement.heldBy)
     return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
   if (input.life === 'soleLast' && !('rival' in agreement)) return [];
-  const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_PEERS_AWAITED', what, remedy)];
+  const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
     const without =
       'If a node will never join, remove it from the configuration file on the other nodes and restart them';

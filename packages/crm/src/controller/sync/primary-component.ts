@@ -27,7 +27,7 @@ export type Standing = 'primary' | 'contender' | 'apart';
 
 export interface RefusedMember {
   readonly name: string;
-  readonly code: 'NYX_CLUSTER_FOUNDED_APART' | 'NYX_CLUSTER_SETTINGS_DIFFER' | 'NYX_CLUSTER_FILES_DISAGREE';
+  readonly code: 'NYX_CLUSTER_CREATED_SEPARATELY' | 'NYX_CLUSTER_SETTINGS_DIFFER' | 'NYX_CLUSTER_FILES_DISAGREE';
   readonly reason: string;
 }
 
@@ -277,7 +277,7 @@ function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
   if (summary.founding && source.founding && summary.founding.digest !== source.founding.digest) {
     const of = (one: Summary): string =>
       `${one.name} belongs to the cluster created by ${one.founding?.author} (${one.founding?.digest.slice(0, 12)})`;
-    return { name: summary.name, code: 'NYX_CLUSTER_FOUNDED_APART', reason: `${of(summary)}, ${of(source)}` };
+    return { name: summary.name, code: 'NYX_CLUSTER_CREATED_SEPARATELY', reason: `${of(summary)}, ${of(source)}` };
   }
   const names = [...new Set([...Object.keys(source.shared), ...Object.keys(summary.shared)])];
   const differing = names.find((name) => source.shared[name] !== summary.shared[name]);
