@@ -1,7 +1,8 @@
 /**
- * The cluster as the node that served this page tells it, and how old that is.
+ * Follows the status and events from the node that served this page, and tracks how stale they are.
  *
- * A host without power closes no connection, so silence alone shows that it is gone: the node gives a sign of life every second.
+ * A host that loses power closes no connections. The node therefore sends a heartbeat every second, and missing
+ * heartbeats mark the data as stale.
  */
 import type { EventList } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
@@ -10,33 +11,33 @@ import { createParser } from 'eventsource-parser';
 import { readTold } from './model/told.ts';
 import { ApiRefusal, get, send, session } from './session.ts';
 
-/** So many entries are told at first; who wants to see more asks for them. */
+/** The number of events loaded initially. Older ones are fetched on demand. */
 const ENTRIES_AT_FIRST = 300;
-/** More than a node keeps, its outages included. */
+/** The maximum number of events in memory. It exceeds what a node stores, including its saved outages. */
 const ENTRIES_MAX = 6000;
 const OLD_AFTER_MS = 3000;
 const RETRY_MS = 1000;
-/** So often what shows a time is drawn anew. */
+/** How often components that display a time are redrawn. */
 const TICK_MS = 500;
 
 export const picture = signal<StatusView | null>(null);
-/** The journal, the oldest first. */
+/** The loaded events, oldest first. */
 export const journal = signal<readonly JournalEntry[]>([]);
-/** Whether more entries are kept than are here. */
+/** True if the node has older events than those loaded. */
 export const hasOlder = signal(false);
 
 const heardAtMs = signal(0);
 const localMs = signal(Date.now());
-/** The clock of the node less that of this browser. */
+/** The node's clock minus the browser's clock. */
 const offsetMs = signal(0);
 
-/** What the clock of the node shows, in milliseconds since 1970. */
+/** The current time on the node, in milliseconds since 1970. */
 export const nodeMs = computed(() => localMs.value + offsetMs.value);
-/** The same, as it was when the present minute began. */
+/** The node's time, rounded down to the minute. */
 export const minuteMs = computed(() => Math.floor(nodeMs.value / 60_000) * 60_000);
-/** What it showed at the last sign of life. */
+/** The node's time at its last heartbeat. */
 export const seenMs = computed(() => (heardAtMs.value || localMs.value) + offsetMs.value);
-/** For how long the node has been silent, in seconds; 0 while the picture is fresh. */
+/** The seconds since the node's last heartbeat; 0 while the status is fresh. */
 export const silentS = computed(() => {
   const silentMs = localMs.value - heardAtMs.value;
   return heardAtMs.value > 0 && silentMs > OLD_AFTER_MS ? Math.floor(silentMs / 1000) : 0;
@@ -47,7 +48,7 @@ function heard(at: string): void {
     localMs.value = Date.now();
     heardAtMs.value = localMs.value;
     const offset = Date.parse(at) - localMs.value;
-    // What an answer takes on its way is no difference between clocks.
+    // Ignore small changes of the offset, which are network latency rather than clock skew.
     if (Math.abs(offset - offsetMs.value) > 500) offsetMs.value = offset;
   });
 }
@@ -61,14 +62,14 @@ function append(entries: readonly JournalEntry[]): void {
 async function follow(signal: AbortSignal): Promise<void> {
   if (picture.value === null) {
     picture.value = await get<StatusView>('status', signal);
-    // It grows old from now on, also where no stream ever follows.
+    // Start the staleness timer now, in case the stream never opens.
     heard(picture.value.at);
   }
   const after = journal.value.at(-1)?.seq ?? Math.max(0, picture.value.lastEvent - ENTRIES_AT_FIRST);
   hasOlder.value ||= journal.value.length === 0 && after > 0;
   const { body } = await send('GET', `live?after=${after}`, undefined, signal);
   if (!body) return;
-  // Many entries come at once, and are drawn once.
+  // Collect the events of each chunk, so that they cause only one redraw.
   let waiting: JournalEntry[] = [];
   const parser = createParser({
     onEvent({ event, data }) {
@@ -78,7 +79,7 @@ async function follow(signal: AbortSignal): Promise<void> {
       if (event === 'status' || event === 'alive') heard((told as Pick<StatusView, 'at'>).at);
     },
   });
-  // Not every browser can go through a stream by `for await`.
+  // Not every browser supports `for await` on a stream.
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
     const text = part.value;
@@ -92,7 +93,7 @@ async function follow(signal: AbortSignal): Promise<void> {
 
 let following: AbortController | null = null;
 
-/** Follows the cluster for as long as somebody is signed in. */
+/** Follows the cluster while a user is signed in, reconnecting as needed. */
 export function followCluster(): void {
   setInterval(() => {
     if (document.visibilityState === 'visible') localMs.value = Date.now();
@@ -110,7 +111,7 @@ export function followCluster(): void {
     while (!own.signal.aborted) {
       const attempt = new AbortController();
       const beganMs = Date.now();
-      // A connection to a host that has lost its power ends only once something is sent over it.
+      // Reconnect when heartbeats stop, because an idle connection to a powered-off host never closes by itself.
       const impatience = setInterval(() => {
         if (Date.now() - Math.max(beganMs, heardAtMs.peek()) > OLD_AFTER_MS) attempt.abort();
       }, TICK_MS);
@@ -123,7 +124,7 @@ export function followCluster(): void {
   });
 }
 
-/** Fetches the entries before those that are here, and before these the outages that the journal has dropped. */
+/** Loads all older events, preceded by the saved outages that are no longer in the event log. */
 export async function fetchOlder(): Promise<void> {
   const [{ events }, outages] = await Promise.all([
     get<EventList>('events?format=json'),

@@ -1,4 +1,4 @@
-/** The console: a client of the API and nothing more. */
+/** The entry point of the web console, which is an ordinary client of the REST API. */
 import './style/index.css';
 import type { StatusView } from '@nyx/crm/contract';
 import { render } from 'preact';
@@ -62,7 +62,8 @@ function Page() {
   );
 }
 
-// A link that is opened where the page is already changes nothing but the address, in which the code must not stay.
+// Opening a sign-in link in this tab only changes the URL fragment. Reload, so that the code is used and removed from
+// the URL.
 addEventListener('hashchange', () => {
   if (location.hash.startsWith('#code=')) location.reload();
 });

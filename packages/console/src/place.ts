@@ -1,4 +1,4 @@
-/** Where in the console one is: the screen, and the node or resource whose panel is open. Each place has an address of its own. */
+/** Client-side routing. The URL fragment holds the current screen, and the node or resource whose panel is open. */
 import { signal } from '@preact/signals';
 
 export const SCREENS = ['cluster', 'stories', 'try', 'configuration', 'health'] as const;
@@ -9,7 +9,7 @@ interface Place {
   readonly panel: { readonly kind: 'node' | 'resource'; readonly name: string } | null;
 }
 
-/** What a part of an address stands for; nothing where it is none. */
+/** Decodes a URL segment. Returns an empty string if it is malformed. */
 function decoded(part: string): string {
   try {
     return decodeURIComponent(part);
@@ -32,7 +32,7 @@ addEventListener('hashchange', () => {
 export const linkTo = (screen: Screen, panel: Place['panel'] = null): string =>
   `#/${screen}${panel === null ? '' : `/${panel.kind}/${encodeURIComponent(panel.name)}`}`;
 
-/** The address that opens the panel where one is. */
+/** Returns the URL that opens a panel on the current screen. */
 export const panelAddress = (kind: 'node' | 'resource', name: string): string =>
   linkTo(place.value.screen, { kind, name });
 

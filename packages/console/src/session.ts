@@ -1,15 +1,15 @@
 /**
- * Who is signed in here, and how the page asks the node that served it.
+ * The user's session, and the functions that send API requests to the node that served the page.
  *
- * The token lies in the browser's storage for this page alone and travels in a header. A cookie would go to every port of this host, and so to the
- * service that the cluster runs.
+ * The token is kept in local storage, which is private to this origin, and sent in a header. A cookie would be sent to
+ * every port of the host, including the services that the cluster runs.
  */
 import type { CreatedSession } from '@nyx/api/client';
 import { signal } from '@preact/signals';
 import { readTold } from './model/told.ts';
 import { texts } from './texts/index.ts';
 
-/** The token that somebody signed in with, with what it stands for. */
+/** The session token, with its user name, scope and expiry time. */
 type Session = CreatedSession;
 
 const KEY = 'nyx-session';
@@ -24,7 +24,10 @@ function stored(): Session | null {
 
 export const session = signal<Session | null>(stored());
 
-/** Whether somebody has come by a link that signs in. Anybody can make one that does not, so whoever was signed in before stays so until it has. */
+/**
+ * True while a sign-in link is being processed. An existing session is kept until the link has worked, so that a forged
+ * link cannot sign a user out.
+ */
 export const comesByLink = signal(location.hash.startsWith('#code='));
 
 export function keepSession(next: Session | null): void {
@@ -33,9 +36,9 @@ export function keepSession(next: Session | null): void {
   session.value = next;
 }
 
-/** What a node has refused, or why it could not be asked. */
+/** An error response from the API, or a failure to reach the node. */
 export class ApiRefusal extends Error {
-  /** Of HTTP; 0 where no answer came. */
+  /** The HTTP status; 0 if there was no response. */
   readonly status: number;
   readonly remedy: string;
 
@@ -53,14 +56,17 @@ interface Problem {
 
 const toldBy = async <Answer>(answer: Response): Promise<Answer> => readTold(await answer.text()) as Answer;
 
-/** Signs in anew, whoever is signed in. Throws as {@link send}. */
+/** Signs in, replacing any existing session. Throws like {@link send}. */
 export async function signIn(
   by: { readonly name: string; readonly password: string } | { readonly code: string },
 ): Promise<void> {
   keepSession(await toldBy<Session>(await send('POST', 'session', by, undefined, null)));
 }
 
-/** Sends a request, signed in or not. Throws a {@link ApiRefusal} for any answer that is none. */
+/**
+ * Sends an API request, with the session token if there is one. Throws {@link ApiRefusal} for an error response or a
+ * network failure.
+ */
 export async function send(
   method: string,
   path: string,
@@ -87,7 +93,7 @@ export async function send(
   }
   if (answer.ok) return answer;
   const problem = await toldBy<Partial<Problem>>(answer).catch((): Partial<Problem> => ({}));
-  // Another page may have signed in anew meanwhile.
+  // Sign out only if the rejected token is still the current one: another tab may have signed in again meanwhile.
   if (answer.status === 401 && token !== undefined && session.value?.token === token) keepSession(null);
   throw new ApiRefusal(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
 }

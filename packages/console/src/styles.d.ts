@@ -1,2 +1,2 @@
-/** The bundler takes style sheets by their path. */
+/** Allows importing style sheets, which the bundler resolves. */
 declare module '*.css';

@@ -1,4 +1,4 @@
-/** Nodes that a cut has parted say different things, and each is shown as saying it. */
+/** Tests the comparison of the views that partitioned nodes have of the cluster. */
 import { expect, it } from 'vitest';
 import { differingBeliefs } from '../src/model/beliefs.ts';
 import { picture, resource } from './pictures.ts';

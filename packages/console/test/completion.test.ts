@@ -1,4 +1,4 @@
-/** What the editor offers at a place of the configuration. `|` is the cursor. */
+/** Tests autocompletion in the configuration editor. `|` marks the cursor. */
 import { editorSchema } from '@nyx/crm/configuration';
 import { expect, it } from 'vitest';
 import { type OfferSchema, type OfferSources, offersAt } from '../src/model/completion.ts';

@@ -1,4 +1,4 @@
-/** Statuses and journals that the models of the console are tested with, in the words of the API. */
+/** Status and event fixtures for the console's model tests, in the format of the API. */
 import type { JournalEntry, ResourceStatus, StatusView } from '@nyx/crm/contract';
 
 export const resource = (id: string, change: Partial<ResourceStatus> = {}): ResourceStatus => ({
@@ -53,7 +53,7 @@ export const picture = (change: Partial<StatusView> = {}): StatusView => ({
 
 const START_MS = Date.parse('2026-12-21T03:00:00.000Z');
 
-/** An entry so many milliseconds after three in the morning. */
+/** Creates an event that occurs `afterMs` after 03:00 UTC. */
 export const entry = (
   seq: number,
   afterMs: number,
@@ -72,7 +72,7 @@ export const entry = (
   ...change,
 });
 
-/** The power of alpha is cut, and beta takes its two resources over. */
+/** The events of a failover: alpha loses power, and beta takes over its two resources. */
 export const failover: readonly JournalEntry[] = [
   entry(1, 0, 'node-lost', { node: 'alpha', data: { silentMs: 200 } }),
   entry(2, 0, 'dc', { node: 'beta', cause: 1 }),

@@ -1,4 +1,4 @@
-/** The journal by first cause: nothing is lost, and an outage is accounted for in its parts. */
+/** Tests the grouping of events into incidents, and the splitting of an outage into phases. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isPlain, storiesOf } from '../src/model/stories.ts';

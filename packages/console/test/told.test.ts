@@ -1,4 +1,4 @@
-/** What nodes tell is shown as it is meant, whoever wrote into it. */
+/** Tests that untrusted text in API responses is sanitized for display. */
 import { expect, it } from 'vitest';
 import { readTold } from '../src/model/told.ts';
 

@@ -1,4 +1,4 @@
-/** The one sentence: what matters most comes first, and nothing that is amiss counts as well. */
+/** Tests the headline: the most severe fact wins, and no problem is reported as healthy. */
 import type { StatusView } from '@nyx/crm/contract';
 import { expect, it } from 'vitest';
 import { truthOf } from '../src/model/truth.ts';

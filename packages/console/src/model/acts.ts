@@ -1,7 +1,13 @@
-/** What people can have done from here: what it is as a request, as an assumption, and on a command line. */
+/**
+ * The actions that an operator can take in the console, each with its API request, its dry run and its `nyxctl`
+ * command.
+ */
 import type { PlannedCommand } from '@nyx/crm/contract';
 
-/** `light`: undone as easily. `moving`: clients notice it. `grave`: ends something for good, so its name has to be typed. */
+/**
+ * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage,
+ * so the operator must type the target's name.
+ */
 export type Weight = 'light' | 'moving' | 'grave';
 
 export interface Act {
@@ -18,15 +24,15 @@ export interface Act {
     | 'fence'
     | 'confirm-off';
   readonly weight: Weight;
-  /** The node or resource that it is done to; empty for the whole cluster. */
+  /** The node or resource that the action applies to; empty for the whole cluster. */
   readonly target: string;
-  /** Where to, of a move. */
+  /** The destination node of a move. */
   readonly to: string | null;
-  /** By which the cluster is asked what would follow: words of `what-if`, or the command itself. */
+  /** The input for the preview: a `what-if` assumption, or a command for `POST plan`. */
   readonly assume: string | PlannedCommand;
   readonly path: string;
   readonly body: unknown;
-  /** The line that does the same. */
+  /** The equivalent `nyxctl` command. */
   readonly command: string;
 }
 
@@ -93,7 +99,7 @@ export const ACTS = {
       body: undefined,
       command: `nyxctl cleanup ${resource}`,
     }),
-  /** Of a resource, a node, or with neither the whole cluster. */
+  /** Turns maintenance mode on or off for a resource or node, or for the whole cluster if `kind` is null. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
     act(on ? 'leave-alone' : 'look-after', on ? 'moving' : 'light', target, {
       assume: {

@@ -1,4 +1,7 @@
-/** The cluster as it would be once everything that an answer to `what-if` tells has been done: drawn as the real one is. */
+/**
+ * Applies the actions of a `what-if` response to a status, so that the predicted cluster can be drawn like the real
+ * one.
+ */
 import type { ResourceStatus, StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 
 type Step = WhatIfAnswer['summary'][number];
@@ -27,7 +30,7 @@ export function assumedStatus(status: StatusView, { summary }: WhatIfAnswer): St
     }),
     resources: status.resources.map((resource) => {
       const step = summary.findLast((each) => each.resource === resource.id);
-      // Instances of a clone are on several nodes, and a step is about one of them.
+      // Clones are left unchanged: they run on several nodes, and a step describes only one instance.
       return step === undefined || resource.instances !== null ? resource : afterStep(resource, step);
     }),
   };

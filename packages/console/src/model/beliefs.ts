@@ -1,10 +1,16 @@
-/** Where nodes believe different things of the cluster. Which of them is right nobody can say from here, so they stand side by side. */
+/**
+ * Finds the points on which nodes disagree about the cluster. The console cannot know which node is right, so it shows
+ * all views.
+ */
 import type { PeerView } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
 
 export interface Belief {
   readonly subject: string;
-  /** By the node that believes it: the state of a node, or where a service runs; `null` for nowhere, `unknown` where it cannot tell. */
+  /**
+   * Each node's view, by node name: a node state, or the node that runs a service (`null` if stopped, `unknown` if not
+   * known).
+   */
   readonly by: ReadonlyMap<string, string | null>;
 }
 
@@ -17,7 +23,7 @@ function beliefsOf({ seenBy, nodes, resources }: StatusView): ReadonlyMap<string
   return new Map([...states, ...places]);
 }
 
-/** What not all nodes that answer say the same of. No node says anything of itself. */
+/** Returns the nodes and services about which the responding nodes disagree. A node's view of itself is ignored. */
 export function differingBeliefs(own: StatusView, views: readonly PeerView[]): readonly Belief[] {
   const all = [own, ...views.flatMap(({ status }) => status ?? [])].map(
     (status) => [status.seenBy, beliefsOf(status)] as const,
@@ -27,7 +33,7 @@ export function differingBeliefs(own: StatusView, views: readonly PeerView[]): r
     const by = new Map(
       all.flatMap(([node, beliefs]) => (beliefs.has(subject) ? [[node, beliefs.get(subject) ?? null]] : [])),
     );
-    // A node that answers is there, whatever others say of it.
+    // A node that responds while others consider it lost also counts as a disagreement.
     const isHere =
       all.some(([node]) => node === subject) &&
       [...by.values()].some((state) => state === 'lost' || state === 'fencing');

@@ -1,4 +1,4 @@
-/** What may be written at a place of the configuration: by the schema that editors get, and by what the agents of the host say of themselves. */
+/** Autocompletion for the configuration editor, based on the JSON schema and on the metadata of the host's agents. */
 import type { AgentManual, InstalledAgents } from '@nyx/crm/contract';
 import { type Outline, outlineOf } from './outline.ts';
 
@@ -15,7 +15,7 @@ export interface OfferSchema {
 export interface Offer {
   readonly word: string;
   readonly description: string;
-  /** A key takes a colon; a value stands for itself. */
+  /** True for a key, which is inserted with a colon; false for a value. */
   readonly isKey: boolean;
   readonly isRequired?: boolean;
   readonly defaultValue?: string | null;
@@ -27,7 +27,7 @@ export interface OfferSources {
   manualOf(agent: string): Promise<AgentManual>;
 }
 
-/** Every schema that the same place may have. */
+/** Flattens `anyOf` into the list of alternative schemas. */
 const variantsOf = (node: OfferSchema): readonly OfferSchema[] =>
   node.anyOf === undefined ? [node] : node.anyOf.flatMap(variantsOf);
 
@@ -70,7 +70,7 @@ async function ofAgent(sources: OfferSources, agent: string, { path, next }: Out
   }));
 }
 
-/** The offers for the word between these two parts of the document. */
+/** Returns the completions for the word at the cursor, given the text before and after that word. */
 export async function offersAt(sources: OfferSources, before: string, after: string): Promise<readonly Offer[]> {
   const place = outlineOf(before);
   const { path, next } = place;
@@ -85,7 +85,7 @@ export async function offersAt(sources: OfferSources, before: string, after: str
     mapping.at(-1) === 'parameters'
       ? await ofAgent(sources, values.get(mapping.with(-1, 'agent').join(' ')) ?? '', place)
       : ofSchema(await sources.schema(), place);
-  // The entries of a list have one path, so what one of them has is no reason not to offer it.
+  // All entries of a list share one path, so a key used by one constraint must still be offered for the others.
   if (path[0] === 'constraints') return offers;
   return offers.filter(({ word }) => !values.has([...path, word].join(' ')));
 }

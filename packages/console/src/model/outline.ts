@@ -1,14 +1,14 @@
 /**
- * The keys of a YAML document that is being written, in blocks and in braces. A half-written document has no syntax tree, so this goes by indentation
- * and punctuation alone.
+ * Finds the keys of an incomplete YAML document, in block and flow style. Such a document may not parse, so this relies
+ * only on indentation and punctuation.
  */
 
 export interface Outline {
-  /** Every key, as the keys that lead to it joined by spaces, with the first word of its value. */
+  /** Maps the path of each key (its ancestor keys and itself, joined by spaces) to the first word of its value. */
   readonly values: ReadonlyMap<string, string>;
-  /** The keys that lead to the end of the text, from the outside. */
+  /** The keys that enclose the end of the text, outermost first. */
   readonly path: readonly string[];
-  /** What would be written next. */
+  /** The kind of token expected at the end of the text. */
   readonly next: 'key' | 'value' | 'comment';
 }
 
@@ -41,7 +41,7 @@ export function outlineOf(text: string): Outline {
   return { values, path: (next === 'key' ? outer() : open).map(({ key }) => key), next };
 }
 
-/** Follows a bracket or a comma in `brackets`, those that are open. */
+/** Updates the stack of open `brackets` for a bracket or comma, and returns the kind of token expected next. */
 function afterMark(mark: string, brackets: string[]): 'key' | 'value' {
   if ('{['.includes(mark)) brackets.push(mark);
   else if (mark !== ',') brackets.pop();

@@ -1,15 +1,17 @@
-/** What people call a service: a group, or a resource that is in none. */
+/** Groups resources into services. A service is a resource group, or a resource outside any group. */
 import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
 
 export interface Service {
   readonly id: string;
-  /** In the order in which they are started. */
+  /** The resources of the service, in start order. */
   readonly members: readonly ResourceStatus[];
-  /** `changing`: something is done with it that ends by itself. `stopped`: people want it so. */
+  /**
+   * `changing`: a member is starting or stopping. `stopped`: stopped by an operator. `left-alone`: in maintenance mode.
+   */
   readonly state: 'running' | 'changing' | 'down' | 'stopped' | 'left-alone';
-  /** Where it runs as a whole, or `null`. A clone runs in several places. */
+  /** The node on which all members run; `null` if there is no single such node. */
   readonly node: string | null;
-  /** Since when it runs there as a whole; an ISO date. */
+  /** The ISO timestamp since which all members have been running on that node. */
   readonly since: string | null;
 }
 
@@ -26,7 +28,7 @@ function stateOf(status: StatusView, members: readonly ResourceStatus[]): Servic
   return missing.some(({ state }) => state === 'starting' || state === 'stopping') ? 'changing' : 'down';
 }
 
-/** The services in the order of the configuration. */
+/** Returns the services in configuration order. */
 export function servicesOf(status: StatusView): readonly Service[] {
   const byId = Map.groupBy(status.resources, ({ id, group }) => group ?? id);
   return [...byId].map(([id, members]) => {
@@ -44,6 +46,6 @@ export function servicesOf(status: StatusView): readonly Service[] {
   });
 }
 
-/** Whether a resource has something on the node: runs there, is started or stopped there, or was last seen there. */
+/** True if the resource is running, starting or stopping on the node, or was last seen there. */
 export const isAt = ({ instances, node }: ResourceStatus, name: string): boolean =>
   instances === null || instances.length === 0 ? node === name : instances.some((instance) => instance.node === name);

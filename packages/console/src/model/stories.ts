@@ -1,28 +1,28 @@
 /**
- * The journal as people tell it: what happened first, and everything that followed from it.
+ * Groups the event log into incidents: a root cause and all events that resulted from it.
  *
- * An entry names the one that led to it. What names none begins a story, but for what is a matter of course after another one: links that fall silent
- * with their node, and the end of all work.
+ * Each event refers to its cause. An event without a cause starts a new incident, unless it is a routine side effect of
+ * the previous one, such as the links of a lost node going down or the cluster settling.
  */
 import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
 
-/** A step on the way from the beginning to the moment from which the service ran again. */
+/** One phase of an outage, between the failure and the moment when the service ran again. */
 export interface Part {
   readonly kind: 'noticed' | 'isolated' | 'operation';
   /** The name of the resource or node. */
   readonly subject: string;
-  /** `start`, `stop`, ...; empty for anything else. */
+  /** The operation, such as `start` or `stop`; empty for other kinds of phase. */
   readonly operation: string;
   readonly durationMs: number;
 }
 
 export interface Story {
   readonly first: JournalEntry;
-  /** The first one included, in their order. */
+  /** All events of the incident in order, including the first. */
   readonly entries: readonly JournalEntry[];
-  /** Whether a service came back in it, also where nobody knows after how long. */
+  /** True if the incident includes the recovery of a service, even if the downtime is unknown. */
   readonly isOutage: boolean;
-  /** For how long clients were without a service, in milliseconds; `null` where they were not, or nobody knows. */
+  /** The service downtime in milliseconds; `null` if there was none or it is unknown. */
   readonly awayMs: number | null;
   readonly isEstimated: boolean;
   readonly parts: readonly Part[];
@@ -39,17 +39,20 @@ const FOLLOWS_BY_ITSELF: readonly JournalKind[] = [
   'service-down',
   'service-back',
 ];
-/** So long after the last entry of a story such an entry still belongs to it. */
+/**
+ * A routine event without a cause joins the previous incident if it occurs within this time of that incident's last
+ * event.
+ */
 const BELONGS_WITHIN_MS = 30_000;
 
-/** Whether the cluster begins again with it, after all of its nodes were gone. */
+/** True if the event marks a restart of the cluster after all its nodes were down. */
 const isNewBeginning = ({ kind, data }: JournalEntry): boolean => kind === 'quorum' && data.fromDisk === true;
 const followsByItself = (entry: JournalEntry): boolean =>
   FOLLOWS_BY_ITSELF.includes(entry.kind) && !isNewBeginning(entry);
 
 const timeOf = ({ at }: JournalEntry): number => Date.parse(at);
 
-/** From the last sign of life to the operation that completed the service. */
+/** Splits an incident into phases, from the lost node's last response to the last operation that changed a resource. */
 function partsOf(entries: readonly JournalEntry[]): readonly Part[] {
   const last = entries.findLastIndex(({ kind, data }) => kind === 'operation-finished' && isChange(data.operation));
   const parts: Part[] = [];
@@ -85,12 +88,13 @@ function storyOf(entries: readonly JournalEntry[]): Story | null {
     isOutage: back !== undefined,
     awayMs: typeof awayMs === 'number' ? awayMs : null,
     isEstimated: estimated === true,
-    // The wait for the nodes would pass for the start of the first resource.
+    // After a full cluster restart, the time spent waiting for nodes would be misreported as the first resource's start
+    // time.
     parts: isNewBeginning(first) ? [] : partsOf(entries),
   };
 }
 
-/** The stories that the entries tell, the newest first. */
+/** Groups events into incidents, and returns these newest first. */
 export function storiesOf(journal: readonly JournalEntry[]): readonly Story[] {
   const places = new Map<number, JournalEntry[]>();
   const told: JournalEntry[][] = [];
@@ -109,7 +113,7 @@ export function storiesOf(journal: readonly JournalEntry[]): readonly Story[] {
     .filter(({ first, entries, isOutage }) => isOutage || entries.length > 1 || !followsByItself(first));
 }
 
-/** The daily work of agents, and what another entry says too: left out unless somebody asks for every step. */
+/** True for routine or redundant events, which are hidden unless the user asks to see all events. */
 export const isPlain = ({ kind, data }: JournalEntry): boolean =>
   ['settled', 'dc', 'operation-started', 'failover', 'transition-started'].includes(kind) ||
   (kind === 'operation-finished' && !isChange(data.operation));

@@ -1,12 +1,15 @@
-/** What a node tells, as it may be shown. */
+/** Parses API responses and sanitizes their strings for display. */
 import { printable } from '@nyx/foundation/printable';
 
-/** A document is written and read as it is; the editor marks what cannot be seen in it. */
+/**
+ * The configuration text is exempt, because it must round-trip unchanged. The editor highlights invisible characters in
+ * it.
+ */
 const KEPT_AS_GIVEN = 'document';
 
 /**
- * The value of a JSON text in which every text is one printable line. Agents, hosts and people write into what is told, and marks that nobody
- * sees could turn a sentence around.
+ * Parses JSON, reducing every string to one printable line. Responses contain text from agents, hosts and users, in
+ * which invisible characters such as bidirectional overrides could change what a sentence appears to say.
  */
 export const readTold = (json: string): unknown =>
   JSON.parse(json, (key, value) => (typeof value === 'string' && key !== KEPT_AS_GIVEN ? printable(value) : value));

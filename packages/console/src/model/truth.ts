@@ -1,8 +1,8 @@
-/** The one sentence that is true of the cluster now, and how much it matters. */
+/** Determines the headline of the Cluster screen: the most important fact about the cluster, and its severity. */
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { type Service, servicesOf } from './services.ts';
 
-/** What there is to say first; the texts make the sentence of it. */
+/** The headline as data. The translations turn it into a sentence. */
 export type Truth =
   | { readonly type: 'runs'; readonly tone: 'good' | 'warn'; readonly services: readonly Service[] }
   | {
@@ -10,7 +10,10 @@ export type Truth =
       readonly tone: 'bad' | 'busy';
       readonly services: readonly Service[];
       readonly sinceMs: number | null;
-      /** False where nothing is known of them: a node that is silent may be cut off, and serve on. */
+      /**
+       * False if the state of the services is unknown: an unreachable node may be partitioned and still serving
+       * clients.
+       */
       readonly isCertain: boolean;
     }
   | { readonly type: 'apart'; readonly tone: 'warn' | 'bad'; readonly reason: string }
@@ -18,11 +21,14 @@ export type Truth =
   | { readonly type: 'left-alone'; readonly tone: 'warn' }
   | { readonly type: 'empty'; readonly tone: 'good' };
 
-/** When the service was last there, by the journal: the last sign of life of a node, or the failure itself. */
+/**
+ * Returns the start of the current outage according to the event log: the lost node's last response, or the resource's
+ * failure.
+ */
 export function awaySinceMs(journal: readonly JournalEntry[], services: readonly Service[]): number | null {
   const names = services.flatMap(({ id, members }) => [id, ...members.map((member) => member.id)]);
   const back = journal.findLastIndex(({ kind }) => kind === 'settled');
-  // A cluster that can do no more has settled too, and the outage goes on.
+  // The cluster also logs `settled` when it is blocked, so an ongoing outage may have begun before the last such event.
   const told = journal.findLast(({ kind, resource }) => kind.startsWith('service-') && names.includes(resource ?? ''));
   const lasting = told?.kind === 'service-down' ? (journal.find(({ seq }) => seq === told.cause) ?? told) : undefined;
   const cause =
@@ -73,7 +79,7 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
   return { type: 'runs', tone: isSafe && status.warnings.length === 0 ? 'good' : 'warn', services: running };
 }
 
-/** The truth in a word. */
+/** Returns the key of the short status label that is shown above the headline and in the tab title. */
 export function moodOf(truth: Truth): Truth['tone'] | 'uncertain' | 'held' {
   if (truth.type === 'down' && !truth.isCertain) return 'uncertain';
   return ['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? 'held' : truth.tone;

@@ -1,6 +1,6 @@
 /**
- * Every act says first what would follow from it. What cannot be taken back wants the name typed, and the button that does nothing has the
- * keyboard first.
+ * The confirmation dialog for an action, with a preview of its effects. The most disruptive actions require typing the
+ * target's name. Cancel has the initial keyboard focus.
  */
 import type { CommandAcceptance, CommandPlan, WhatIfAnswer } from '@nyx/crm/contract';
 import { signal } from '@preact/signals';
@@ -11,12 +11,12 @@ import { texts } from '../texts/index.ts';
 
 const asked = signal<Act | null>(null);
 
-/** Opens the dialog of the act. */
+/** Opens the confirmation dialog for the action. */
 export const askFor = (act: Act): void => {
   asked.value = act;
 };
 
-/** A button that asks; none for who may only look. */
+/** A button that opens the confirmation dialog. Hidden from read-only users. */
 export const ActButton = ({ act, words }: { readonly act: Act; readonly words?: string }) =>
   session.value?.scope === 'admin' ? (
     <button type="button" data-weight={act.weight} onClick={() => askFor(act)}>
@@ -140,5 +140,5 @@ function Question({ act }: { readonly act: Act }) {
   );
 }
 
-/** The dialog, where something has been asked for. */
+/** Renders the confirmation dialog while an action is waiting for confirmation. */
 export const ActDialog = () => (asked.value === null ? null : <Question key={asked.value.command} act={asked.value} />);

@@ -1,12 +1,12 @@
-/** A subject with its rows, and the line of `nyxctl` that tells the same. */
+/** A card with a title, a list of rows, and the `nyxctl` command that shows the same information. */
 import type { ComponentChildren } from 'preact';
 
 interface CardProperties {
   readonly title: string;
   readonly command: string;
-  /** What is said in the place of no rows. */
+  /** The text to show if there are no rows. */
   readonly empty: string;
-  /** `undefined` while they are not known. */
+  /** The rows; `undefined` while they are loading. */
   readonly children: readonly ComponentChildren[] | undefined;
 }
 

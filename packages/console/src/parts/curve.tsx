@@ -1,8 +1,8 @@
-/** A measure over time as a line above a wash, with gaps where there was none. */
+/** A small area chart of a time series, with gaps for missing values. */
 
 interface CurveProperties {
   readonly label: string;
-  /** The oldest first. They fill the width. */
+  /** The samples, oldest first. They are stretched to fill the width. */
   readonly values: readonly (number | null)[];
   readonly top: number;
 }
@@ -11,7 +11,7 @@ const HEIGHT = 48;
 
 export function Curve({ label, values, top }: CurveProperties) {
   const heightOf = (value: number): string => (HEIGHT - (value / Math.max(top, 1)) * (HEIGHT - 4)).toFixed(1);
-  // Each value has a stretch of its own, so that one between two gaps is seen too.
+  // Draw a separate segment for each sample, so that a single sample between two gaps is visible.
   const stretches = values.flatMap((value, index) =>
     value === null
       ? []

@@ -1,4 +1,7 @@
-/** The editor of the configuration: CodeMirror in a shadow tree, whose styles need no leave from the page's policy. */
+/**
+ * The configuration editor. CodeMirror runs in a shadow DOM, so that its styles need no exception in the Content
+ * Security Policy.
+ */
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
@@ -22,7 +25,7 @@ import { texts } from '../texts/index.ts';
 
 export interface Editor {
   replace(text: string): void;
-  /** Shows mistakes where they are. */
+  /** Marks validation errors and warnings at their positions in the text. */
   mark(problems: readonly ConfigurationProblem[]): void;
   close(): void;
 }
@@ -33,14 +36,14 @@ const SOURCES: OfferSources = {
   manualOf: (agent) => get(`agents/${encodeURIComponent(agent)}`),
 };
 
-/** A key, a value, or the name of an agent. */
+/** Matches a key, a value or an agent name. */
 const WORD = /[\w:.@-]*/;
 
 async function complete(context: CompletionContext): Promise<CompletionResult | null> {
   const word = context.matchBefore(WORD);
   if (!word || (word.from === word.to && !context.explicit)) return null;
   const { state } = context;
-  // Where the node does not answer, the page says so; writing goes on without offers.
+  // If the node does not respond, offer no completions. The page already shows a banner in that case.
   const offers = await offersAt(SOURCES, state.sliceDoc(0, word.from), state.sliceDoc(word.to)).catch(() => []);
   return {
     from: word.from,
@@ -77,7 +80,7 @@ const LOOK = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '4px 8px', borderRadius: '6px' },
   '.cm-completionMatchedText': { textDecoration: 'none', fontWeight: '700' },
   '.cm-content': { padding: '12px 0' },
-  // What is wrapped hangs: at the margin it would look like a key of the document.
+  // Indent wrapped lines, which would otherwise look like top-level keys.
   '.cm-line, .cm-deletedLine': { paddingLeft: '10ch', textIndent: '-10ch' },
   '.cm-changedText': { background: 'color-mix(in oklab, var(--good) 16%, transparent) !important' },
   '.cm-deletedText': { background: 'color-mix(in oklab, var(--bad) 16%, transparent) !important' },
@@ -86,7 +89,7 @@ const LOOK = EditorView.theme({
     inset: '100% 0 auto !important',
     maxWidth: 'none !important',
   },
-  // CodeMirror draws mistakes by images in `data:` addresses, which the policy of the page refuses.
+  // CodeMirror marks errors with `data:` images, which the Content Security Policy blocks, so use CSS instead.
   '.cm-lintRange': {
     backgroundImage: 'none',
     textDecoration: 'underline wavy var(--mark)',
@@ -118,7 +121,10 @@ const place = (state: EditorState, { line, column, severity, message, remedy }: 
   return { from: at, to: Math.max(at, to), severity, message: `${message} ${remedy}` };
 };
 
-/** Opens an editor in `parent` with the draft `text`. `tell` is called with it at first and after each change. */
+/**
+ * Opens an editor in `parent` that shows `text` as a diff against `original`. The callback receives the text initially
+ * and after each change.
+ */
 export function openEditor(parent: HTMLElement, original: string, text: string, tell: (text: string) => void): Editor {
   const root = parent.shadowRoot ?? parent.attachShadow({ mode: 'open' });
   const state = EditorState.create({
@@ -127,7 +133,7 @@ export function openEditor(parent: HTMLElement, original: string, text: string, 
       lineNumbers(),
       history(),
       drawSelection(),
-      // A mark that turns the direction around would have a line read as what it is not.
+      // Reveal format characters: a bidirectional override could make a line appear to say something else.
       highlightSpecialChars({ addSpecialChars: /\p{Cf}/u }),
       indentOnInput(),
       highlightActiveLine(),
@@ -147,7 +153,7 @@ export function openEditor(parent: HTMLElement, original: string, text: string, 
     ],
   });
   const view = new EditorView({ state, parent: root, root });
-  // What scrolls can be reached by the keyboard, also while nothing in it is being written.
+  // Make the scrollable area focusable, so that it can be scrolled by keyboard without editing.
   view.scrollDOM.tabIndex = 0;
   tell(text);
   return {

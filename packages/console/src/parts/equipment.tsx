@@ -1,4 +1,4 @@
-/** Fence devices, receivers of alerts and hosts, each with a way to try it before it is needed. */
+/** The Health screen's cards for fence devices, alert recipients and host checks, each with a test button. */
 import type { AlertRecipientSummary, Examination, StatusView, TestReport } from '@nyx/crm/contract';
 import { useState } from 'preact/hooks';
 import { post, session } from '../session.ts';
@@ -7,7 +7,7 @@ import { duration } from '../texts/times.ts';
 import { Card, CardRow } from './card.tsx';
 import { useLatest } from './latest.ts';
 
-/** A button that asks by `POST`, with the answer or with why there is none. */
+/** Returns a button that sends a POST request to `path`, together with the response or the error message. */
 function useTrial<Answer>(path: string, words: string) {
   const [isRunning, setRunning] = useState(false);
   const [outcome, setOutcome] = useState<{ readonly answer?: Answer; readonly refusal?: string }>({});
@@ -21,7 +21,7 @@ function useTrial<Answer>(path: string, words: string) {
     );
     setRunning(false);
   };
-  // A button that is disabled would lose the keyboard.
+  // Use `aria-disabled`, because a `disabled` button would lose the keyboard focus.
   const button = (
     <button type="button" aria-disabled={isRunning} onClick={run}>
       {isRunning ? texts().health.testing : words}

@@ -1,4 +1,4 @@
-/** One node: what runs on it, what could, how it is reached, and how it would be isolated. */
+/** The card of one node: its state, the resources that run or could run on it, and its fence devices. */
 import type { NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { isAt, type Service, servicesOf } from '../model/services.ts';
@@ -30,7 +30,10 @@ export const TONE_OF_RESOURCE: Readonly<Record<ResourceStatus['state'], Tone>> =
   unknown: 'bad',
 };
 
-/** What is beside the name: the role of a promotable copy and its data, or the state where that is not the usual one. */
+/**
+ * Returns the note next to a resource name: its role or replica state if it is promotable, or its state if it is not
+ * running.
+ */
 function remarkOf(status: StatusView, resource: ResourceStatus, node: string): string {
   const t = texts();
   const instance = resource.instances?.find((each) => each.node === node);
@@ -61,7 +64,7 @@ const Step = ({
   </li>
 );
 
-/** What is configured and runs on no node: it must have a place too, or nobody could start it. */
+/** Lists the resources that are not running on any node, so that the operator can still select and start them. */
 export function Nowhere({ status }: { readonly status: StatusView }) {
   const nowhere = status.resources.filter(({ node, instances }) => node === null && !instances?.length);
   return nowhere.length === 0 ? null : (
@@ -76,7 +79,7 @@ export function Nowhere({ status }: { readonly status: StatusView }) {
   );
 }
 
-/** The place of a step that is elsewhere. */
+/** A placeholder for a group member that is not on this node. */
 const Place = ({ resource }: { readonly resource: ResourceStatus }) => (
   <li class="place" aria-hidden="true">
     <Icon name={iconOf(resource.agent)} />

@@ -1,4 +1,4 @@
-/** Small signs, drawn with the colour of the text around them. They say nothing that words beside them do not. */
+/** Icons in the current text color. They are decorative: the text next to them carries the same information. */
 const PATHS = {
   disk: 'M5 6.5C5 5.1 8.1 4 12 4s7 1.1 7 2.5v11C19 18.9 15.9 20 12 20s-7-1.1-7-2.5v-11Zm0 0C5 7.9 8.1 9 12 9s7-1.1 7-2.5M5 12c0 1.4 3.1 2.5 7 2.5s7-1.1 7-2.5',
   folder:

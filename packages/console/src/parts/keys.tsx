@@ -1,4 +1,7 @@
-/** The keyboard: `g` and a letter for a screen, `/` to find, `?` for the list. Nothing that changes anything has a key. */
+/**
+ * Keyboard shortcuts: `g` plus a letter opens a screen, `/` searches, and `?` lists the shortcuts. No shortcut changes
+ * the cluster.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { closePanel, linkTo, place, type Screen } from '../place.ts';
 import { texts } from '../texts/index.ts';

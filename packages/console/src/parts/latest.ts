@@ -1,10 +1,10 @@
-/** What the stream of the cluster does not tell is asked for, as long as somebody looks. */
+/** Polling for data that is not part of the live status stream. */
 import { useEffect, useState } from 'preact/hooks';
 import { get } from '../session.ts';
 
 const AS_A_RULE_MS = 10_000;
 
-/** What `GET` answers for the path, asked again and again while somebody looks. */
+/** Polls `GET path` while the tab is visible. Returns the latest response, or null until the first one arrives. */
 export function useLatest<Answer>(path: string, everyMs = AS_A_RULE_MS): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Light or dark: as the system has it, or as somebody chose here. */
+/** The color theme: light, dark, or the system's setting. The choice is stored in the browser. */
 import { signal } from '@preact/signals';
 
 export const LOOKS = ['system', 'light', 'dark'] as const;

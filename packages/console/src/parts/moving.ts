@@ -1,10 +1,10 @@
-/** What has a place on two nodes is seen going from one to the other. */
+/** Animates a resource that moves from one node's card to another. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 const TRAVEL = { duration: 520, easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)' };
 
-/** Animates the elements with `data-moves` below `root` that are elsewhere than they were when this was drawn before. */
+/** Animates the `data-moves` elements under `root` whose position has changed since the previous render. */
 export function useMoving(root: RefObject<HTMLElement | null>): void {
   const places = useRef(new Map<string, DOMRect>());
   useLayoutEffect(() => {

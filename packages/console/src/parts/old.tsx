@@ -1,4 +1,4 @@
-/** Says that the picture is old, since when, and where a newer one may be had. */
+/** The banner shown when the node stops responding: how stale the data is, and links to the console on other nodes. */
 import type { PeerAddresses } from '@nyx/api/client';
 import type { NodeStatus, StatusView } from '@nyx/crm/contract';
 import { silentS } from '../live.ts';
@@ -14,7 +14,8 @@ function hostsOf({ name, links }: NodeStatus, known: readonly PeerAddresses[] | 
 
 export function Old({ status }: { readonly status: StatusView }) {
   const t = texts().old;
-  // Asked while the node still answers: a browser seldom reaches the networks of the links.
+  // Fetch the peers' addresses in advance, while the node still responds. A browser usually cannot reach their link
+  // addresses.
   const known = useLatest<readonly PeerAddresses[]>('addresses', ASK_EVERY_MS);
   if (silentS.value === 0) return null;
   const { port } = location;

@@ -1,4 +1,4 @@
-/** While something is amiss the other nodes are asked too, and what they say is shown where it differs. */
+/** While quorum or a node is lost, polls the status of the other nodes and shows where their views differ. */
 import type { PeerView } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';

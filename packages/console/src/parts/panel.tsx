@@ -1,4 +1,7 @@
-/** A node or a resource beside the screen: why it is as it is, what happened to it, and what can be done. */
+/**
+ * The side panel for a node or resource: its state and the reasons for it, its recent events, and the available
+ * actions.
+ */
 import type { ResourceStatus, StatusView, WhyAnswer } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
@@ -122,7 +125,7 @@ function ResourceActs({ status, resource }: ResourceProperties) {
   const service = group ?? id;
   const holdOf = (kind: 'stop' | 'maintenance') =>
     status.overrides.find((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
-  // A maintenance is ended by the name that it was begun with.
+  // Maintenance mode must be ended on the same resource or group on which it was started.
   const leftAlone = holdOf('maintenance')?.resource ?? null;
   const elsewhere = status.nodes.filter((each) => each.state === 'online' && each.name !== node);
   const hasFailed = status.failures.some((failure) => failure.resource === id);
@@ -145,7 +148,7 @@ function ResourcePanel({ status, name }: { readonly status: StatusView; readonly
   const resource = status.resources.find(({ id }) => id === name);
   if (!resource) return null;
   const words = [t.resourceStates[resource.state], resource.node].filter((word) => word !== null);
-  // With each of these the reasons may be others, and are asked for anew.
+  // A change in any of these values may change the explanation, so they form the key that makes `Why` fetch it again.
   const { configuration, nodes, failures } = status;
   const circumstances = [...words, configuration.version, failures.length, ...nodes.map(({ state }) => state)];
   return (
@@ -208,7 +211,10 @@ const Frame = ({ title, children }: { readonly title: string; readonly children:
   </aside>
 );
 
-/** What the address names, where the cluster has it. Anybody can make a link, and its words must not stand on the page. */
+/**
+ * Returns the node or resource named in the URL, but only if it exists. Otherwise a crafted link could put arbitrary
+ * text on the page.
+ */
 export function openPanelOf({ nodes, resources }: StatusView): typeof place.value.panel {
   const { panel } = place.value;
   if (panel === null) return null;
@@ -216,7 +222,7 @@ export function openPanelOf({ nodes, resources }: StatusView): typeof place.valu
   return known.includes(panel.name) ? panel : null;
 }
 
-/** The panel, where one is open. */
+/** Renders the side panel, if one is open. */
 export function Panel({ status }: { readonly status: StatusView }) {
   const panel = openPanelOf(status);
   if (panel === null) return null;

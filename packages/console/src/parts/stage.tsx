@@ -1,4 +1,4 @@
-/** The nodes as they are connected, with what runs on them. What moves is seen moving. Below them what runs nowhere. */
+/** The cluster diagram: the nodes with their links and resources, and below them the resources that are not running. */
 import type { StatusView } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -8,7 +8,7 @@ import { Wires } from './wires.tsx';
 
 interface StageProperties {
   readonly status: StatusView;
-  /** What stands at the foot of a node. */
+  /** Returns extra content for the footer of a node's card. */
   readonly footOf?: (node: string) => ComponentChildren;
 }
 

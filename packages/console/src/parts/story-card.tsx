@@ -1,4 +1,4 @@
-/** One story: what began it, how long clients were without, the tape, and every step on request. */
+/** The card of one incident: its root cause, downtime and timeline, and on request all its events. */
 import type { JournalEntry } from '@nyx/crm/contract';
 import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';

@@ -1,4 +1,4 @@
-/** An outage as a tape: each part as long as it took. */
+/** The timeline of an outage, in which the width of each phase reflects its duration. */
 import type { Part } from '../model/stories.ts';
 import { labelOf } from '../texts/stories.ts';
 import { duration } from '../texts/times.ts';

@@ -1,4 +1,4 @@
-/** The cluster's name, the way to the screens, whose view this is, and what is the visitor's own. */
+/** The top bar: the cluster name, the navigation, the node that supplies the data, and the user menu. */
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs, silentS } from '../live.ts';
@@ -66,7 +66,7 @@ const Seen = ({ node }: { readonly node: string }) => (
   </p>
 );
 
-/** Names the tab by the cluster and how it is: of the screens only the first one says that. */
+/** Puts the cluster's health and name in the tab title, so that the health is visible from every screen. */
 function Title({ status }: { readonly status: StatusView }) {
   const mood = silentS.value > 0 ? 'uncertain' : moodOf(truthOf(status, []));
   const title = `${texts().truth[mood]} · ${status.cluster}`;

@@ -1,4 +1,4 @@
-/** The links between the node that answers and another one, as lines. */
+/** Draws the links between the responding node and one peer. */
 import type { NodeStatus } from '@nyx/crm/contract';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';

@@ -1,4 +1,4 @@
-/** The first screen: what is true now, the nodes as they are connected, and what happened lately. */
+/** The Cluster screen: the headline, the cluster diagram, warnings and recent incidents. */
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { journal, minuteMs, nodeMs } from '../live.ts';
@@ -51,7 +51,7 @@ function Headline({ truth }: { readonly truth: Truth }) {
   }
 }
 
-/** Whether another node could take over, always answered. */
+/** Returns sentences that say whether failover is possible, or that this is not known yet. */
 function takeoverWords(status: StatusView, services: readonly Service[]): readonly string[] {
   const t = texts().truth;
   const { takeoverGaps, nodes } = status;
@@ -68,7 +68,7 @@ function takeoverWords(status: StatusView, services: readonly Service[]): readon
 
 const CLOCK_TICK_MS = 100;
 
-/** For how long clients have been without the service. */
+/** A running clock of the current downtime. */
 function Clock({ sinceMs, words }: { readonly sinceMs: number; readonly words: string }) {
   const [begun] = useState(() => ({ awayMs: nodeMs.peek() - sinceMs, atMs: performance.now() }));
   const [, draw] = useState(0);

@@ -1,6 +1,6 @@
 /**
- * The document in force, and a draft of the next one: mistakes where they are, what it changes, and what the cluster would do. Nothing happens
- * before it is put in force.
+ * The Configuration screen: an editor that shows a draft's validation errors, its diff against the current
+ * configuration, and the actions that it would cause. Nothing changes until the draft is applied.
  */
 import type { CurrentConfiguration } from '@nyx/api/client';
 import type { ConfigurationPlan, ConfigurationRevision, RevisionWithDocument, StatusView } from '@nyx/crm/contract';
@@ -13,19 +13,19 @@ import { ApiRefusal, get, post, send, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
 
-/** So long after the last key the draft is looked at. */
+/** The delay between the last keystroke and the validation of the draft. */
 const PAUSE_MS = 500;
 const ORIGIN = 'the console';
 
 interface Draft {
   readonly text: string;
-  /** The version from which it was begun. */
+  /** The configuration version that the draft is based on. */
   readonly base: number;
-  /** The user who writes it. */
+  /** The user who is editing the draft. */
   readonly by: string | undefined;
 }
 
-/** What is written and not in force. It stays while other screens are looked at, and while its writer signs in anew. */
+/** The unapplied draft. It survives switching screens, and its author signing in again. */
 const kept = signal<Draft | null>(null);
 const ownDraft = (): Draft | null => (kept.value?.by === session.value?.name ? kept.value : null);
 
@@ -105,7 +105,10 @@ function Versions({ current, take }: { readonly current: number; readonly take: 
   );
 }
 
-/** What the cluster says of the draft, once nobody has typed for a moment; `null` until then. Asked anew after whatever happens in the cluster. */
+/**
+ * Returns the dry run of the draft after a pause in typing, and `null` until then. Repeats the dry run after every
+ * cluster event.
+ */
 function usePlan(
   draft: string | undefined,
   { configuration, lastEvent }: StatusView,
@@ -133,13 +136,13 @@ function usePlan(
 
 interface FollowsProperties {
   readonly draft: Draft | null;
-  /** The version in force. */
+  /** The current configuration version. */
   readonly version: number | undefined;
   readonly plan: ConfigurationPlan | ApiRefusal | null;
   readonly revert: () => void;
 }
 
-/** What the draft would do, and the way to have it done. */
+/** Shows the actions that the draft would cause, and the buttons to apply or discard it. */
 function Follows({ draft, version, plan, revert }: FollowsProperties) {
   const t = texts().configuration;
   const [refused, setRefused] = useState<ApiRefusal | null>(null);
@@ -204,7 +207,7 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   }, [version]);
   useEffect(() => {
     if (!inForce || !place.current) return;
-    // A draft stays while others bring another version into force; it is then shown against that one.
+    // If another user applies a new version, keep the draft and diff it against that version.
     const text = ownDraft()?.text ?? inForce.document;
     const own = openEditor(place.current, inForce.document, text, (written) => keep(written, inForce));
     editor.current = own;

@@ -1,4 +1,4 @@
-/** What the cluster stands on: ring, links, fence devices, alerts, hosts, and who may get in. */
+/** The Health screen: quorum, links, fence devices, alerts, host checks, users and tokens. */
 import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
 import type { RingOperations, StatusView, User } from '@nyx/crm/contract';
 import { minuteMs } from '../live.ts';
@@ -14,7 +14,7 @@ type Ring = Awaited<ReturnType<RingOperations['status']>>;
 
 const RING_EVERY_MS = 2000;
 const RARELY_MS = 60_000;
-/** So far apart the API takes the values of a trend. */
+/** The interval between the samples that the API returns. */
 const TREND_STEP_MS = 10_000;
 const STALLS_SHOWN = 4;
 

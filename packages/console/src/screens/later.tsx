@@ -1,4 +1,4 @@
-/** A screen whose code is loaded when it is looked at. */
+/** Loads a screen's code when the screen is first opened. */
 import type { StatusView } from '@nyx/crm/contract';
 import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';

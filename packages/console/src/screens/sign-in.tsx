@@ -1,16 +1,20 @@
-/** Signs in by name and password, or by the link that `nyxctl console` prints. */
+/** The sign-in screen. Users sign in with a name and password, or with the link that `nyxctl console` prints. */
 import { useEffect, useState } from 'preact/hooks';
 import { ApiRefusal, comesByLink, signIn } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
-/** The code of the link, taken out of the address at once: it must not stay in the history. */
+/**
+ * Returns the sign-in code from the URL and removes it immediately, so that it does not stay in the browser history.
+ */
 function takeCode(): string | null {
   const [, code] = /^#code=([\w-]+)$/.exec(location.hash) ?? [];
   if (code !== undefined) history.replaceState(null, '', '#/');
   return code ?? null;
 }
 
-/** Signs in by the code, where there is one. Resolves with whether it has been used or is too old. */
+/**
+ * Signs in with the code, if there is one. Resolves with true if that failed, as it does for a used or expired code.
+ */
 async function arriveBy(code: string | null): Promise<boolean> {
   const isOver =
     code !== null &&
@@ -28,7 +32,7 @@ export function SignInScreen() {
   const [password, setPassword] = useState('');
   const [state, setState] = useState<'asked' | 'working' | 'over' | ApiRefusal>('asked');
   useEffect(() => {
-    // A code that has come since the page was loaded is left to the load that it causes.
+    // A code that appears in the URL after the page has loaded triggers a reload, and is handled after that reload.
     if (!comesByLink.peek()) return;
     const code = takeCode();
     if (code !== null) setState('working');

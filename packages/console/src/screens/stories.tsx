@@ -1,4 +1,4 @@
-/** The journal by first cause, the newest first. */
+/** The Incidents screen: the event log grouped by root cause, newest first. */
 import { useEffect, useState } from 'preact/hooks';
 import { fetchOlder, hasOlder, journal } from '../live.ts';
 import { storiesOf } from '../model/stories.ts';
@@ -12,7 +12,7 @@ export function StoriesScreen() {
   const [wanted, setWanted] = useState('');
   const [isOutagesOnly, setOutagesOnly] = useState(false);
   const [count, setCount] = useState(AT_ONCE);
-  // A search that finds nothing must have looked at everything.
+  // Load all older events, so that the search covers the whole history.
   useEffect(() => {
     if (hasOlder.value) fetchOlder().catch(() => {});
   }, [hasOlder.value]);
@@ -20,7 +20,7 @@ export function StoriesScreen() {
   const stories = storiesOf(journal.value)
     .filter(({ isOutage }) => !isOutagesOnly || isOutage)
     .filter(({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)));
-  // The latest outage is what most people come for.
+  // Expand the latest outage by default, because most visitors are looking for it.
   const outage = word === '' ? stories.find(({ isOutage }) => isOutage) : undefined;
   return (
     <>

@@ -1,4 +1,4 @@
-/** What would follow if something happened. Nothing is done. */
+/** The Simulate screen: shows how the cluster would react to each single failure, without changing anything. */
 import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { assumedStatus } from '../model/assumed.ts';
@@ -14,7 +14,7 @@ interface Question {
 
 const RETRY_MS = 1000;
 
-/** Asks until the node answers: a phone that changes its network loses what is under way. */
+/** Retries until the node responds, because a phone that switches networks loses its pending requests. */
 async function ask(assume: string, signal: AbortSignal): Promise<WhatIfAnswer> {
   for (;;) {
     try {
@@ -28,7 +28,9 @@ async function ask(assume: string, signal: AbortSignal): Promise<WhatIfAnswer> {
 
 const deathOf = (node: string): string => `node ${node} lost`;
 
-/** What people fear first: a node that dies, then what runs failing where it runs. */
+/**
+ * Lists the failures to simulate: the loss of each node, the failure of each running resource, and the loss of quorum.
+ */
 function failuresOf({ nodes }: StatusView, services: readonly Service[]): readonly Question[] {
   const t = texts().try;
   const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
@@ -43,13 +45,16 @@ function failuresOf({ nodes }: StatusView, services: readonly Service[]): readon
   ];
 }
 
-/** The services that would run nowhere although they run now. */
+/** Returns the services that run now but would not run after the simulated failure. */
 const lostBy = ({ differences }: WhatIfAnswer): readonly string[] =>
   differences.filter(({ runsBefore, runsAfter }) => runsBefore && !runsAfter).map(({ resource }) => resource);
 
 type Gap = NonNullable<StatusView['takeoverGaps']>[number];
 
-/** Why nobody would take over although the plan has it so: a plan takes for granted that fence devices work. */
+/**
+ * Returns a reason why failover would fail although the simulation succeeds. The simulation assumes that fence devices
+ * work.
+ */
 function gapOf({ takeoverGaps }: StatusView, assume: string, answers: Answers): Gap | undefined {
   const answer = answers.get(assume);
   if (answer === undefined || answer instanceof ApiRefusal) return undefined;
@@ -61,7 +66,7 @@ function gapOf({ takeoverGaps }: StatusView, assume: string, answers: Answers): 
 
 type Answers = ReadonlyMap<string, WhatIfAnswer | ApiRefusal>;
 
-/** The answers as they come, one question after the other: planning costs the cluster time. */
+/** Runs the simulations one at a time, to limit the load on the node, and returns the results so far. */
 function useAnswers(questions: readonly Question[], version: number): Answers {
   const [answers, setAnswers] = useState<Answers>(new Map());
   const asked = questions.map(({ assume }) => assume).join('\n');

@@ -1,4 +1,4 @@
-/** Every text of the console in English. */
+/** The English texts of the console. */
 import type { Act } from '../model/acts.ts';
 
 const list = (names: readonly string[]): string =>
@@ -269,5 +269,5 @@ export const english = {
   },
 };
 
-/** What every language has. */
+/** The set of texts that every translation must provide. */
 export type Wording = typeof english;

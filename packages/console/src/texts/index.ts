@@ -1,4 +1,4 @@
-/** The language of the page. Whatever the cluster itself says (journal, reasons, warnings) is in English in every language. */
+/** Language selection. Text that comes from the cluster (events, explanations, warnings) is always in English. */
 import { computed, signal } from '@preact/signals';
 import { english, type Wording } from './english.ts';
 
@@ -11,7 +11,7 @@ const known = (word: string | null): Language | null => (word === 'en' || word =
 const loaded = signal<{ readonly language: Language; readonly texts: Wording }>({ language: 'en', texts: english });
 export const language = computed(() => loaded.value.language);
 
-/** The texts in the language that is chosen. */
+/** Returns the texts in the selected language. */
 export const texts = (): Wording => loaded.value.texts;
 
 export async function speak(wanted: Language): Promise<void> {
@@ -21,6 +21,6 @@ export async function speak(wanted: Language): Promise<void> {
   document.documentElement.lang = wanted;
 }
 
-/** Resolves once the texts are there in the language that was chosen here before, or that the browser asks for. */
+/** Loads the language last selected in this browser, or else the browser's preferred language. */
 export const speakAsBefore = (): Promise<void> =>
   speak(known(localStorage.getItem(KEY)) ?? known(navigator.language.slice(0, 2)) ?? 'en');

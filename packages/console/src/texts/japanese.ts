@@ -1,4 +1,4 @@
-/** Every text of the console in Japanese. */
+/** The Japanese texts of the console. */
 import type { Act } from '../model/acts.ts';
 import type { Wording } from './english.ts';
 

@@ -1,4 +1,4 @@
-/** A story in words, for the page and for a report. */
+/** Formats an incident as text, for the page and for the copied report. */
 import type { JournalEntry } from '@nyx/crm/contract';
 import type { Part, Story } from '../model/stories.ts';
 import { texts } from './index.ts';
@@ -13,11 +13,11 @@ export function labelOf({ kind, subject, operation }: Part): string {
 export const since = (entry: JournalEntry, first: JournalEntry): string =>
   `+${duration(Math.max(0, Date.parse(entry.at) - Date.parse(first.at)))}`;
 
-/** For how long clients were without the service, of a story that is an outage. */
+/** Returns the downtime of an outage as text. */
 export const awayWords = ({ awayMs, isEstimated }: Story): string =>
   awayMs === null ? texts().story.awayUnknown : texts().story.away(duration(awayMs), isEstimated);
 
-/** For an incident report: how long an outage lasted and what that was spent on, then every step. */
+/** Returns a plain-text incident report: the downtime and its phases, followed by every event. */
 export function reportOf(story: Story): string {
   const { first, entries, isOutage, parts } = story;
   const spent = parts.map((part) => `  ${labelOf(part)}: ${duration(part.durationMs)}`);

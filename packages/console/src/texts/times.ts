@@ -1,7 +1,7 @@
 /**
- * Moments and durations as people read them, in the browser's time zone.
+ * Formats times and durations, in the browser's time zone.
  *
- * Not by `Intl`: its first use loads tables for which a phone needs a tenth of a second, and the first screen would wait for that.
+ * `Intl` is avoided: its first use loads tables, which takes 100 ms on a phone and would delay the first screen.
  */
 import { texts } from './index.ts';
 
@@ -10,7 +10,10 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** `235 ms`, `1.8 s`, `4 min`, `3 h`, `12 d`. Minutes and hours are rounded as in the journal, whose sentences stand beside it. */
+/**
+ * Formats a duration: `235 ms`, `1.8 s`, `4 min`, `3 h`, `12 d`. Minutes and hours are rounded as in event messages,
+ * which appear alongside.
+ */
 export function duration(ms: number): string {
   const { second, minute, hour, day } = texts().units;
   if (ms < SECOND) return `${Math.round(ms)} ms`;
@@ -19,7 +22,7 @@ export function duration(ms: number): string {
   return ms < 2 * DAY ? `${Math.round(ms / HOUR)} ${hour}` : `${Math.floor(ms / DAY)} ${day}`;
 }
 
-/** A stopwatch: `0:03.4`. */
+/** Formats an elapsed time like a stopwatch: `0:03.4`. */
 export function stopwatch(ms: number): string {
   const tenths = Math.max(0, Math.floor(ms / 100));
   return `${Math.floor(tenths / 600)}:${twoDigits(Math.floor((tenths % 600) / 10))}.${tenths % 10}`;
@@ -29,7 +32,7 @@ const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 const minutesOf = (date: Date): string => `${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`;
 
-/** The time of day, with the date where that is not today. */
+/** Formats the time of day, with the date unless it is today. */
 export function moment(at: string | number, nowMs: number): string {
   const date = new Date(at);
   const time = minutesOf(date);
@@ -40,11 +43,11 @@ export function moment(at: string | number, nowMs: number): string {
   return `${texts().date(isThisYear ? null : year, month, day)}, ${time}`;
 }
 
-/** The time of day to the second: `03:07:09`. */
+/** Formats the time of day with seconds: `03:07:09`. */
 export function secondsOf(at: string | number): string {
   const date = new Date(at);
   return `${minutesOf(date)}:${twoDigits(date.getSeconds())}`;
 }
 
-/** `0.4 ms`; nothing where there is none. */
+/** Formats a round-trip time as `0.4 ms`. Returns an empty string for null. */
 export const roundTripWords = (us: number | null): string => (us === null ? '' : `${(us / 1000).toFixed(1)} ms`);
