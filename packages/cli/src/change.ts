@@ -18,14 +18,14 @@ import { UsageError } from './usage-error.ts';
 export const TIMEOUT_DEFAULT_MS = 120_000;
 
 export const CHANGE_OPTIONS: OptionDescriptions = {
-  message: { value: 'TEXT', help: 'Why, for whoever reads the events later; also -m' },
-  'no-wait': { help: 'Return once the change is accepted' },
-  timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' },
-  json: { help: 'Print the answer as JSON' },
+  message: { value: 'TEXT', help: 'Reason to record in the event log (short form: -m)' },
+  'no-wait': { help: 'Return as soon as the change is accepted' },
+  timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
+  json: { help: 'Print the result as JSON' },
 };
 
 /** The `--yes` option of commands that move all resources off a node. */
-export const STOP_SERVICES = { help: 'Go on although a service would then run nowhere' };
+export const STOP_SERVICES = { help: 'Proceed even if no other node can run a service' };
 
 export interface Change {
   /** Sends the request to the API. Called once. */
@@ -40,7 +40,7 @@ export interface Change {
 
 export function waitOf(options: GivenOptions): Wait | null {
   if (!options.has('no-wait')) return { timeoutMs: durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS) };
-  if (options.has('timeout')) throw new UsageError('--no-wait and --timeout exclude each other.');
+  if (options.has('timeout')) throw new UsageError('--no-wait and --timeout cannot be used together.');
   return null;
 }
 
@@ -52,26 +52,26 @@ type Outcome = Readonly<CommandOutcome>;
  */
 const newlyBlocked = ({ blocked }: Outcome): Outcome['blocked'] => blocked.filter(({ wasBefore }) => !wasBefore);
 
-/** Returns the resources for which {@link tellMoves} prints a line. */
-const toldIn = (outcome: Outcome): ReadonlySet<string> =>
+/** Returns the resources for which {@link printMoves} prints a line. */
+const mentionedIn = (outcome: Outcome): ReadonlySet<string> =>
   new Set([...outcome.moved, ...outcome.restarted, ...newlyBlocked(outcome)].map(({ resource }) => resource));
 
 function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number]): string {
-  const gone = 'no longer in the configuration';
-  if (isRemoved) return to === null ? `${from} → stopped, ${gone}` : `still runs on ${to}, ${gone}`;
-  const nowhere = isPromotion ? 'promoted nowhere' : 'nowhere';
+  const gone = 'removed from the configuration';
+  if (isRemoved) return to === null ? `${from} → stopped, ${gone}` : `still running on ${to}, ${gone}`;
+  const nowhere = isPromotion ? 'not promoted' : 'nowhere';
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }
 
 /** Prefix of a reason that only repeats the "→ nowhere" printed before it. */
 const NOWHERE = /^it (runs|is promoted) nowhere: /;
 
-export function tellMoves(context: CommandContext, outcome: Outcome): void {
+export function printMoves(context: CommandContext, outcome: Outcome): void {
   const { terminal } = context;
   const { bad, dim, warn } = terminal.styles;
   const plain: Style = (same) => same;
-  const width = widest([...toldIn(outcome)]);
-  const tell = (resource: string, text: string, style: Style): void => {
+  const width = widest([...mentionedIn(outcome)]);
+  const printResource = (resource: string, text: string, style: Style): void => {
     const head = `  ${resource.padEnd(width)}  `;
     for (const line of hangingText(head, text, terminal.columns)) {
       terminal.print(line.slice(0, head.length) + style(line.slice(head.length)));
@@ -82,21 +82,21 @@ export function tellMoves(context: CommandContext, outcome: Outcome): void {
     const { resource, to, isRemoved } = move;
     const why = to === null ? reasons.get(resource) : undefined;
     const isBad = isRemoved ? to !== null : to === null;
-    tell(
+    printResource(
       resource,
       `${moveWords(move)}${why === undefined ? '' : `: ${why.replace(NOWHERE, '')}`}`,
       isBad ? bad : plain,
     );
     if (why !== undefined) reasons.delete(resource);
   }
-  for (const { resource, on } of outcome.restarted) tell(resource, `restarted on ${on}`, plain);
-  for (const [resource, why] of reasons) tell(resource, why, bad);
+  for (const { resource, on } of outcome.restarted) printResource(resource, `restarted on ${on}`, plain);
+  for (const [resource, why] of reasons) printResource(resource, why, bad);
   for (const { resource, message } of outcome.incidents ?? []) {
     if (newlyBlocked(outcome).some((each) => each.resource === resource)) continue;
-    for (const line of hangingText('Meanwhile: ', printable(message), terminal.columns)) terminal.print(warn(line));
+    for (const line of hangingText('Also occurred: ', printable(message), terminal.columns)) terminal.print(warn(line));
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
-  if (others.length > 0) terminal.print(dim(`Blocked as before: ${others.join(', ')}`));
+  if (others.length > 0) terminal.print(dim(`Already blocked before this command: ${others.join(', ')}`));
 }
 
 function exitCodeOfOutcome(outcome: Outcome | null, stopsOnPurpose: boolean): ExitCode {
@@ -105,7 +105,7 @@ function exitCodeOfOutcome(outcome: Outcome | null, stopsOnPurpose: boolean): Ex
   return newlyBlocked(outcome).length > 0 && !stopsOnPurpose ? EXIT.failed : EXIT.done;
 }
 
-function tellOutcome(
+function printOutcome(
   context: CommandContext,
   answer: CommandAnswer,
   { next, state }: { readonly next: string; readonly state: readonly string[] },
@@ -116,18 +116,18 @@ function tellOutcome(
   const { dim, warn } = terminal.styles;
   terminal.print(printable(acceptance.summary));
   if (outcome === null) {
-    terminal.print(dim(`Follow it with: ${program} events --follow --since ${acceptance.seq - 1}`));
+    terminal.print(dim(`Follow the progress: ${program} events --follow --since ${acceptance.seq - 1}`));
     return;
   }
-  tellMoves(context, outcome);
+  printMoves(context, outcome);
   const took = spokenDuration(tookMs);
   if (!outcome.settled) {
-    terminal.print(warn(`Not settled after ${took}; it goes on.`));
-    terminal.print(dim(`See how with: ${program} status --watch`));
+    terminal.print(warn(`The cluster has not settled after ${took}. The change is still in progress.`));
+    terminal.print(dim(`Watch the progress: ${program} status --watch`));
     return;
   }
   for (const line of state) terminal.print(line);
-  const nothing = toldIn(outcome).size === 0 ? ', nothing moved' : '';
+  const nothing = mentionedIn(outcome).size === 0 ? '; no resources moved' : '';
   terminal.print(`Settled after ${took}${nothing}.`);
   terminal.print(dim(`Next: ${program} ${next}`));
 }
@@ -138,8 +138,8 @@ const resourcesNamed = async (context: CommandContext, name: string) =>
 
 /** Returns a line with the current state of each resource in `about` that the outcome does not already mention. */
 async function stateLines(context: CommandContext, about: string, outcome: Outcome): Promise<readonly string[]> {
-  const told = toldIn(outcome);
-  const named = (await resourcesNamed(context, about)).filter(({ id }) => !told.has(id));
+  const mentioned = mentionedIn(outcome);
+  const named = (await resourcesNamed(context, about)).filter(({ id }) => !mentioned.has(id));
   const width = widest(named.map(({ id }) => id));
   return named.flatMap((resource) =>
     hangingText(`  ${resource.id.padEnd(width)}  `, stateWords(resource), context.terminal.columns),
@@ -147,12 +147,12 @@ async function stateLines(context: CommandContext, about: string, outcome: Outco
 }
 
 /** True if the resource is active but unmanaged, so the cluster will not stop it even on request. */
-const isBeyondReach = ({ managed, activeOn }: ResourceStatus): boolean => !managed && activeOn.length > 0;
+const isRunningUnmanaged = ({ managed, activeOn }: ResourceStatus): boolean => !managed && activeOn.length > 0;
 
 function stateWords(resource: ResourceStatus): string {
   if (resource.state !== 'started') return `${resource.state}: ${printable(resource.why)}`;
-  if (isBeyondReach(resource)) return `runs on ${listed(resource.activeOn)}; ${printable(resource.why)}`;
-  return `runs ${placeWords(resource)}`;
+  if (isRunningUnmanaged(resource)) return `running on ${listed(resource.activeOn)}; ${printable(resource.why)}`;
+  return `running ${placeWords(resource)}`;
 }
 
 /**
@@ -171,11 +171,7 @@ async function withOwnBlocked(
 }
 
 /** Sends a change, prints its outcome and returns the exit code. */
-export async function carryOutChange(
-  context: CommandContext,
-  options: GivenOptions,
-  change: Change,
-): Promise<ExitCode> {
+export async function runChange(context: CommandContext, options: GivenOptions, change: Change): Promise<ExitCode> {
   const wait = waitOf(options);
   const startMs = performance.now();
   const progress = wait !== null && !options.has('json') ? await showProgress(context) : null;
@@ -192,13 +188,13 @@ export async function carryOutChange(
     about !== undefined &&
     stopsOnPurpose &&
     outcome?.settled &&
-    (await resourcesNamed(context, about)).some(isBeyondReach);
+    (await resourcesNamed(context, about)).some(isRunningUnmanaged);
   const code = runsOn ? EXIT.failed : exitCodeOfOutcome(outcome, stopsOnPurpose);
   const next = code === EXIT.done ? change.next : 'status';
   if (options.has('json')) context.terminal.print(JSON.stringify(answer, null, 2));
   else {
     const state = about !== undefined && outcome?.settled ? await stateLines(context, about, outcome) : [];
-    tellOutcome(context, { ...answer, outcome }, { next, state }, performance.now() - startMs);
+    printOutcome(context, { ...answer, outcome }, { next, state }, performance.now() - startMs);
   }
   return code;
 }

@@ -43,8 +43,8 @@ async function argumentsOf(command: Command, place: Place, written: string): Pro
   const options: OptionDescriptions = { ...command.options, ...GLOBAL_OPTIONS };
   const valueAfter = (word = ''): string | undefined =>
     word.startsWith('-') ? options[word === '-m' ? 'message' : word.slice(2)]?.value : undefined;
-  const awaited = valueAfter(place.given.at(-1));
-  if (awaited !== undefined) return wordsFor(awaited, place);
+  const expectedValue = valueAfter(place.given.at(-1));
+  if (expectedValue !== undefined) return wordsFor(expectedValue, place);
   const [, option] = /^(--.+)=/.exec(written) ?? [];
   if (option) return (await wordsFor(valueAfter(option) ?? '', place)).map((word) => `${option}=${word}`);
   if (written.startsWith('-')) return Object.keys(options).map((name) => `--${name}`);

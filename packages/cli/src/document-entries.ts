@@ -137,17 +137,24 @@ export const assignments = (
  * Keys whose values may be sensitive: agent parameters, alert recipients and webhook URLs (which grant write access to
  * a chat).
  */
-const UNTOLD: readonly unknown[] = ['parameters', 'parameters-on', 'primitive', 'group', 'webhook', 'recipients'];
+const SENSITIVE_KEYS: readonly unknown[] = [
+  'parameters',
+  'parameters-on',
+  'primitive',
+  'group',
+  'webhook',
+  'recipients',
+];
 
 /**
  * Redacts `KEY=VALUE` arguments for the configuration history, which has more readers than the configuration itself.
  * Values of agent parameters are hidden because they may be passwords. Values of Nyx's own settings are kept.
  */
-export const tellable = (entry: DocumentEntry, words: readonly string[]): readonly string[] =>
+export const redactedSettings = (entry: DocumentEntry, words: readonly string[]): readonly string[] =>
   words.map((word) => {
     const [key = ''] = word.split('=', 1);
     const isSetting = entry.settings === null || entry.settings.includes(key.split('.', 1)[0] ?? '');
-    return isSetting && !key.split('.').some((step) => UNTOLD.includes(step)) ? word : `${key}=...`;
+    return isSetting && !key.split('.').some((step) => SENSITIVE_KEYS.includes(step)) ? word : `${key}=...`;
   });
 
 /** Returns all strings nested in a value. */

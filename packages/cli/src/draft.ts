@@ -5,7 +5,7 @@
 import type { CommandAnswer } from '@nyx/api/client';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/crm/contract';
 import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
-import { CHANGE_OPTIONS, carryOutChange } from './change.ts';
+import { CHANGE_OPTIONS, runChange } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { differenceLines } from './screens/document-difference.ts';
@@ -18,7 +18,7 @@ export const DRAFT_OPTIONS: OptionDescriptions = { yes: { help: 'Do not ask for 
  */
 export async function showPlan(context: CommandContext, change: ConfigurationChange): Promise<ExitCode> {
   await showDifference(context, change);
-  return tellPlan(context, await context.api().planConfiguration(change));
+  return printPlan(context, await context.api().planConfiguration(change));
 }
 
 /** Prints the diff against the current configuration, and returns the current version. */
@@ -41,7 +41,10 @@ const LATE: ReadonlySet<string> = new Set<NyxErrorCode>([
  * Awaits a check or preview that precedes a change. If the host is too busy to answer in time, prints a note and
  * returns `null`, because an operator must still be able to change the configuration of an overloaded host.
  */
-export async function adviceInTime<Answer>(context: CommandContext, question: Promise<Answer>): Promise<Answer | null> {
+export async function previewUnlessBusy<Answer>(
+  context: CommandContext,
+  question: Promise<Answer>,
+): Promise<Answer | null> {
   try {
     return await question;
   } catch (error) {
@@ -55,7 +58,7 @@ export async function adviceInTime<Answer>(context: CommandContext, question: Pr
 export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
   consequences === null ? EXIT.refused : EXIT.done;
 
-function tellPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCode {
+function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCode {
   const { check, refusal, consequences } = plan;
   for (const problem of check.problems) terminal.note(`${problem.rendered}\n`);
   if (consequences !== null) {
@@ -72,7 +75,7 @@ function tellPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCo
  * Returns the function that asks the user to confirm a change, or `null` with `--yes`, with `--json` or without a
  * terminal.
  */
-export const questioner = (
+export const confirmPrompt = (
   { terminal }: CommandContext,
   options: GivenOptions,
 ): CommandContext['terminal']['confirm'] => (options.has('yes') || options.has('json') ? null : terminal.confirm);
@@ -88,11 +91,11 @@ export async function submitDraft(
   taken: (answer: CommandAnswer) => void = () => {},
 ): Promise<ExitCode> {
   let agreed = change;
-  const confirm = questioner(context, options);
+  const confirm = confirmPrompt(context, options);
   if (confirm !== null) {
     const version = await showDifference(context, change);
-    const plan = await adviceInTime(context, context.api().planConfiguration(change));
-    const code = plan === null ? EXIT.done : tellPlan(context, plan);
+    const plan = await previewUnlessBusy(context, context.api().planConfiguration(change));
+    const code = plan === null ? EXIT.done : printPlan(context, plan);
     if (code !== EXIT.done) return code;
     if (!(await confirm('Apply this configuration?'))) {
       context.terminal.note('The configuration was not changed.');
@@ -101,7 +104,7 @@ export async function submitDraft(
     // The user confirmed a plan for this version, so the change must be refused if the configuration has changed since.
     agreed = { ...change, base: plan?.version ?? version };
   }
-  return carryOutChange(context, options, {
+  return runChange(context, options, {
     async ask(wait) {
       const answer = await context.api().configure(agreed, wait);
       taken(answer);

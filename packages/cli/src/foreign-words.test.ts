@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { findCommand } from './command-line.ts';
-import { OWN_WORDS } from './foreign-words.ts';
+import { COMMAND_HINTS } from './foreign-words.ts';
 
-it.each([...OWN_WORDS])('whoever types %s is offered %s', (foreign, own) => {
+it.each([...COMMAND_HINTS])('answers "%s" by suggesting "%s"', (foreign, own) => {
   expect(() => findCommand(foreign.split(' '))).toThrow(
     expect.objectContaining({ offer: `Did you mean nyxctl ${own}?` }),
   );

@@ -4,7 +4,7 @@
  */
 
 /** The `nyxctl` command for each such name. */
-export const OWN_WORDS: ReadonlyMap<string, string> = new Map(
+export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status', 'resource list', 'node list'],
     events: ['log', 'logs', 'history'],
@@ -12,6 +12,7 @@ export const OWN_WORDS: ReadonlyMap<string, string> = new Map(
     standby: ['drain', 'cordon', 'node standby'],
     unstandby: ['uncordon', 'node online', 'node unstandby'],
     move: ['switchover', 'failover', 'migrate', 'resource move'],
+    'failover test': ['rehearse'],
     stop: ['disable', 'resource disable', 'resource stop'],
     start: ['enable', 'resource enable', 'resource start'],
     restart: ['resource restart'],
@@ -36,7 +37,7 @@ export const OWN_WORDS: ReadonlyMap<string, string> = new Map(
 export function translate(argv: readonly string[]): { readonly foreign: string; readonly own: string } | null {
   for (const count of [2, 1]) {
     const foreign = argv.slice(0, count).join(' ');
-    const own = OWN_WORDS.get(foreign);
+    const own = COMMAND_HINTS.get(foreign);
     if (own !== undefined) return { foreign, own };
   }
   return null;

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { layFiles } from './node-files.ts';
+import { installFiles } from './node-files.ts';
 
-describe('a file that is there already', () => {
+describe('installing over an existing file', () => {
   let path: string;
 
   beforeEach(() => {
@@ -12,21 +12,21 @@ describe('a file that is there already', () => {
   });
   afterEach(() => rmSync(join(path, '..'), { recursive: true }));
 
-  it('stays as it was typed where it differs by its last line break alone', async () => {
+  it('keeps a file that differs only in its trailing newline', async () => {
     writeFileSync(path, 'opensesame\n');
-    await layFiles([{ path, text: 'opensesame' }]);
+    await installFiles([{ path, text: 'opensesame' }]);
     expect(readFileSync(path, 'utf8')).toBe('opensesame\n');
   });
 
-  it('is closed to others where it was open', async () => {
+  it('restricts the permissions of a world-readable file', async () => {
     writeFileSync(path, 'opensesame', { mode: 0o644 });
-    await layFiles([{ path, text: 'opensesame' }]);
+    await installFiles([{ path, text: 'opensesame' }]);
     expect(statSync(path).mode & 0o777).toBe(0o600);
   });
 
-  it('is never replaced by another content', async () => {
+  it('never overwrites a file with different content', async () => {
     writeFileSync(path, 'opensesame\n');
-    await expect(layFiles([{ path, text: 'another' }])).rejects.toMatchObject({ code: 'NYX_CLI_FILE_EXISTS' });
+    await expect(installFiles([{ path, text: 'another' }])).rejects.toMatchObject({ code: 'NYX_CLI_FILE_EXISTS' });
     expect(readFileSync(path, 'utf8')).toBe('opensesame\n');
   });
 });

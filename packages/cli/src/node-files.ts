@@ -13,17 +13,17 @@ export const KEY_FILE = '/etc/nyx/cluster.key';
 export const STATE_DIRECTORY = '/var/lib/nyx';
 
 /** Shell command that removes a host's cluster configuration, key and state. */
-export const FORGET_COMMAND = `systemctl stop nyxd; rm -r ${CONFIGURATION_FILE} ${KEY_FILE} ${STATE_DIRECTORY}`;
+export const RESET_NODE_COMMAND = `systemctl stop nyxd; rm -r ${CONFIGURATION_FILE} ${KEY_FILE} ${STATE_DIRECTORY}`;
 
-export interface LaidFile {
+export interface FileToInstall {
   readonly path: string;
   readonly text: string;
 }
 
 /** Returns the files to install for the given secrets (name to value). */
-export const secretFiles = (secrets: Readonly<Record<string, string>>): readonly LaidFile[] =>
+export const secretFiles = (secrets: Readonly<Record<string, string>>): readonly FileToInstall[] =>
   Object.entries(secrets).map(([name, text]) => {
-    if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" cannot be the name of a secret`);
+    if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" is not a valid secret name`);
     return { path: join(SECRETS_DIRECTORY, name), text };
   });
 
@@ -35,7 +35,7 @@ export function readOwn(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (cause) {
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `${path} cannot be read: ${(cause as Error).message}.`, {
+    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${path}: ${(cause as Error).message}.`, {
       cause,
     });
   }
@@ -49,9 +49,9 @@ export function refuseFormerNode(): void {
   if (!existsSync(join(STATE_DIRECTORY, 'manager', 'state.log'))) return;
   throw new NyxError(
     'NYX_CLI_FILE_EXISTS',
-    `${STATE_DIRECTORY} is what this host remembers of a cluster that it was in.`,
+    `${STATE_DIRECTORY} contains state from a cluster that this host used to belong to.`,
     {
-      remedy: `If that cluster has removed it, or is no more: rm -r ${STATE_DIRECTORY}`,
+      remedy: `If the host was removed from that cluster, or the cluster no longer exists: rm -r ${STATE_DIRECTORY}`,
     },
   );
 }
@@ -62,10 +62,10 @@ export function refuseFormerNode(): void {
  */
 const withoutLastBreak = (text: string): string => text.replace(/\r?\n$/, '');
 
-const isSame = ({ path, text }: LaidFile): boolean =>
+const isSame = ({ path, text }: FileToInstall): boolean =>
   existsSync(path) && withoutLastBreak(readFileSync(path, 'utf8')) === withoutLastBreak(text);
 
-async function lay({ path, text }: LaidFile): Promise<void> {
+async function installFile({ path, text }: FileToInstall): Promise<void> {
   const beside = `${path}.laid`;
   mkdirSync(dirname(path), { recursive: true, mode: path.startsWith(SECRETS_DIRECTORY) ? 0o700 : 0o755 });
   try {
@@ -74,12 +74,12 @@ async function lay({ path, text }: LaidFile): Promise<void> {
     linkSync(beside, path);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') {
-      throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `${path} cannot be written: ${(cause as Error).message}.`, {
+      throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${(cause as Error).message}.`, {
         cause,
       });
     }
-    throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} is there already, and holds something else.`, {
-      remedy: `See whether anything needs it. If not, move it away and repeat the command: mv ${path} ${path}.old`,
+    throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content.`, {
+      remedy: `If the file is not needed, move it aside and run the command again: mv ${path} ${path}.old`,
     });
   } finally {
     rmSync(beside, { force: true });
@@ -90,7 +90,7 @@ async function lay({ path, text }: LaidFile): Promise<void> {
  * Installs the files in order, readable only by their owner. An existing file with the same content is kept. If one
  * file fails, the files written before it are removed. Throws `NYX_CLI_FILE_EXISTS` or `NYX_CLI_FILE_NOT_WRITTEN`.
  */
-export async function layFiles(files: readonly LaidFile[]): Promise<void> {
+export async function installFiles(files: readonly FileToInstall[]): Promise<void> {
   const laid: string[] = [];
   try {
     for (const file of files) {
@@ -98,7 +98,7 @@ export async function layFiles(files: readonly LaidFile[]): Promise<void> {
         chmodSync(file.path, 0o600);
         continue;
       }
-      await lay(file);
+      await installFile(file);
       laid.push(file.path);
     }
   } catch (error) {

@@ -21,8 +21,9 @@ async function showHelp(terminal: Terminal, words: string | null, command: Comma
 function checkArgumentCount(words: string, command: Command, given: readonly string[]): void {
   const [minimum, maximum] = command.argumentCount;
   const usage = `Usage: nyxctl ${words} ${command.argumentsUsage}`.trimEnd();
-  if (given.length < minimum) throw new UsageError(`${words} needs more than that.`, usage);
-  if (given.length > maximum) throw new UsageError(`${words} does not take ${JSON.stringify(given[maximum])}.`, usage);
+  if (given.length < minimum) throw new UsageError(`Missing arguments for ${words}.`, usage);
+  if (given.length > maximum)
+    throw new UsageError(`Unexpected argument ${JSON.stringify(given[maximum])} for ${words}.`, usage);
 }
 
 async function buildContext(terminal: Terminal, options: GivenOptions, signal: AbortSignal): Promise<CommandContext> {
@@ -58,7 +59,7 @@ async function runCommand(argv: readonly string[], terminal: Terminal, signal: A
   const found = findCommand(argv);
   if (found === null) {
     splitCommandLine(argv, GLOBAL_OPTIONS);
-    throw new UsageError('Say what to do.', HELP_OFFER);
+    throw new UsageError('No command given.', HELP_OFFER);
   }
   const { words } = found.entry;
   const command = await found.entry.load();
@@ -78,17 +79,17 @@ function helpOffer(argv: readonly string[]): string {
   }
 }
 
-const HELP_OFFER = 'See the commands with: nyxctl --help';
+const HELP_OFFER = 'List the commands: nyxctl --help';
 
 /** Prints an error and its remedy on stderr, and returns the exit code. */
-function tellError(error: unknown, argv: readonly string[], terminal: Terminal): ExitCode {
+function printError(error: unknown, argv: readonly string[], terminal: Terminal): ExitCode {
   const { bad, dim } = terminal.noteStyles;
   if (error instanceof UsageError) {
     terminal.note(`${bad('nyxctl:')} ${error.message}`);
     terminal.note(`  ${error.offer ?? helpOffer(argv)}`);
     return EXIT.usage;
   }
-  const known = isNyxError(error) ? error : new NyxError('NYX_API_INTERNAL', `nyxctl itself failed: ${error}`);
+  const known = isNyxError(error) ? error : new NyxError('NYX_API_INTERNAL', `Internal error in nyxctl: ${error}`);
   if (known.message.includes('\n')) {
     // A multi-line message is a list of configuration errors, each already formatted with its location, code and
     // remedy.
@@ -105,7 +106,7 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
   try {
     return await runCommand(argv, terminal, signal);
   } catch (error) {
-    return tellError(error, argv, terminal);
+    return printError(error, argv, terminal);
   }
 }
 
@@ -115,9 +116,9 @@ const EXIT_INTERRUPTED = 130;
  * Grace period after Ctrl-C for commands that handle the abort signal and exit by themselves. They are slow only on an
  * overloaded host.
  */
-const FAREWELL_MS = 5000;
+const GRACEFUL_EXIT_MS = 5000;
 /** Grace period after Ctrl-C for all other commands. */
-const REPRIEVE_MS = 200;
+const FORCED_EXIT_MS = 200;
 
 export async function main(): Promise<void> {
   const interrupt = new AbortController();
@@ -126,7 +127,7 @@ export async function main(): Promise<void> {
   process.once('SIGINT', () => {
     const endsItself = getEventListeners(interrupt.signal, 'abort').length > 0;
     interrupt.abort();
-    end = setTimeout(() => process.exit(EXIT_INTERRUPTED), endsItself ? FAREWELL_MS : REPRIEVE_MS);
+    end = setTimeout(() => process.exit(EXIT_INTERRUPTED), endsItself ? GRACEFUL_EXIT_MS : FORCED_EXIT_MS);
   });
   // A closed pipe (`nyxctl events | head`) is not a failure.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : EXIT.failed));

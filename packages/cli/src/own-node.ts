@@ -8,9 +8,9 @@ import { hostInterfaces } from './host-interfaces.ts';
 import { UsageError } from './usage-error.ts';
 
 export const OWN_NODE_OPTIONS: OptionDescriptions = {
-  link: { value: 'ADDRESS', help: 'An address of this host for a link; once for each, the first link first' },
-  name: { value: 'NAME', help: 'The whole host name, where another node has the same short one' },
-  timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' },
+  link: { value: 'ADDRESS', help: 'Local address to use for a link; repeat for each link, in order' },
+  name: { value: 'NAME', help: 'Fully qualified host name, if another node has the same short name' },
+  timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
 };
 
 const shortOf = (name: string): string => name.split('.', 1)[0] ?? name;
@@ -21,14 +21,14 @@ export function ownName(options: GivenOptions): string {
   const name = options.value('name') ?? shortOf(host);
   if (name !== host && name !== shortOf(host)) {
     throw new UsageError(
-      `This host is called ${host}, and not ${name}.`,
-      `Rename it first: hostnamectl hostname ${name}`,
+      `--name ${name} does not match the host name, ${host}.`,
+      `Rename the host first: hostnamectl hostname ${name}`,
     );
   }
   if (isNodeName(name) && shortOf(host) !== 'localhost') return name;
   throw new UsageError(
-    `A node cannot be called ${name}.`,
-    'Give the host a name of its own: hostnamectl hostname NAME',
+    `"${name}" cannot be used as a node name.`,
+    'Give the host a unique name: hostnamectl hostname NAME',
   );
 }
 
@@ -47,7 +47,7 @@ async function chosenLinks(options: GivenOptions): Promise<readonly FitAddress[]
     const wanted = parseAddress(text)?.canonical;
     const found = own.find(({ address }) => wanted !== undefined && parseAddress(address)?.canonical === wanted);
     if (found) return found;
-    throw new UsageError(`This host has no address ${text}.`, 'See its addresses with: ip address');
+    throw new UsageError(`${text} is not an address of this host.`, 'List the addresses: ip address');
   });
 }
 
@@ -64,7 +64,7 @@ export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
 }
 
 /** Prints the interfaces that are not used for a link, and why. */
-export function tellUnfit({ terminal }: CommandContext, { unfit }: FitNetworks): void {
+export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: FitNetworks): void {
   for (const { interfaceName, reason } of unfit) {
     if (interfaceName !== 'lo') terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: it ${reason}`));
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isRunByCluster, replicationAddresses, requireService } from './commands/replicate.ts';
-import { type DiskHost, prepareCopy } from './replicated-disk.ts';
+import { type DiskHost, prepareReplica } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
 
@@ -33,7 +33,7 @@ class Pair {
   host(name: string): DiskHost {
     const own = this.#hosts.get(name);
     const other = [...this.#hosts].find(([each]) => each !== name)?.[1];
-    if (!own || !other) throw new Error(`there is no ${name}`);
+    if (!own || !other) throw new Error(`unknown host ${name}`);
     return {
       run: async (program, words) => {
         const output = answer(own, other, program, words);
@@ -63,7 +63,7 @@ class Pair {
   }
 
   prepare = (name: string, change: object = {}) =>
-    prepareCopy(this.host(name), {
+    prepareReplica(this.host(name), {
       name: 'data',
       device: '/dev/sdb',
       addresses: ADDRESSES,
@@ -109,11 +109,11 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
       own.hasFiles = true;
       return '';
     default:
-      throw new Error(`nobody expects ${program} ${words.join(' ')}`);
+      throw new Error(`unexpected command: ${program} ${words.join(' ')}`);
   }
 }
 
-test('the first host waits for the second, which has the file system made, once', async () => {
+test('the first host waits, and the second host creates the file system exactly once', async () => {
   const pair = new Pair();
   expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', isReady: false });
   expect(await pair.prepare('beta')).toEqual({ device: '/dev/drbd0', isReady: true });
@@ -133,7 +133,7 @@ test('the first host waits for the second, which has the file system made, once'
   expect(pair.done).toEqual([...done, 'alpha: net.ipv4.ip_nonlocal_bind=1', 'alpha: drbdadm adjust data']);
 });
 
-test('a file system whose making broke off is made by the next try', async () => {
+test('retries an interrupted file system creation', async () => {
   const pair = new Pair();
   await pair.prepare('alpha');
   pair.breakNextFileSystem('beta');
@@ -149,7 +149,7 @@ test('a file system whose making broke off is made by the next try', async () =>
   ]);
 });
 
-test('data are overwritten only by somebody who says so', async () => {
+test('overwrites existing data only with --overwrite', async () => {
   const pair = new Pair({ alpha: 'ext4\n' });
   await expect(pair.prepare('alpha')).rejects.toMatchObject({ code: 'NYX_CLI_DISK_NOT_EMPTY' });
   expect(pair.done).toEqual([]);
@@ -157,7 +157,7 @@ test('data are overwritten only by somebody who says so', async () => {
   expect(pair.done[0]).toBe('alpha: wipefs --all --quiet /dev/sdb');
 });
 
-test('another disk gets a device and a port of its own, and takes no name that is used', async () => {
+test('gives a second disk its own device and port, and rejects a name in use', async () => {
   const pair = new Pair();
   await pair.prepare('alpha');
   await expect(pair.prepare('alpha', { device: '/dev/sdc' })).rejects.toMatchObject({ code: 'NYX_CLI_FILE_EXISTS' });
@@ -174,7 +174,7 @@ async function replicated(): Promise<Pair> {
   return pair;
 }
 
-test.each([true, false])('a copy is never overwritten after a power cut (in use: %s)', async (isInUse) => {
+test.each([true, false])('never overwrites a replica after a power failure (in use: %s)', async (isInUse) => {
   const pair = await replicated();
   pair.restart('beta');
   await pair.prepare('beta', { overwrite: true, isInUse });
@@ -183,16 +183,16 @@ test.each([true, false])('a copy is never overwritten after a power cut (in use:
 });
 
 test.each([
-  ['on a host that was installed anew', { files: {} }],
-  ['whose metadata are not found, as on a volume that has grown', { metadata: new Set<string>() }],
-])('a copy %s is refused and left untouched', async (_, change) => {
+  ['on a reinstalled host', { files: {} }],
+  ['whose metadata is not found, as on a resized volume,', { metadata: new Set<string>() }],
+])('refuses a replica %s and leaves it untouched', async (_, change) => {
   const pair = await replicated();
   pair.restart('beta', change);
   await expect(pair.prepare('beta', { overwrite: true })).rejects.toMatchObject({ code: 'NYX_CLI_DISK_NOT_EMPTY' });
   expect(pair.done).toEqual([]);
 });
 
-test('a disk is known by the name that DRBD has for it, and replaces no other resource', () => {
+test('identifies a volume by its DRBD resource name and never replaces another resource', () => {
   const document = `cluster: nyx
 nodes:
   alpha: { id: 1, links: [10.1.0.1] }
@@ -206,13 +206,13 @@ resources:
 `;
   expect(isRunByCluster(document, 'data')).toBe(true);
   expect(isRunByCluster(document, 'new')).toBe(false);
-  expect(() => isRunByCluster(document, 'store')).toThrow('another resource store');
-  expect(() => isRunByCluster(document, 'mail')).toThrow('another resource mail-files');
+  expect(() => isRunByCluster(document, 'store')).toThrow('different resource named store');
+  expect(() => isRunByCluster(document, 'mail')).toThrow('different resource named mail-files');
   expect(() => requireService(document, 'store')).not.toThrow();
-  expect(() => requireService(document, 'stroe')).toThrow('has no resource stroe');
+  expect(() => requireService(document, 'stroe')).toThrow('Unknown resource "stroe"');
 });
 
-test('settings that a person has changed stay, and the command may be repeated', async () => {
+test('keeps manual changes to the resource file when run again', async () => {
   const pair = new Pair();
   await pair.prepare('alpha');
   const host = pair.host('alpha');
@@ -222,7 +222,7 @@ test('settings that a person has changed stay, and the command may be repeated',
   expect((await host.resourceFiles()).data).toContain('resource-only');
 });
 
-test('data take the link that is named, and none that is not there', () => {
+test('replicates over the specified link and rejects an unknown link', () => {
   const document =
     'cluster: c\nfencing: unfenced\nnodes: { a: { id: 1, links: [10.0.0.1, 10.0.1.1] }, b: { id: 2, links: [10.0.0.2, 10.0.1.2] } }';
   expect(replicationAddresses(document, '1')).toEqual({ a: '10.0.1.1', b: '10.0.1.2' });

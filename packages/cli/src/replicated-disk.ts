@@ -17,7 +17,7 @@ export interface DiskHost {
   pause(): Promise<void>;
 }
 
-export interface WantedCopy {
+export interface ReplicaRequest {
   /** The DRBD resource name. */
   readonly name: string;
   /** The backing disk, partition or logical volume. */
@@ -29,7 +29,7 @@ export interface WantedCopy {
   readonly isInUse: boolean;
 }
 
-export interface PreparedCopy {
+export interface PreparedReplica {
   /** The DRBD device to mount on the promoted node. */
   readonly device: string;
   /** True if both replicas are set up and one of them has initial data. */
@@ -52,7 +52,7 @@ function freeMinor(files: Readonly<Record<string, string>>): number {
 
 /** Returns the DRBD resource file for both hosts. `docs/guides/drbd.md` explains each setting. */
 export function resourceText(
-  { name, device, addresses }: Omit<WantedCopy, 'overwrite' | 'isInUse'>,
+  { name, device, addresses }: Omit<ReplicaRequest, 'overwrite' | 'isInUse'>,
   minor: number,
 ): string {
   const hosts = Object.entries(addresses).map(
@@ -88,18 +88,27 @@ const contentsOf = async (host: DiskHost, device: string): Promise<readonly stri
  * on a failing `drbdadm`, which can also fail on a good replica (after a power failure, for example). `overwrite` is
  * ignored for a disk that may have been a replica, because operators repeat the command with the same options.
  */
-async function ensureMetadata(host: DiskHost, wanted: WantedCopy, text: string, isDescribed: boolean): Promise<void> {
+async function ensureMetadata(
+  host: DiskHost,
+  wanted: ReplicaRequest,
+  text: string,
+  isDescribed: boolean,
+): Promise<void> {
   const { name, device, overwrite } = wanted;
   const found = await contentsOf(host, device);
   const isCopy = found.includes('drbd');
   if (isCopy && isDescribed) return;
   if (found.length > 0) {
-    const message = `${device} has data (${[...new Set(found)].join(', ')})`;
+    const message = `${device} contains data (${[...new Set(found)].join(', ')})`;
     if (isCopy || isDescribed) {
-      const keep = isCopy ? `To use them, copy /etc/drbd.d/${name}.res from the other host. ` : '';
-      throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${message}, which may be the latest data of a replicated disk.`, {
-        remedy: `${keep}To destroy them, which --overwrite does not do: wipefs --all ${device}. Then repeat the command.`,
-      });
+      const keep = isCopy ? `To keep the data, copy /etc/drbd.d/${name}.res from the other host. ` : '';
+      throw new NyxError(
+        'NYX_CLI_DISK_NOT_EMPTY',
+        `${message}, which may be the only up-to-date replica of a DRBD volume.`,
+        {
+          remedy: `${keep}To destroy the data (--overwrite does not): wipefs --all ${device}. Then run this command again.`,
+        },
+      );
     }
     if (!overwrite) throw new NyxError('NYX_CLI_DISK_NOT_EMPTY', `${message}.`);
     await host.run('wipefs', ['--all', '--quiet', device]);
@@ -111,7 +120,7 @@ async function ensureMetadata(host: DiskHost, wanted: WantedCopy, text: string, 
 /**
  * Returns the DRBD disk states, local first, such as `UpToDate/Inconsistent`. Returns `null` if the resource is not up.
  */
-async function copiesOf(host: DiskHost, name: string): Promise<string | null> {
+async function diskStatesOf(host: DiskHost, name: string): Promise<string | null> {
   const states = await host.run('drbdadm', ['dstate', name]).catch(() => '');
   return /^\w+\/\w+/.exec(states.trim())?.[0] ?? null;
 }
@@ -125,21 +134,22 @@ async function isConnected(host: DiskHost, name: string): Promise<boolean> {
   return false;
 }
 
-export async function prepareCopy(host: DiskHost, wanted: WantedCopy): Promise<PreparedCopy> {
+export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Promise<PreparedReplica> {
   const { name } = wanted;
   const files = await host.resourceFiles();
   const known = files[name];
   const minor = known === undefined ? freeMinor(files) : minorIn(known);
   const text = resourceText(wanted, minor);
   if (known !== undefined && placesIn(known) !== placesIn(text)) {
-    throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res describes another disk, or another link.`, {
-      remedy: 'Name its link with --link, choose another name with --name, or remove that file if nothing uses it.',
+    throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for a different disk or link.`, {
+      remedy:
+        "Select that file's link with --link, choose another name with --name, or delete the file if it is unused.",
     });
   }
   const device = `/dev/drbd${minor}`;
-  const isUp = (await copiesOf(host, name)) !== null;
+  const isUp = (await diskStatesOf(host, name)) !== null;
   if (isUp && known === undefined) {
-    throw new NyxError('NYX_CLI_FILE_EXISTS', `DRBD has a resource ${name} that another file describes.`, {
+    throw new NyxError('NYX_CLI_FILE_EXISTS', `The DRBD resource ${name} is already defined in another file.`, {
       remedy: 'Choose another name with --name.',
     });
   }
@@ -159,7 +169,7 @@ export async function prepareCopy(host: DiskHost, wanted: WantedCopy): Promise<P
  * not finished.
  */
 async function writeFirstContents(host: DiskHost, name: string, device: string): Promise<boolean> {
-  if ((await copiesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
+  if ((await diskStatesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
   // Only this command promotes a volume that the cluster does not manage yet, so the Primary role means that
   // initialization is unfinished.
   const [own, other] = (await host.run('drbdadm', ['role', name])).trim().split('/');

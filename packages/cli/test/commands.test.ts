@@ -29,7 +29,7 @@ const MOVES = ['res_filesystem', 'res_ip', 'res_nginx'].map((resource) => ({
 const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
 
 /** Makes the status show the resource as running but unmanaged. */
-function leaveAlone(id: string): void {
+function makeUnmanaged(id: string): void {
   const { resources } = statuses.healthyStatus();
   const left = { managed: false, why: 'it is unmanaged' };
   bed.service.show({ resources: resources.map((each) => (each.id === id ? { ...each, ...left } : each)) });
@@ -140,7 +140,7 @@ describe('a command that changes the cluster', () => {
   });
 
   it('fails if the resource to stop is unmanaged and keeps running', async () => {
-    leaveAlone('res_ip');
+    makeUnmanaged('res_ip');
     const stdout = expect.stringContaining('res_ip  running on nyx-primary; it is unmanaged');
     expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 1, stdout });
   });
@@ -264,7 +264,7 @@ describe('leave', () => {
   });
 
   it('lists unmanaged resources that keep running', async () => {
-    leaveAlone('res_ip');
+    makeUnmanaged('res_ip');
     expect((await bed.ask('leave')).stdout).toContain('Left running (unmanaged or in maintenance mode): res_ip.');
   });
 
@@ -281,7 +281,7 @@ describe('leave', () => {
 });
 
 describe('events', () => {
-  const tell = () => {
+  const appendEvents = () => {
     bed.service.append('node-lost', 'nyx-secondary stopped answering.', { node: 'nyx-secondary' });
     bed.service.append('fencing-started', 'Fencing nyx-secondary with fence_ipmilan, attempt 1.', { cause: 1 });
     bed.service.append(
@@ -292,7 +292,7 @@ describe('events', () => {
   };
 
   it('prints each event with its cause', async () => {
-    tell();
+    appendEvents();
     const { code, stdout } = await bed.ask('events');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot('golden/events.txt');
@@ -303,7 +303,7 @@ describe('events', () => {
     ['2026-01-01 12:00:01', [3]],
     ['2026-01-01T12:00:03Z', []],
   ])('prints only the events after %s, as JSON lines', async (since, expected) => {
-    tell();
+    appendEvents();
     const { stdout } = await bed.ask('events', '--since', since, '--json');
     const lines = stdout.split('\n').filter((line) => line !== '');
     expect(lines.map((line) => (JSON.parse(line) as { seq: number }).seq)).toEqual(expected);
@@ -311,7 +311,7 @@ describe('events', () => {
 
   it('follows events across a manager restart without missing any', async () => {
     const api = await bed.startApi({ socketPath: join(bed.directory, 'other.sock') });
-    tell();
+    appendEvents();
     const following = bed.watch('events', '--follow', '--json', '--socket', api.socketPath);
     await expect.poll(following.lineCount, { timeout: 20_000 }).toBe(3);
     await api.close();
@@ -542,11 +542,11 @@ describe('edit', () => {
         { severity: 'error', code: 'X', line: 1, column: 1, message: '', remedy: '', command: null, rendered },
       ],
     };
-    const mistaken = await editWith("sed -i 's/$/x/'", [true, false]);
-    expect(mistaken.code).toBe(4);
-    expect(mistaken.stderr.split(rendered)).toHaveLength(3);
-    expect(readFileSync(kept(mistaken.stderr), 'utf8')).toBe('cluster: nyxxx\n');
-    for (const { stderr } of [declined, mistaken]) rmSync(dirname(kept(stderr)), { recursive: true });
+    const invalid = await editWith("sed -i 's/$/x/'", [true, false]);
+    expect(invalid.code).toBe(4);
+    expect(invalid.stderr.split(rendered)).toHaveLength(3);
+    expect(readFileSync(kept(invalid.stderr), 'utf8')).toBe('cluster: nyxxx\n');
+    for (const { stderr } of [declined, invalid]) rmSync(dirname(kept(stderr)), { recursive: true });
   });
 });
 

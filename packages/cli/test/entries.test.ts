@@ -37,7 +37,7 @@ beforeEach(async () => {
 });
 afterEach(() => bed.remove());
 
-describe('a change of an entry', () => {
+describe('editing the configuration', () => {
   it.each<[string, readonly string[]]>([
     [
       'resource set web port=8080',
@@ -148,7 +148,7 @@ describe('a change of an entry', () => {
     ]).toEqual(difference);
   });
 
-  it('of a setting or parameter can be for some times alone', async () => {
+  it('makes a setting or parameter conditional with --when', async () => {
     const condition = 'weekdays 6 and hours 22-23';
     await bed.ask('resource', 'set', 'web', 'stickiness=0', 'port=8080', '--when', condition);
     await bed.ask('defaults', 'set', 'stickiness=0', '--when', condition);
@@ -175,12 +175,12 @@ describe('a change of an entry', () => {
     ['constraint add locate mail avoid disk = ssd', 'constraint add locate mail avoid disk = ssd'],
     ['alert add chat mattermost webhook=https://chat/hooks/key', 'alert add chat mattermost webhook=...'],
     ['constraint remove 3', 'constraint remove (locate mail avoid gamma)'],
-  ])('%s is in the history as %s', async (words, told) => {
+  ])('records %s in the history as %s', async (words, recorded) => {
     expect(await bed.ask(...words.split(' '))).toMatchObject({ code: 0 });
-    expect(bed.service.commands).toMatchObject([{ origin: `nyxctl ${told}` }]);
+    expect(bed.service.commands).toMatchObject([{ origin: `nyxctl ${recorded}` }]);
   });
 
-  it('that adds a third node takes out what only two may say', async () => {
+  it('removes quorum.two-node when a third node is added', async () => {
     const pair = DOCUMENT.replace(/^ {2}gamma.*\n/m, '').replace('fencing:', 'quorum: { two-node: true }\nfencing:');
     bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document: pair }));
     await bed.ask('node', 'add', 'delta', 'id=4', 'links=[10.0.0.4]');
@@ -188,14 +188,14 @@ describe('a change of an entry', () => {
     expect(command?.type === 'configure' && command.document).toContain('quorum: {}');
   });
 
-  it('has the same checks as a file', async () => {
+  it('submits an invalid value to the same validation as a file', async () => {
     expect(readConfiguration(DOCUMENT, 'nyx.yaml')).toMatchObject({ ok: true });
     await bed.ask('resource', 'set', 'mail', 'stickiness=high');
     const [command] = bed.service.commands;
     expect(readConfiguration(command?.type === 'configure' ? command.document : '', 'nyx.yaml').ok).toBe(false);
   });
 
-  it('lists constraints in the words that add takes', async () => {
+  it('lists constraints in the syntax of constraint add', async () => {
     const { stdout } = await bed.ask('constraint', 'list');
     expect(stdout.split('\n')).toEqual([
       '  1  colocate shop with promoted data',
@@ -224,19 +224,19 @@ describe('a change of an entry', () => {
 
   it.each([
     [['resource', 'set', 'wbe', 'port=1'], 'Did you mean web?'],
-    [['resource', 'set', 'web', 'port'], 'port is no setting.'],
-    [['resource', 'add', 'x', 'ocf:heartbeat:Dummy', '--clone', '--group', 'shop'], 'exclude each other'],
-    [['constraint', 'remove', '7'], 'There is no constraint 7.'],
-    [['constraint', 'add', 'web', 'prefer', 'alpha'], 'Begin with one of: locate'],
-    [['node', 'unset', 'alpha', 'votes'], 'alpha has no votes in the configuration.'],
-  ])('%j is refused, and nothing is asked for', async (argv, said) => {
+    [['resource', 'set', 'web', 'port'], 'Invalid setting "port".'],
+    [['resource', 'add', 'x', 'ocf:heartbeat:Dummy', '--clone', '--group', 'shop'], 'cannot be used together'],
+    [['constraint', 'remove', '7'], 'Unknown constraint number 7.'],
+    [['constraint', 'add', 'web', 'prefer', 'alpha'], 'Start with one of: locate'],
+    [['node', 'unset', 'alpha', 'votes'], 'votes is not set for alpha in the configuration.'],
+  ])('rejects %j without sending a change', async (argv, said) => {
     const { code, stderr } = await bed.ask(...argv);
     expect(code).not.toBe(0);
     expect(stderr).toContain(said);
     expect(bed.service.commands).toEqual([]);
   });
 
-  it('that takes a node out of the example of the package leaves a configuration', async () => {
+  it('leaves a valid configuration after removing a node from the packaged example', async () => {
     const document = readFileSync(new URL('../../../deploy/nyx.yaml', import.meta.url), 'utf8');
     bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
     await bed.ask('node', 'remove', 'nyx-secondary');
@@ -245,7 +245,7 @@ describe('a change of an entry', () => {
   });
 });
 
-describe('the removal of a silent node', () => {
+describe('removing an unreachable node', () => {
   const words = ['remove', 'gamma', '--confirm=gamma'];
   beforeEach(() => {
     bed.service.show({
@@ -260,17 +260,19 @@ describe('the removal of a silent node', () => {
       [true, true],
       ['recover', 'configure'],
     ],
-  ])('does what was agreed to, and says no less: %j', async (answers, commands) => {
+  ])('performs only the confirmed steps and reports them accurately: %j', async (answers, commands) => {
     const { stderr } = await bed.answer(answers, ...words);
     expect(bed.service.commands.map(({ type }) => type)).toEqual(commands);
     expect(stderr.includes('Nothing was changed')).toBe(commands.length === 0);
   });
 
-  it('warns that the machine may start the services again', async () => {
-    expect((await bed.ask(...words)).stdout).toContain('gamma does not know this, and may start the services again');
+  it('warns that the host may start the services again', async () => {
+    expect((await bed.ask(...words)).stdout).toContain(
+      'gamma does not know that it was removed and may start the services again',
+    );
   });
 
-  it('is refused where the last fence device would go with it', async () => {
+  it('is refused if it would remove the last fence device', async () => {
     const document = DOCUMENT.replace(/ {2}power: .*\n/, '');
     bed.service.documents = bed.service.documents.map((edition) => ({ ...edition, document }));
     expect(await bed.ask(...words)).toMatchObject({ code: 4, stderr: expect.stringContaining('last fence device') });

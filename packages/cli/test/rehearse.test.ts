@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 
 /** Makes the web server stop when the node is powered off, and return when the cluster has settled. */
-function dieOnRehearsal(): void {
+function stopServerOnFencing(): void {
   const { port } = page.address() as AddressInfo;
   const { outcome } = bed.service;
   bed.service.settle = async () => {
@@ -34,45 +34,45 @@ function dieOnRehearsal(): void {
     if (type !== 'rehearse') return;
     page.close();
     page.closeAllConnections();
-    bed.service.append('fencing-succeeded', 'isolated', { node: 'nyx-primary', data: { durationMs: 1900 } });
+    bed.service.append('fencing-succeeded', 'fenced', { node: 'nyx-primary', data: { durationMs: 1900 } });
     const data = { operation: 'start', durationMs: 2400 };
     bed.service.append('operation-finished', 'started', { resource: 'res_nginx', data });
   };
 }
 
-describe('rehearse', () => {
-  it('measures what clients see, names the slowest part, and has the cluster remember it', async () => {
-    dieOnRehearsal();
-    const { code, stdout } = await bed.ask('rehearse', '--yes', '--ask', url);
-    expect(stdout).toMatch(/^Clients were without the service for /);
-    expect(stdout).toContain('Slowest was the start of res_nginx, 2.4 s.');
-    expect(stdout).toContain('nyx-primary is back and could take over again.');
+describe('failover test', () => {
+  it('measures the downtime, names the slowest step, and records the result in the cluster', async () => {
+    stopServerOnFencing();
+    const { code, stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    expect(stdout).toMatch(/^The service was unavailable to clients for /);
+    expect(stdout).toContain('Slowest step: start of res_nginx, 2.4 s.');
+    expect(stdout).toContain('nyx-primary is back online and ready to take over.');
     expect(code).toBe(0);
-    const [asked, told, ...others] = bed.service.commands;
+    const [asked, reported, ...others] = bed.service.commands;
     expect([asked, others]).toEqual([{ type: 'rehearse', node: 'nyx-primary' }, []]);
-    expect(told).toMatchObject({ type: 'report-rehearsal', node: 'nyx-primary', isBack: true });
-    expect(told?.type === 'report-rehearsal' && (told.awayMs ?? 0) > 0).toBe(true);
+    expect(reported).toMatchObject({ type: 'report-rehearsal', node: 'nyx-primary', isBack: true });
+    expect(reported?.type === 'report-rehearsal' && (reported.awayMs ?? 0) > 0).toBe(true);
   });
 
-  it('fails where clients get no answer afterwards, whatever the cluster says', async () => {
-    dieOnRehearsal();
+  it('fails if the service does not respond afterwards, even if the cluster has settled', async () => {
+    stopServerOnFencing();
     bed.service.settle = async () => bed.service.outcome;
-    const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url, '--timeout', '1s');
-    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('does not answer since')]);
+    const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url, '--timeout', '1s');
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('has not responded since')]);
   });
 
-  it('fails where something could not be started elsewhere', async () => {
+  it('fails if a resource could not start on another node', async () => {
     const blocked = [
       { resource: 'mail', why: 'it is not installed', wasBefore: true },
       { resource: 'res_nginx', why: 'its start has failed', wasBefore: false },
     ];
     bed.service.settle = async () => ({ ...bed.service.outcome, blocked });
-    const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
-    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('res_nginx was not taken over')]);
-    expect(bed.service.commands.at(-1)).toMatchObject({ failure: expect.stringContaining('was not taken over') });
+    const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('res_nginx did not fail over')]);
+    expect(bed.service.commands.at(-1)).toMatchObject({ failure: expect.stringContaining('did not fail over') });
   });
 
-  it('does not move back what has come along with another service', async () => {
+  it('does not move back a service that has already moved with another one', async () => {
     const resources = statuses.healthyStatus().resources.map((each) => ({ ...each, group: null }));
     const moved = [
       { resource: 'res_ip', from: 'nyx-secondary', to: 'nyx-primary', isPromotion: false, isRemoved: false },
@@ -83,28 +83,28 @@ describe('rehearse', () => {
       const activeOn = [type === 'move' ? 'nyx-primary' : 'nyx-secondary'];
       bed.service.show({ resources: resources.map((each) => ({ ...each, activeOn })) });
     };
-    expect(await bed.ask('rehearse', '--yes', '--both', '--ask', url)).toMatchObject({
+    expect(await bed.ask('failover', 'test', '--yes', '--both', '--ask', url)).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('The other way round was not tried'),
+      stdout: expect.stringContaining('The reverse direction was not tested'),
     });
     expect(bed.service.commands.map(({ type }) => type)).toEqual(['rehearse', 'report-rehearsal', 'move']);
   });
 
-  it('asks first, and does nothing where the answer is no or nobody is there', async () => {
-    const { code, stderr } = await bed.answer([false], 'rehearse', '--ask', url);
-    expect([code, stderr]).toEqual([1, expect.stringContaining('nyx-primary loses its power now')]);
-    expect(await bed.ask('rehearse', '--ask', url)).toMatchObject({ code: 2 });
+  it('does nothing if the user declines or there is no terminal', async () => {
+    const { code, stderr } = await bed.answer([false], 'failover', 'test', '--ask', url);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('nyx-primary will be powered off')]);
+    expect(await bed.ask('failover', 'test', '--ask', url)).toMatchObject({ code: 2 });
     expect(bed.service.commands).toEqual([]);
   });
 
   it.each([
     [
-      'no other node could take over',
+      'no other node can take over',
       { takeoverGaps: [{ node: 'nyx-primary', resources: ['web'], why: 'x' }] },
-      'take web over: x',
+      'take over web: x',
     ],
-    ['it is typed on the node itself', { seenBy: 'nyx-primary' }, 'On nyx-secondary: nyxctl'],
-    ['nothing runs', { resources: [] }, 'no service runs'],
+    ['it is run on the node to be powered off', { seenBy: 'nyx-primary' }, 'Run it on nyx-secondary: nyxctl'],
+    ['no service is running', { resources: [] }, 'no service is running'],
     [
       'the service is in maintenance',
       {
@@ -112,30 +112,30 @@ describe('rehearse', () => {
           .healthyStatus()
           .resources.map((resource) => ({ ...resource, state: 'maintenance' as const, activeOn: [] })),
       },
-      'during the maintenance',
+      'would not fail over in maintenance mode',
     ],
-  ])('is refused where %s', async (_, change, words) => {
+  ])('is refused if %s', async (_, change, words) => {
     bed.service.show({ ...statuses.healthyStatus(), seenBy: 'nyx-secondary', ...change });
-    const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
+    const { code, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
     expect([code, stderr]).toEqual([4, expect.stringContaining(words)]);
     expect(bed.service.commands).toEqual([]);
   });
 
-  it('is refused for a node without a service, whose loss would pass for a quick failover', async () => {
-    const { code, stderr } = await bed.ask('rehearse', 'nyx-3', '--yes', '--ask', url);
-    expect([code, stderr]).toEqual([4, expect.stringContaining('no service runs on nyx-3')]);
+  it('is refused for a node without a service, whose loss would look like a fast failover', async () => {
+    const { code, stderr } = await bed.ask('failover', 'test', 'nyx-3', '--yes', '--ask', url);
+    expect([code, stderr]).toEqual([4, expect.stringContaining('no service is running on nyx-3')]);
     expect(bed.service.commands).toEqual([]);
   });
 
-  it('is refused where what clients use does not answer before', async () => {
-    const { code, stderr } = await bed.ask('rehearse', '--yes', '--ask', 'tcp://127.0.0.1:1');
-    expect([code, stderr]).toEqual([4, expect.stringContaining('does not answer now')]);
+  it('is refused if the service URL does not respond beforehand', async () => {
+    const { code, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', 'tcp://127.0.0.1:1');
+    expect([code, stderr]).toEqual([4, expect.stringContaining('is not responding, so the downtime')]);
   });
 
-  it('fails where the node could not be switched off, although clients get their answers', async () => {
+  it('fails if the node could not be powered off, even though the service responds', async () => {
     bed.service.onCommand = () =>
-      void bed.service.append('command', 'it is given up', { data: { endsRehearsal: true } });
-    const { code, stdout, stderr } = await bed.ask('rehearse', '--yes', '--ask', url);
-    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('it is given up')]);
+      void bed.service.append('command', 'the test was aborted', { data: { endsRehearsal: true } });
+    const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('the test was aborted')]);
   });
 });

@@ -116,8 +116,8 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'drbd-calls-pacemaker': ({ beta }) => {
     beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
   },
-  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its key is another' }),
-  'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its disk'),
+  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different' }),
+  'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its free disk space'),
   'rival-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
   'rival-enabled': ({ beta }) => beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
   'nyx-not-enabled': ({ alpha }) => {
@@ -181,7 +181,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     cluster.lastFailoverTest = null;
   },
   'rehearsal-failed': (cluster) => {
-    const failure = 'alpha could not be switched off: insufficient privilege level';
+    const failure = 'alpha could not be powered off: insufficient privilege level';
     cluster.lastFailoverTest = {
       node: 'alpha',
       at: '2026-11-21T12:00:00.000Z',
@@ -202,21 +202,21 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
 };
 
 describe('the facts of two hosts', () => {
-  it('say nothing where all is well', () => {
+  it('produce no findings if both hosts are healthy', () => {
     expect(judge(examined(() => {}))).toMatchObject({
       findings: [],
       passed: expect.arrayContaining([expect.anything()]),
     });
   });
 
-  it.each(Object.keys(FINDING_KINDS))('lead to %s, and to nothing else', (kind) => {
+  it.each(Object.keys(FINDING_KINDS))('produce %s and no other finding', (kind) => {
     const cause = CAUSES[kind];
-    expect(cause, 'no fact is known that leads there').toBeDefined();
+    expect(cause, 'CAUSES has no entry for this kind').toBeDefined();
     expect(judge(examined((cluster) => cause?.(cluster))).findings.map((finding) => finding.kind)).toEqual([kind]);
   });
 
-  it('are told in sentences that somebody reads at night', async () => {
-    const told = Object.values(CAUSES).flatMap((cause) =>
+  it('produce the messages in the golden file', async () => {
+    const lines = Object.values(CAUSES).flatMap((cause) =>
       judge(examined(cause)).findings.flatMap(({ severity, message, remedy, commands }) => [
         `${severity}: ${message}`,
         `  ${remedy}`,
@@ -224,11 +224,11 @@ describe('the facts of two hosts', () => {
         '',
       ]),
     );
-    await expect(told.join('\n')).toMatchFileSnapshot('golden/findings.txt');
+    await expect(lines.join('\n')).toMatchFileSnapshot('golden/findings.txt');
   });
 });
 
-it('a problem of the configuration is told once for all hosts that have it', () => {
+it('reports a configuration problem once for all hosts that have it', () => {
   const problem = {
     severity: 'warning',
     code: 'NYX_CONFIG_STARTED_AT_BOOT',
@@ -247,19 +247,19 @@ it('a problem of the configuration is told once for all hosts that have it', () 
       kind: problem.code,
       severity: 'warning',
       nodes: ['alpha', 'beta'],
-      message: `on alpha and beta ${problem.message}`,
+      message: `on alpha and beta: ${problem.message}`,
       remedy: problem.remedy,
       commands: ['alpha', 'beta'].map((node) => ({ node, command: problem.command })),
     },
   ]);
 });
 
-test('the page on the doctor names every kind of finding', () => {
+test('the doctor reference page lists every kind of finding', () => {
   const page = readFileSync(new URL('../../../docs/reference/doctor.md', import.meta.url), 'utf8');
   expect(Object.keys(FINDING_KINDS).filter((kind) => !page.includes(`\`${kind}\``))).toEqual([]);
 });
 
-it('nodes that their watchdogs isolate need no device', () => {
+it('does not require fence devices if watchdog self-fencing is enabled', () => {
   const { findings } = judge(
     examined((cluster) => {
       cluster.document = DOCUMENT.replace(

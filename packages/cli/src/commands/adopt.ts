@@ -5,7 +5,7 @@
  */
 import type { ApiClient, CommandAnswer } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
-import { TIMEOUT_DEFAULT_MS, tellMoves } from '../change.ts';
+import { printMoves, TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode, exitCodeOf } from '../exit-code.ts';
@@ -51,7 +51,7 @@ async function obstaclesTo(
   document: string,
 ): Promise<readonly string[]> {
   const { outcome } = await api.cleanup(null, null, { timeoutMs });
-  if (outcome?.settled !== true) return ['Nyx has not looked at every resource in time'];
+  if (outcome?.settled !== true) return ['Nyx did not finish probing all resources in time'];
   const { handOverObstacles } = await import('@nyx/crm/import');
   const status = await api.status();
   return handOverObstacles({ to, cib: await readRunningCib(), document, status, nowMs: Date.now() });
@@ -60,18 +60,18 @@ async function obstaclesTo(
 /** Resolves like `work`, but rejects as soon as the user presses Ctrl-C. */
 const unlessInterrupted = <Value>({ context: { signal } }: HandOver, work: Promise<Value>): Promise<Value> =>
   new Promise((resolve, reject) => {
-    const giveUp = (): void => reject(refusal(['It was interrupted']));
+    const giveUp = (): void => reject(refusal(['The handover was interrupted']));
     signal.addEventListener('abort', giveUp, { once: true });
     if (signal.aborted) giveUp();
     work.then(resolve, reject);
   });
 
-async function letPacemakerGo(handOver: HandOver): Promise<void> {
+async function suspendPacemaker(handOver: HandOver): Promise<void> {
   const { isInMaintenance } = await import('@nyx/crm/import');
   await setMaintenanceMode('true');
   await unlessInterrupted(handOver, untilIdle(handOver.timeoutMs));
   if (!isInMaintenance(await readRunningCib(), Date.now())) {
-    throw refusal(['Pacemaker has a second maintenance-mode in its configuration, which says otherwise']);
+    throw refusal(["Pacemaker's configuration has a second maintenance-mode property that keeps maintenance mode off"]);
   }
 }
 
@@ -90,7 +90,7 @@ async function beginToManage({ api, timeoutMs }: HandOver, document: string): Pr
 /** The configuration change was sent, but whether it was applied is unknown. */
 class UnknownOutcome extends Error {
   constructor(cause: unknown) {
-    super('the answer of Nyx is missing', { cause });
+    super('no response from Nyx', { cause });
   }
 }
 
@@ -102,18 +102,24 @@ async function letNyxBegin(handOver: HandOver, document: string): Promise<Comman
   const { terminal } = handOver.context;
   const before = await maintenanceMode();
   try {
-    await letPacemakerGo(handOver);
-    terminal.print('Pacemaker has let go of everything; what runs goes on.');
+    await suspendPacemaker(handOver);
+    terminal.print('Pacemaker is now in maintenance mode. Resources keep running.');
     const obstacles = await unlessInterrupted(handOver, obstaclesTo(handOver, 'Nyx', document));
     if (obstacles.length > 0) throw refusal(obstacles);
     return await beginToManage(handOver, document);
   } catch (error) {
     if (error instanceof UnknownOutcome) {
-      terminal.note('Pacemaker stays in maintenance, because Nyx may manage by now. See: nyxctl status');
+      terminal.note(
+        'Pacemaker stays in maintenance mode because Nyx may already be managing the resources. Check: nyxctl status',
+      );
       throw error.cause;
     }
     await setMaintenanceMode(before);
-    terminal.note(`Pacemaker ${before === 'true' ? 'is in maintenance' : 'manages everything'}, as before.`);
+    terminal.note(
+      before === 'true'
+        ? 'Pacemaker is in maintenance mode, as before.'
+        : 'Pacemaker manages all resources, as before.',
+    );
     throw error;
   }
 }
@@ -123,15 +129,15 @@ async function takeOver(handOver: HandOver): Promise<ExitCode> {
   const { terminal, program } = context;
   const { importObstacles, withManagement } = await import('@nyx/crm/import');
   const { document } = await api.configuration();
-  if (await manages(document)) throw refusal(['Nyx manages already']);
+  if (await manages(document)) throw refusal(['Nyx is already managing resources']);
   const blockers = importObstacles(await readRunningCib(), readInputFile(COROSYNC_CONF), Date.now());
   if (blockers.length > 0) throw refusal(blockers);
   const { outcome } = await letNyxBegin(handOver, withManagement(document, true));
-  terminal.print('Nyx manages everything now.');
-  if (outcome) tellMoves(context, outcome);
-  terminal.print('Left to do on every node, one after the other:');
+  terminal.print('Nyx now manages all resources.');
+  if (outcome) printMoves(context, outcome);
+  terminal.print('To finish, run these commands on each node, one node at a time:');
   for (const line of LEFT_TO_DO) terminal.print(`  ${line}`);
-  terminal.print(terminal.styles.dim(`Until then the way back is: ${program} adopt --undo`));
+  terminal.print(terminal.styles.dim(`Until then, you can undo the handover: ${program} adopt --undo`));
   if (outcome?.settled === false) return EXIT.timedOut;
   return outcome !== null && outcome.blocked.length > 0 ? EXIT.failed : EXIT.done;
 }
@@ -141,46 +147,50 @@ async function giveBack(handOver: HandOver): Promise<ExitCode> {
   const { terminal } = context;
   const { withManagement } = await import('@nyx/crm/import');
   const { document } = await api.configuration();
-  if (!(await manages(document))) throw refusal(['Nyx manages nothing']);
-  const lookingOn = withManagement(document, false);
-  if (await manages(lookingOn)) {
-    throw refusal(['The configuration has resources with `is-managed: true`, which Nyx would go on managing']);
+  if (!(await manages(document))) throw refusal(['Nyx is not managing any resources']);
+  const observeOnly = withManagement(document, false);
+  if (await manages(observeOnly)) {
+    throw refusal(['Some resources have `is-managed: true` in the configuration, so Nyx would keep managing them']);
   }
-  await letPacemakerGo(handOver);
+  await suspendPacemaker(handOver);
   try {
-    await api.configure({ document: lookingOn, origin: ORIGIN }, { timeoutMs });
-    terminal.print('Nyx has let go of everything; what runs goes on.');
+    await api.configure({ document: observeOnly, origin: ORIGIN }, { timeoutMs });
+    terminal.print('Nyx has stopped managing the resources. They keep running.');
     await refreshResources();
     await unlessInterrupted(handOver, untilIdle(timeoutMs));
     const obstacles = await unlessInterrupted(handOver, obstaclesTo(handOver, 'Pacemaker', document));
     if (obstacles.length > 0) throw refusal(obstacles);
   } catch (error) {
     await api.configure({ document, origin: ORIGIN }, null);
-    terminal.note('Nyx manages everything, as before.');
+    terminal.note('Nyx manages all resources, as before.');
     throw error;
   }
   await setMaintenanceMode(null);
-  terminal.print('Pacemaker manages everything now, and Nyx looks on.');
+  terminal.print('Pacemaker now manages all resources. Nyx only observes them.');
   return EXIT.done;
 }
 
 export const adopt: Command = {
-  summary: 'Manage what Pacemaker runs on these hosts, or give it back',
+  summary: 'Take over resources from Pacemaker, or hand them back',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
-    undo: { help: 'Give everything back to Pacemaker, which still runs' },
-    timeout: { value: 'DURATION', help: 'Let each step take at most this long (120s)' },
+    undo: { help: 'Hand the resources back to Pacemaker, which must still be running' },
+    timeout: { value: 'DURATION', help: 'Maximum time for each step (default: 120s)' },
   },
   details: [
-    'For a cluster in which Nyx looks on, by a configuration of nyxctl import --beside. Run it on one node. Pacemaker is put into ' +
-      'maintenance, everything is probed, and Nyx manages it from then on. Nothing is stopped.',
-    'It is refused where anything blocks nyxctl import --beside, where Nyx does not see everything running where Pacemaker runs it, or would stop or move something. Then Pacemaker ' +
-      'manages again, as before.',
+    'Run this on one node of a cluster that was configured with nyxctl import --beside, where Nyx only observes. The command puts ' +
+      'Pacemaker in maintenance mode, probes all resources and lets Nyx manage them. No resource is stopped.',
+    'The handover is refused if nyxctl import --beside would report a blocker, if Nyx and Pacemaker disagree on where ' +
+      'a resource runs, or if Nyx would stop or move a resource. Pacemaker then resumes managing the resources.',
   ],
   examples: ['nyxctl adopt', 'nyxctl adopt --undo'],
   async run(context, _given, options) {
-    if (context.isRemote) throw new UsageError('adopt needs the Pacemaker of this host.', 'Run it on a node.');
+    if (context.isRemote)
+      throw new UsageError(
+        'adopt needs access to the local Pacemaker and does not work with --url.',
+        'Run it on a cluster node.',
+      );
     const handOver = { context, api: context.api(), timeoutMs: durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS) };
     return options.has('undo') ? giveBack(handOver) : takeOver(handOver);
   },

@@ -12,24 +12,25 @@ const WITHIN_DEFAULT_MS = 15_000;
 const ASK_AGAIN_MS = 1000;
 
 export const announceRestart: Command = {
-  summary: 'Ask the peers to wait while nyxd restarts here',
+  summary: 'Delay fencing of this node while nyxd restarts',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
-    within: { value: 'DURATION', help: 'How long nyxd may be away, 1s to 10min (15s)' },
-    turn: { value: 'DURATION', help: 'How long to wait while another node is being restarted (0s)' },
-    json: { help: 'Print the answer as JSON' },
+    within: { value: 'DURATION', help: 'How long nyxd may be down, 1s to 10min (default: 15s)' },
+    turn: { value: 'DURATION', help: "How long to wait for another node's restart to finish (default: 0s)" },
+    json: { help: 'Print the result as JSON' },
   },
   details: [
-    'Resources stay as they are, unless the peers have no quorum without this node: the answer says so. When nyxd then ends here without leaving, its peers isolate this node only once the ' +
-      'time is over; until then nothing is taken over from it, also if the whole machine dies. So keep it short. ' +
-      '`systemctl restart nyxd` does it by itself.',
+    'If nyxd then exits without leaving the cluster, the peers do not fence this node until the time has expired. Resources keep ' +
+      'running, unless the peers lose quorum without this node; the output says so in that case. Keep the time short: no failover ' +
+      'happens during it, even if the whole host fails. `systemctl restart nyxd` runs this command automatically.',
   ],
   examples: ['nyxctl announce-restart --within 30s'],
   async run(context, _given, options): Promise<ExitCode> {
-    if (context.isRemote) throw new UsageError('announce-restart works on the node itself, not with --url.');
+    if (context.isRemote)
+      throw new UsageError('announce-restart must run on the node itself and does not work with --url.');
     const withinMs = durationOption(options, 'within', WITHIN_DEFAULT_MS);
-    const answer = await inTurn(context, withinMs, durationOption(options, 'turn', 0));
+    const answer = await announceWithRetry(context, withinMs, durationOption(options, 'turn', 0));
     context.terminal.print(
       options.has('json')
         ? JSON.stringify(answer, null, 2)
@@ -43,8 +44,8 @@ export const announceRestart: Command = {
  * Announces the restart. Only one node may restart at a time, so this retries for a limited time while another node is
  * restarting.
  */
-async function inTurn(context: CommandContext, withinMs: number, patienceMs: number): Promise<CommandAnswer> {
-  const givesUpMs = performance.now() + patienceMs;
+async function announceWithRetry(context: CommandContext, withinMs: number, maxWaitMs: number): Promise<CommandAnswer> {
+  const givesUpMs = performance.now() + maxWaitMs;
   for (;;) {
     try {
       return await context.api().announceRestart(withinMs);

@@ -19,9 +19,9 @@ import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
 import {
   CONFIGURATION_FILE,
-  FORGET_COMMAND,
-  layFiles,
+  installFiles,
   ownDocument,
+  RESET_NODE_COMMAND,
   readOwn,
   refuseFormerNode,
   secretFiles,
@@ -44,14 +44,14 @@ interface Backup {
   readonly held: readonly string[];
 }
 
-function holdWords({ kind, node, resource }: StatusView['overrides'][number]): string {
+function describeOverride({ kind, node, resource }: StatusView['overrides'][number]): string {
   if (kind === 'stop') return `${resource} is stopped`;
-  if (kind === 'promotion') return `the latest data of ${resource} are on ${node} alone`;
-  return `${node ?? resource ?? 'the cluster'} is in maintenance`;
+  if (kind === 'promotion') return `only ${node} has up-to-date data for ${resource}`;
+  return `${node ?? resource ?? 'the cluster'} is in maintenance mode`;
 }
 
-const heldWords = ({ overrides, nodes }: StatusView): readonly string[] => [
-  ...overrides.map(holdWords),
+const describeOverrides = ({ overrides, nodes }: StatusView): readonly string[] => [
+  ...overrides.map(describeOverride),
   ...nodes.filter(({ standby }) => standby).map(({ name }) => `${name} is in standby`),
 ];
 
@@ -63,7 +63,7 @@ function secretsToKeep({ terminal }: CommandContext, document: string): Backup['
       secrets[name] = readOwn(join(SECRETS_DIRECTORY, name));
     } catch (error) {
       if (!isNyxError(error) || (error.cause as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      terminal.note(`Not kept: the secret ${name}, which this host does not have.`);
+      terminal.note(`The secret ${name} is missing on this host and was not backed up.`);
     }
   }
   return secrets;
@@ -73,35 +73,35 @@ function secretsToKeep({ terminal }: CommandContext, document: string): Backup['
  * Returns the current configuration and overrides. Falls back to the local configuration file if the manager is
  * unreachable.
  */
-async function inForce(context: CommandContext): Promise<Pick<Backup, 'document' | 'held'>> {
+async function currentConfiguration(context: CommandContext): Promise<Pick<Backup, 'document' | 'held'>> {
   try {
     const { document } = await context.api().configuration();
-    return { document, held: heldWords(await context.api().status()) };
+    return { document, held: describeOverrides(await context.api().status()) };
   } catch (error) {
     const own = isNyxError(error) && error.code === 'NYX_API_UNREACHABLE' ? ownDocument() : null;
     if (own === null) throw error;
     context.terminal.note(
-      `nyxd does not answer: the configuration is that of ${CONFIGURATION_FILE}, and what is stopped is not known.`,
+      `nyxd is not responding. Backing up ${CONFIGURATION_FILE} instead; the backup will not record which resources are stopped.`,
     );
     return { document: own, held: [] };
   }
 }
 
 export const backup: Command = {
-  summary: 'Write what the cluster could be founded anew from into a file',
+  summary: 'Back up the configuration, cluster key and secrets',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: {},
   details: [
-    'It holds the configuration in force, the key and the secrets, so whoever can read it can become a node: it is readable by its owner ' +
-      'alone, and belongs somewhere else than on these hosts. Tokens are not in it, which belong to one node each, and no passwords of users: set these anew. ' +
-      '- writes to stdout, such as for a program that encrypts.',
+    'The backup contains the current configuration, the cluster key and the secrets. Anyone who can read it can impersonate a node, ' +
+      'so the file is readable only by its owner. Store it outside the cluster. API tokens (which belong to one node) and user ' +
+      'passwords are not included; set them again after a restore. Use - to write to stdout, for example to encrypt the backup.',
   ],
   examples: ['nyxctl backup web.nyx-backup', 'nyxctl backup - | gpg --symmetric > web.nyx-backup.gpg'],
   async run(context, [path = '']) {
-    if (context.isRemote) throw new UsageError('backup works on a node itself, not with --url.');
-    const { document, held } = await inForce(context);
-    const read = readConfiguration(document, 'the configuration in force');
+    if (context.isRemote) throw new UsageError('backup must run on a cluster node and does not work with --url.');
+    const { document, held } = await currentConfiguration(context);
+    const read = readConfiguration(document, 'the current configuration');
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const secrets = secretsToKeep(context, document);
@@ -109,21 +109,28 @@ export const backup: Command = {
     const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets, held };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
     if (path === '-') process.stdout.write(text);
-    else await layFiles([{ path, text }]);
+    else await installFiles([{ path, text }]);
     const { terminal } = context;
-    const parts = ['the configuration', 'the key', ...(names.length === 0 ? [] : [`the secrets ${listed(names)}`])];
-    terminal.note(`Kept ${listed(parts)} of the cluster ${read.configuration.cluster}.`);
-    if (held.length > 0) terminal.note(`A restore reminds of this, and does not bring it back: ${held.join('; ')}.`);
+    const parts = [
+      'the configuration',
+      'the cluster key',
+      ...(names.length === 0 ? [] : [`the secrets ${listed(names)}`]),
+    ];
+    terminal.note(`Backed up ${listed(parts)} of cluster ${read.configuration.cluster}.`);
+    if (held.length > 0) terminal.note(`A restore warns about this state but does not restore it: ${held.join('; ')}.`);
     if (replicatedDisks(read.configuration).length > 0)
-      terminal.note('Not kept: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
-    terminal.note(terminal.noteStyles.dim('To found it anew from that, on each of its hosts: nyxctl restore FILE'));
+      terminal.note('Not backed up: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
+    terminal.note(terminal.noteStyles.dim('To re-create the cluster, run on each host: nyxctl restore FILE'));
     return EXIT.done;
   },
 };
 
 function readBackup(path: string): Backup {
   const refuse = (): never => {
-    throw new NyxError('NYX_CLI_NO_BACKUP', `${path} is no backup that this version of nyxctl knows.`);
+    throw new NyxError(
+      'NYX_CLI_NO_BACKUP',
+      `${path} is not a backup, or this version of nyxctl does not support its format.`,
+    );
   };
   let value: Partial<Backup> | null = null;
   try {
@@ -139,12 +146,12 @@ function readBackup(path: string): Backup {
   return { format, document, key, secrets, held };
 }
 
-const forgetting = (held: Backup['held']): NyxError =>
+const lostOverridesError = (held: Backup['held']): NyxError =>
   new NyxError(
     'NYX_CLUSTER_CONFIRMATION',
-    `A cluster that is founded anew starts everything, and forgets what held at the time of the backup: ${printable(held.join('; '))}.`,
+    `A re-created cluster starts all resources and loses this state from the time of the backup: ${printable(held.join('; '))}.`,
     {
-      remedy: 'If the cluster still runs elsewhere, or everything may start on any node, add --yes.',
+      remedy: 'Add --yes if the cluster is still running on other nodes, or if every resource may start on any node.',
     },
   );
 
@@ -166,30 +173,30 @@ function refuseOutdated({ configuration, warnings }: StatusView): void {
   if (configuration.version > 0 || !difference) return;
   throw new NyxError(
     'NYX_CLUSTER_SETTINGS_DIFFER',
-    `Another node runs, and the backup does not fit it: ${printable(difference.message)}.`,
-    { remedy: `Make a new backup there, and restore that one after this, on this host: ${FORGET_COMMAND}` },
+    `The backup does not match a node that is still running: ${printable(difference.message)}.`,
+    { remedy: `Create a new backup on that node. Before restoring it, reset this host: ${RESET_NODE_COMMAND}` },
   );
 }
 
 export const restore: Command = {
-  summary: 'Make this host a node again, from a backup',
+  summary: 'Restore this node from a backup',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: {
-    timeout: { value: 'DURATION', help: 'Wait at most this long (120s)' },
-    alone: { help: 'The backup has one node, and no other host has joined since' },
-    yes: { help: 'Go on although stops, standby or maintenance are forgotten' },
+    timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
+    alone: { help: 'Confirm that no node has joined since this single-node backup' },
+    yes: { help: 'Proceed although stop, standby and maintenance states are lost' },
   },
   details: [
-    'For a host that has nothing of a cluster, and whose name is in the backup. Where the cluster still runs, the host joins it and takes its ' +
-      'state over. Where nothing is left of it, it is founded anew once all of its hosts were restored.',
+    'Run this on a host that has no cluster configuration and whose name is in the backup. If the cluster is still running, the host ' +
+      'joins it and receives the current state. Otherwise the cluster is re-created once all of its hosts have been restored.',
   ],
   examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],
   async run(context, [path = ''], options) {
-    if (context.isRemote) throw new UsageError('restore works on the host itself, not with --url.');
+    if (context.isRemote) throw new UsageError('restore must run on the host itself and does not work with --url.');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const { document, key, secrets, held } = readBackup(path);
-    if (held.length > 0 && !options.has('yes')) throw forgetting(held);
+    if (held.length > 0 && !options.has('yes')) throw lostOverridesError(held);
     const read = readConfiguration(document, path);
     if (!read.ok)
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
@@ -199,22 +206,25 @@ export const restore: Command = {
     if (nodes.length === 1 && !options.has('alone')) {
       throw new NyxError(
         'NYX_CLUSTER_CONFIRMATION',
-        `The backup knows only ${listed(names)}. If other hosts have joined since, their services would run twice.`,
-        { remedy: 'If the cluster runs elsewhere, remove this node there and use: nyxctl join. If not, add --alone.' },
+        `The backup contains only the node ${listed(names)}. If other nodes have joined since, their services would be started a second time here.`,
+        {
+          remedy:
+            'If the cluster is running on other nodes, remove this node there and run nyxctl join here. Otherwise add --alone.',
+        },
       );
     }
     if (nodeOfHost(nodes, hostname()) === null) {
       throw new NyxError(
         'NYX_CLUSTER_UNKNOWN_NODE',
-        `This host, ${hostname()}, is not in the backup, which has ${listed(names)}.`,
+        `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
         {
           remedy:
-            'Give it the name of the one that it replaces: hostnamectl hostname NAME. Or have it join: nyxctl join ADDRESS',
+            'To replace a node, give this host its name: hostnamectl hostname NAME. To add a new node: nyxctl join ADDRESS',
         },
       );
     }
     if (ownDocument() === null) refuseFormerNode();
-    await layFiles([
+    await installFiles([
       ...secretFiles(secrets),
       { path: keyFile, text: key },
       { path: CONFIGURATION_FILE, text: document },
@@ -225,16 +235,16 @@ export const restore: Command = {
       timeoutMs,
       (last) => last.configuration.version > 0 || isAlone(last),
       () =>
-        new NyxError('NYX_API_TIMED_OUT', 'The files are restored, and nyxd does not answer yet.', {
-          remedy: 'See why with: journalctl -u nyxd -n 20',
+        new NyxError('NYX_API_TIMED_OUT', 'The files were restored, but nyxd is not responding yet.', {
+          remedy: 'Check the log: journalctl -u nyxd -n 20',
         }),
     );
     refuseOutdated(status);
     const { terminal, program } = context;
-    terminal.print(`This host is ${status.seenBy} of the cluster ${cluster} again.`);
+    terminal.print(`Restored this host as node ${status.seenBy} of cluster ${cluster}.`);
     if (status.configuration.version === 0) {
       const others = names.filter((name) => name !== status.seenBy);
-      terminal.print(`The cluster begins once ${listed(others)} ${others.length === 1 ? 'is' : 'are'} there too.`);
+      terminal.print(`The cluster will start when ${listed(others)} ${others.length === 1 ? 'is' : 'are'} online too.`);
       terminal.print(terminal.styles.dim(`Next, on ${listed(others)}: nyxctl restore ${path}`));
     } else terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return EXIT.done;

@@ -9,16 +9,16 @@ import { counted } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
 export const configShow: Command = {
-  summary: 'Print the configuration in force',
+  summary: 'Print the current configuration',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
-    version: { value: 'VERSION', help: 'The one that was in force at that version' },
-    json: { help: 'Print the document and what is known of it as JSON' },
+    version: { value: 'VERSION', help: 'Print the configuration as of this version' },
+    json: { help: 'Print the configuration and its metadata as JSON' },
   },
   details: [
-    'What it prints is a configuration file: change it and apply it. Its first line says from which version it was taken, so that ' +
-      'nobody undoes with it what others change meanwhile. An earlier version has no such line.',
+    'The output is a configuration file that you can edit and apply. Its first line records the version, so that applying the file ' +
+      'cannot overwrite changes made by others in the meantime. With --version, that line is omitted.',
   ],
   examples: ['nyxctl config show > nyx.yaml', 'nyxctl config show --version 4'],
   async run(context, _given, options) {
@@ -48,7 +48,7 @@ async function checkBest(
 ): Promise<Checked> {
   if (options.has('document-only')) {
     const { checkDocument } = await import('@nyx/crm/configuration');
-    const leftOut = 'agents and files of the host were not checked';
+    const leftOut = 'agents and files on this host were not checked';
     return { check: checkDocument(document, origin, {}), leftOut, next: null };
   }
   try {
@@ -61,7 +61,7 @@ async function checkBest(
   }
 }
 
-function tellCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
+function printCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
   const { terminal } = context;
   for (const problem of check.problems) {
     terminal.print(problem.rendered);
@@ -71,41 +71,41 @@ function tellCheck(context: CommandContext, origin: string, { check, leftOut, ne
   const warnings = check.problems.length - errors;
   const also = warnings === 0 ? '' : `, with ${counted(warnings, 'warning')}`;
   if (check.valid) terminal.print(`${terminal.styles.good('✓')} ${origin} is valid${also}.`);
-  else terminal.print(`${terminal.styles.bad('✗')} ${origin} has ${counted(errors, 'mistake')}${also}.`);
+  else terminal.print(`${terminal.styles.bad('✗')} ${origin} has ${counted(errors, 'error')}${also}.`);
   if (leftOut !== null) terminal.note(terminal.noteStyles.dim(`${leftOut[0]?.toUpperCase()}${leftOut.slice(1)}.`));
   if (check.valid && next !== null) terminal.print(terminal.styles.dim(`Next: ${context.program} ${next}`));
 }
 
 export const configCheck: Command = {
-  summary: 'Check a configuration file without changing anything',
+  summary: 'Validate a configuration file',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {
-    'document-only': { help: 'Check nothing of this host, for a file that is meant for another one' },
-    json: { help: 'Print what was found as JSON' },
+    'document-only': { help: 'Skip the checks of this host, for a file meant for another host' },
+    json: { help: 'Print the result as JSON' },
   },
   details: [
-    `Without FILE: ${CONFIGURATION_FILE}; - reads stdin. The running manager checks it; without one, ` +
-      'the same is checked here.',
+    `FILE defaults to ${CONFIGURATION_FILE}. Use - to read from stdin. Nothing is changed. The manager validates the file; ` +
+      'if the manager is not running, nyxctl runs the same checks itself.',
   ],
   examples: ['nyxctl config check', 'nyxctl config check --document-only draft.yaml'],
   async run(context, [path = CONFIGURATION_FILE], options): Promise<ExitCode> {
     const origin = originOf(path);
     const checked = await checkBest(context, options, readInputFile(path), origin);
     if (options.has('json')) context.terminal.print(JSON.stringify(checked.check, null, 2));
-    else tellCheck(context, origin, checked);
+    else printCheck(context, origin, checked);
     return checked.check.valid ? EXIT.done : EXIT.failed;
   },
 };
 
 export const configSchema: Command = {
-  summary: 'Print the schema by which editors complete and check the file',
+  summary: 'Print the JSON Schema of the configuration file',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
   details: [
-    'It is a JSON Schema and needs no cluster. Editors with the YAML language server use it where the first line of the ' +
-      'file is: # yaml-language-server: $schema=nyx.schema.json',
+    'Editors use the schema for completion and validation. The command needs no running cluster. For the YAML language server, ' +
+      'start the configuration file with: # yaml-language-server: $schema=nyx.schema.json',
   ],
   examples: ['nyxctl config schema > nyx.schema.json'],
   async run(context) {

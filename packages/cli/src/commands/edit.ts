@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { adviceInTime, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
+import { DRAFT_OPTIONS, previewUnlessBusy, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 
 /**
@@ -18,7 +18,7 @@ function openEditor(path: string): void {
   const editor = process.env.VISUAL ?? process.env.EDITOR ?? 'vi';
   const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
   if (error === undefined && status === 0) return;
-  const how = error?.message ?? `it ended with ${status ?? 'a signal'}`;
+  const how = (error?.message ?? status === null) ? 'killed by a signal' : `exit code ${status}`;
   throw new NyxError('NYX_CLI_EDITOR_FAILED', `The editor ${editor} failed: ${how}.`);
 }
 
@@ -45,23 +45,23 @@ async function editUntilDone(
       context.terminal.print('Nothing was changed.');
       return EXIT.done;
     }
-    const check = await adviceInTime(context, context.api().checkConfiguration(document, path));
+    const check = await previewUnlessBusy(context, context.api().checkConfiguration(document, path));
     if (check === null || check.valid)
       return submitDraft(context, options, { document, origin: 'an editor', base: version }, taken);
     for (const { rendered } of check.problems) context.terminal.note(`${rendered}\n`);
     const { confirm } = context.terminal;
-    if (confirm === null || !(await confirm('Edit it again?'))) return EXIT.refused;
+    if (confirm === null || !(await confirm('Edit the file again?'))) return EXIT.refused;
   }
 }
 
 export const edit: Command = {
-  summary: 'Change the configuration in force in an editor',
+  summary: 'Edit the configuration in a text editor',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: DRAFT_OPTIONS,
   details: [
-    'It opens what $VISUAL or $EDITOR names, else vi. Afterwards it shows mistakes, or what the change would lead to, and asks. What ' +
-      'does not come into force is kept in a file.',
+    'Opens $VISUAL, $EDITOR or vi. When the editor exits, shows any errors, or else shows the plan and asks for confirmation. ' +
+      'If the change is not applied, your edits are saved in a file.',
   ],
   examples: ['nyxctl edit', 'EDITOR=nano nyxctl edit'],
   async run(context, _given, options) {
@@ -76,7 +76,7 @@ export const edit: Command = {
       });
     } finally {
       if (isTaken || readFileSync(path, 'utf8') === before) rmSync(directory, { recursive: true });
-      else context.terminal.note(`What you wrote is kept in ${path}`);
+      else context.terminal.note(`Your edits are saved in ${path}`);
     }
   },
 };

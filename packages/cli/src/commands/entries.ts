@@ -14,10 +14,10 @@ import {
   documentEntry,
   type Noun,
   plainEntry,
+  redactedSettings,
   removal,
   removals,
   roomForDevices,
-  tellable,
   valueText,
 } from '../document-entries.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
@@ -43,17 +43,17 @@ async function changeDocument(
 
 const MANY = 1000;
 const KEYS: Readonly<Record<Noun, string>> = {
-  resource: 'stickiness or operations.start.timeout; any other KEY is a parameter of the agent',
-  fence: 'targets, delay or with; any other KEY is a parameter of the agent',
+  resource: 'stickiness or operations.start.timeout; any other KEY is an agent parameter',
+  fence: 'targets, delay or with; any other KEY is an agent parameter',
   alert: 'events or timeout; any other KEY is a parameter of the alert agent',
   node: 'votes, attributes.NAME or capacity.NAME',
   defaults: 'stickiness, migration-threshold or without-quorum',
 };
 const settingsHelp = (noun: Noun): string =>
-  `KEY is a setting as in the file, such as ${KEYS[noun]}. VALUE may be { ... } or [ ... ], as in the file.`;
+  `KEY is a key of the configuration file, such as ${KEYS[noun]}. VALUE may use the YAML forms { ... } and [ ... ].`;
 
 const WHEN: OptionDescriptions = {
-  when: { value: 'CONDITION', help: 'Only while this holds, such as "weekdays 6 and hours 22-23"' },
+  when: { value: 'CONDITION', help: 'Apply only while CONDITION is true, such as "weekdays 6 and hours 22-23"' },
 };
 /** Only resources and defaults can have time-dependent settings, so only they take `--when`. */
 const optionsOf = ({ noun }: Shape): OptionDescriptions =>
@@ -91,7 +91,7 @@ const setting = (shape: Shape): Command => {
         const named = isNamed ? [id] : [];
         return {
           edits: assignments(entry, words, options.value('when')),
-          words: [noun, 'set', ...named, ...tellable(entry, words), ...whenWords(options)],
+          words: [noun, 'set', ...named, ...redactedSettings(entry, words), ...whenWords(options)],
         };
       });
     },
@@ -102,11 +102,11 @@ const unsetting = (shape: Shape): Command => {
   const { noun, what, name, example, setting: given } = shape;
   const isNamed = name !== '';
   return {
-    summary: `Take settings of ${what} out`,
+    summary: `Reset settings of ${what}`,
     argumentsUsage: `${isNamed ? `${name} ` : ''}KEY...`,
     argumentCount: [isNamed ? 2 : 1, MANY],
     options: optionsOf(shape),
-    details: ['What holds then is the default.'],
+    details: ['Removes each KEY from the configuration, so that its default applies.'],
     examples: [['nyxctl', noun, 'unset', ...(isNamed ? [example] : []), given.split('=', 1)[0]].join(' ')],
     async run(context, given, options) {
       const [id, keys] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', given];
@@ -119,7 +119,7 @@ const unsetting = (shape: Shape): Command => {
 };
 
 const removing = ({ noun, what, name, example }: Shape, details: readonly string[]): Command => ({
-  summary: `Take ${what} out of the configuration`,
+  summary: `Remove ${what} from the configuration`,
   argumentsUsage: name,
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
@@ -149,16 +149,22 @@ const DEVICE: Shape = {
   setting: 'timeout=90s',
 };
 const ALERT: Shape = { noun: 'alert', what: 'an alert', name: 'ALERT', example: 'chat', setting: 'timeout=30s' };
-const DEFAULTS: Shape = { noun: 'defaults', what: 'all resources', name: '', example: '', setting: 'stickiness=200' };
+const DEFAULTS: Shape = {
+  noun: 'defaults',
+  what: 'the resource defaults',
+  name: '',
+  example: '',
+  setting: 'stickiness=200',
+};
 
 const PLACES: OptionDescriptions = {
-  group: { value: 'GROUP', help: 'As the last member of this group, which is made where it is missing' },
-  clone: { help: 'On every node' },
-  promotable: { help: 'On every node, and promoted on one' },
+  group: { value: 'GROUP', help: 'Append to this group, creating the group if needed' },
+  clone: { help: 'Run an instance on every node' },
+  promotable: { help: 'Run an instance on every node and promote one' },
 };
 
 export const resourceAdd: Command = {
-  summary: 'Have the cluster run something',
+  summary: 'Add a resource',
   argumentsUsage: 'RESOURCE AGENT [KEY=VALUE...]',
   argumentCount: [2, MANY],
   options: { ...PLACES, ...DRAFT_OPTIONS },
@@ -169,7 +175,7 @@ export const resourceAdd: Command = {
   ],
   async run(context, [id = '', agent = '', ...words], options) {
     const places = Object.keys(PLACES).filter((name) => options.has(name));
-    if (places.length > 1) throw new UsageError(`--${places.join(' and --')} exclude each other.`);
+    if (places.length > 1) throw new UsageError(`--${places.join(' and --')} cannot be used together.`);
     const [place] = places;
     const group = options.value('group');
     return changeDocument(context, options, () => {
@@ -184,34 +190,34 @@ export const resourceAdd: Command = {
           { type: 'set', path: own, text: isCopied ? `{ ${place}: {}, primitive: ${text} }` : text },
           ...assignments(entry, words),
         ],
-        words: ['resource', 'add', id, agent, ...tellable(entry, words), ...placed],
+        words: ['resource', 'add', id, agent, ...redactedSettings(entry, words), ...placed],
       };
     });
   },
 };
 export const resourceRemove = removing(RESOURCE, [
-  'It is stopped, and constraints that name it go with it. RESOURCE may be a whole group.',
+  'Stops the resource and removes the constraints that refer to it. RESOURCE may be a group.',
 ]);
 export const resourceSet = setting(RESOURCE);
 export const resourceUnset = unsetting(RESOURCE);
 
 export const nodeAdd: Command = {
-  summary: 'Make room for another node',
+  summary: 'Add a node to the configuration',
   argumentsUsage: 'NODE KEY=VALUE...',
   argumentCount: [2, MANY],
   options: DRAFT_OPTIONS,
-  details: ['Then give the new node the file and the key of the others, and start nyxd there.'],
+  details: ['Afterwards, copy the configuration file and the cluster key to the new node, and start nyxd there.'],
   examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
   async run(context, [name = '', ...words], options) {
     const entry = plainEntry('node', ['nodes', name]);
     return changeDocument(context, options, (document) => ({
       edits: [...roomFor(document, name), ...assignments(entry, words)],
-      words: ['node', 'add', name, ...tellable(entry, words)],
+      words: ['node', 'add', name, ...redactedSettings(entry, words)],
     }));
   },
 };
 export const nodeRemove = removing(NODE, [
-  'It must have left or been isolated. What names it goes with it: constraints, and fence devices that have no other target.',
+  'The node must have left the cluster or been fenced. Constraints that refer to it, and fence devices with no other target, are removed too.',
 ]);
 export const nodeSet = setting(NODE);
 export const nodeUnset = unsetting(NODE);
@@ -231,23 +237,25 @@ export const fenceAdd: Command = {
         { type: 'set', path: entry.own, text: `{ agent: ${valueText(agent)} }` },
         ...assignments(entry, words),
       ],
-      words: ['fence', 'add', id, agent, ...tellable(entry, words)],
+      words: ['fence', 'add', id, agent, ...redactedSettings(entry, words)],
     }));
   },
 };
-export const fenceRemove = removing(DEVICE, ['A node that no device isolates is not taken over from when it is lost.']);
+export const fenceRemove = removing(DEVICE, [
+  'If a node without a fence device is lost, its resources do not fail over.',
+]);
 export const fenceSet = setting(DEVICE);
 export const fenceUnset = unsetting(DEVICE);
 
 export const alertAdd: Command = {
-  summary: 'Have people told when a service is down or at risk',
+  summary: 'Add an alert recipient',
   argumentsUsage: 'ALERT KIND KEY=VALUE...',
   argumentCount: [3, MANY],
   options: DRAFT_OPTIONS,
   details: [
-    'KIND is mattermost or webhook, with webhook=ADDRESS; mail, with recipients=[ADDRESS,...]; or ocf, an alert agent, with program=PATH.',
-    'Unless events=[...] says otherwise, people are told four things: a service is down, it is back, no other node could take over, ' +
-      'one could again. Try it with: nyxctl alert test ALERT',
+    'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
+    'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored. ' +
+      'Use events=[...] to change that. To send a test message: nyxctl alert test ALERT',
   ],
   examples: [
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",
@@ -257,11 +265,11 @@ export const alertAdd: Command = {
     const entry = plainEntry('alert', ['alerts', id]);
     return changeDocument(context, options, () => ({
       edits: [{ type: 'set', path: entry.own, text: `{ to: ${valueText(kind)} }` }, ...assignments(entry, words)],
-      words: ['alert', 'add', id, kind, ...tellable(entry, words)],
+      words: ['alert', 'add', id, kind, ...redactedSettings(entry, words)],
     }));
   },
 };
-export const alertRemove = removing(ALERT, ['Its receiver is told nothing more.']);
+export const alertRemove = removing(ALERT, ['No further alerts are sent to this recipient.']);
 export const alertSet = setting(ALERT);
 export const alertUnset = unsetting(ALERT);
 
@@ -269,12 +277,12 @@ export const defaultsSet = setting(DEFAULTS);
 export const defaultsUnset = unsetting(DEFAULTS);
 
 export const constraintAdd: Command = {
-  summary: 'Say where resources run, or in which order',
+  summary: 'Add a location, colocation or ordering constraint',
   argumentsUsage: 'WORD...',
   argumentCount: [2, MANY],
   options: DRAFT_OPTIONS,
   details: [
-    'The words are the keys of the file, each followed by its value; the steps of an order are joined by then.',
+    'Write each key of the constraint as in the configuration file, followed by its value. Join the steps of an ordering constraint with "then".',
   ],
   examples: [
     'nyxctl constraint add locate web prefer nyx-primary',
@@ -292,35 +300,35 @@ export const constraintAdd: Command = {
 };
 
 export const constraintList: Command = {
-  summary: 'List the constraints with their numbers',
+  summary: 'List constraints and their numbers',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {},
-  details: ['In the words that constraint add takes.'],
+  details: ['Constraints are shown in the syntax of constraint add.'],
   examples: ['nyxctl constraint list'],
   async run(context) {
     const { document } = await context.api().configuration();
     const lines = constraintWords(document).map(
       (words, index) => `${String(index + 1).padStart(3)}  ${printable(words)}`,
     );
-    for (const line of lines.length === 0 ? ['There are none.'] : lines) context.terminal.print(line);
+    for (const line of lines.length === 0 ? ['No constraints are configured.'] : lines) context.terminal.print(line);
     return EXIT.done;
   },
 };
 
 export const constraintRemove: Command = {
-  summary: 'Take a constraint out',
+  summary: 'Remove a constraint',
   argumentsUsage: 'NUMBER',
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
-  details: ['NUMBER is the one that constraint list shows.'],
+  details: ['NUMBER is the number shown by constraint list.'],
   examples: ['nyxctl constraint remove 2'],
   async run(context, [number = ''], options) {
     return changeDocument(context, options, (document) => {
       const index = Number(number) - 1;
       const words = constraintWords(document)[index];
       if (words === undefined) {
-        throw new UsageError(`There is no constraint ${number}.`, 'See them with: nyxctl constraint list');
+        throw new UsageError(`Unknown constraint number ${number}.`, 'List the constraints: nyxctl constraint list');
       }
       // Record the constraint's text in the history, because its number now refers to another constraint.
       return {

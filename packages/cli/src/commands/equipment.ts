@@ -8,24 +8,24 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
 
-const JSON_OPTION = { json: { help: 'Print it as JSON' } };
+const JSON_OPTION = { json: { help: 'Print as JSON' } };
 
 function show({ terminal }: CommandContext, options: GivenOptions, answer: unknown, lines: readonly string[]): void {
   for (const line of options.has('json') ? [JSON.stringify(answer, null, 2)] : lines) terminal.print(line);
 }
 
-function tell(context: CommandContext, options: GivenOptions, report: TestReport): ExitCode {
+function printReport(context: CommandContext, options: GivenOptions, report: TestReport): ExitCode {
   const lines = report.attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printable(message)}`);
   show(context, options, report, lines);
   return report.works ? EXIT.done : EXIT.failed;
 }
 
 export const agentsCommand: Command = {
-  summary: 'List the agents of this host, or the parameters of one',
+  summary: "List installed agents, or show an agent's parameters",
   argumentsUsage: '[AGENT]',
   argumentCount: [0, 1],
   options: JSON_OPTION,
-  details: ['Parameters that the agent advises against, and those that Nyx gives by itself, are left out.'],
+  details: ['Deprecated parameters, and parameters that Nyx sets itself, are not shown.'],
   examples: ['nyxctl agents ocf:heartbeat:IPaddr2', 'nyxctl agents | grep fence_'],
   async run(context, [agent], options) {
     if (agent === undefined) {
@@ -44,39 +44,44 @@ export const agentsCommand: Command = {
 };
 
 export const attributesCommand: Command = {
-  summary: 'Show what people and agents have noted about nodes',
+  summary: 'List node attributes',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: JSON_OPTION,
-  details: ['Constraints can depend on these attributes, and promotion follows the scores among them.'],
+  details: [
+    'Constraints can refer to these attributes. They include the promotion scores that decide which instance is promoted.',
+  ],
   examples: [],
   async run(context, _given, options) {
     const attributes = await context.api().attributes();
     const rows = attributes.map(({ node, name, value }) => [node, name, value].map(printable));
     const table = formatTable(['NODE', 'NAME', 'VALUE'], rows, context.terminal);
-    show(context, options, attributes, rows.length === 0 ? ['No node has an attribute.'] : table);
+    show(context, options, attributes, rows.length === 0 ? ['No node attributes are set.'] : table);
     return EXIT.done;
   },
 };
 
 export const fenceTest: Command = {
-  summary: 'Ask a fence device now whether it works',
+  summary: 'Test a fence device without fencing a node',
   argumentsUsage: 'DEVICE',
   argumentCount: [1, 1],
   options: JSON_OPTION,
   details: [
-    'Every node that would use the device asks it for the power of its targets. Nothing is switched: nyxctl rehearse does that.',
+    'Every node that would use the device queries the power status of its targets. No node is powered off. ' +
+      'For a real test: nyxctl failover test',
   ],
   examples: ['nyxctl fence test power-primary'],
-  run: async (context, [device = ''], options) => tell(context, options, await context.api().testDevice(device)),
+  run: async (context, [device = ''], options) => printReport(context, options, await context.api().testDevice(device)),
 };
 
 export const alertTest: Command = {
-  summary: 'Send a test message to a receiver of alerts',
+  summary: 'Send a test message to an alert recipient',
   argumentsUsage: 'ALERT',
   argumentCount: [1, 1],
   options: JSON_OPTION,
-  details: ['It is sent once, from this node. Any node may have to send real alerts, so try it on each.'],
+  details: [
+    'The message is sent once, from this node. Any node may have to send real alerts, so run the test on each node.',
+  ],
   examples: ['nyxctl alert test chat'],
-  run: async (context, [alert = ''], options) => tell(context, options, await context.api().testAlert(alert)),
+  run: async (context, [alert = ''], options) => printReport(context, options, await context.api().testAlert(alert)),
 };

@@ -14,7 +14,7 @@ const RETRY_MS = 1000;
 type Since = { readonly seq: number } | { readonly agoMs: number } | { readonly epochMs: number };
 
 const NO_TIME =
-  'Write the number in the first column, 0 for all, how long ago (10min), or a time: 03:00, "2026-12-24 03:00".';
+  'Use an event number (first column), 0 for all events, a duration (10min), or a time (03:00, "2026-12-24 03:00").';
 
 /** Parses `--since`. Times are in UTC, like the timestamps of events. A time without a date means today. */
 function sinceOption(options: GivenOptions): Since | null {
@@ -26,7 +26,7 @@ function sinceOption(options: GivenOptions): Since | null {
   const [, day = new Date().toISOString().slice(0, 10), time] =
     /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d:\d\d(?::\d\d(?:\.\d+)?)?)Z?$/.exec(text) ?? [];
   const epochMs = Date.parse(`${day}T${time}Z`);
-  if (Number.isNaN(epochMs)) throw new UsageError(`--since ${text} is no event and no time.`, NO_TIME);
+  if (Number.isNaN(epochMs)) throw new UsageError(`Invalid value for --since: ${text}.`, NO_TIME);
   return { epochMs };
 }
 
@@ -44,8 +44,8 @@ function show(context: CommandContext, asJson: boolean, entry: JournalEntry): vo
   else for (const line of eventLines(entry, terminal)) terminal.print(line);
 }
 
-const tellMissed = (context: CommandContext, oldest: number): void =>
-  context.terminal.note(`Older events are no longer kept; the oldest is ${oldest}.`);
+const printMissed = (context: CommandContext, oldest: number): void =>
+  context.terminal.note(`Older events have been discarded. The oldest available event is ${oldest}.`);
 
 /**
  * Prints the events after number `after` as they arrive. If the connection is lost, reconnects and resumes after the
@@ -56,7 +56,7 @@ async function follow(context: CommandContext, asJson: boolean, after: number): 
   while (!context.signal.aborted) {
     try {
       for await (const event of context.api().followEvents(last, context.signal)) {
-        if (event.type === 'missed') tellMissed(context, event.oldest);
+        if (event.type === 'missed') printMissed(context, event.oldest);
         else {
           last = event.entry.seq;
           show(context, asJson, event.entry);
@@ -64,7 +64,7 @@ async function follow(context: CommandContext, asJson: boolean, after: number): 
       }
     } catch (error) {
       if (!isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE') throw error;
-      context.terminal.note(`${error.message} Trying again.`);
+      context.terminal.note(`${error.message} Retrying.`);
       await delay(RETRY_MS, undefined, { signal: context.signal }).catch(() => {});
     }
   }
@@ -72,15 +72,17 @@ async function follow(context: CommandContext, asJson: boolean, after: number): 
 }
 
 export const events: Command = {
-  summary: 'Show what happened, in order, with causes',
+  summary: 'Show the event log',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
-    follow: { help: 'Go on with each new event; end with Ctrl-C' },
-    since: { value: 'WHEN', help: 'Only events after a number, a time or a while ago; 0: all that are kept' },
+    follow: { help: 'Keep printing new events until Ctrl-C' },
+    since: { value: 'WHEN', help: 'Start after an event number, at a time, or a duration ago; 0 shows all events' },
     json: { help: 'Print each event as one line of JSON' },
   },
-  details: [`Without --since: the last ${LAST_SHOWN}. An arrow and a number name the event that led to this one.`],
+  details: [
+    `Without --since, shows the last ${LAST_SHOWN} events. An arrow followed by a number refers to the event that caused this one.`,
+  ],
   examples: [
     'nyxctl events --follow',
     'nyxctl events --since 10min',
@@ -93,29 +95,33 @@ export const events: Command = {
     const after = since === null ? Math.max(0, lastEvent - LAST_SHOWN) : await eventBefore(context, since, at);
     if (options.has('follow')) return follow(context, asJson, after);
     const { events: entries, missed, oldest } = await context.api().events(after);
-    if (missed) tellMissed(context, oldest);
+    if (missed) printMissed(context, oldest);
     for (const entry of entries) show(context, asJson, entry);
     if (manager.state === 'joining' || manager.state === 'refused') {
-      context.terminal.note(`The journal ends where this node last took part. Now: ${printable(manager.reason)}`);
+      context.terminal.note(
+        `The event log ends when this node was last a cluster member. Current state: ${printable(manager.reason)}`,
+      );
     }
     if (since === null && after > 0 && !asJson) {
-      context.terminal.note(context.terminal.noteStyles.dim('Older ones: nyxctl events --since 0'));
+      context.terminal.note(context.terminal.noteStyles.dim('For older events: nyxctl events --since 0'));
     }
     return EXIT.done;
   },
 };
 
 export const outagesCommand: Command = {
-  summary: 'Show earlier outages, from cause to end',
+  summary: 'Show the events of past outages',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: { json: { help: 'Print each event as one line of JSON' } },
-  details: ['Each node keeps the events of 40 outages, also when newer events have taken their place in the journal.'],
+  details: [
+    'Each node keeps the events of the last 40 outages, even after they have been discarded from the event log.',
+  ],
   examples: [],
   async run(context, _given, options) {
     const entries = await context.api().outages();
     if (entries.length === 0)
-      context.terminal.note('This node knows of no outage that is over. What is so now: nyxctl status');
+      context.terminal.note('This node has no record of past outages. For the current state: nyxctl status');
     const asJson = options.has('json');
     for (const [index, entry] of entries.entries()) {
       const day = entry.at.slice(0, 10);

@@ -1,12 +1,12 @@
 /** `stop`, `start`, `restart` and `maintenance`: operator overrides that stop resources or suspend their management. */
 import { nearestWord } from '@nyx/foundation';
-import { CHANGE_OPTIONS, type Change, carryOutChange } from '../change.ts';
+import { CHANGE_OPTIONS, type Change, runChange } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
 type Verb = 'stop' | 'start' | 'restart';
 
-const holding = (
+const overrideCommand = (
   verb: Verb,
   description: Pick<Command, 'summary' | 'details' | 'examples'>,
   outcome: (resource: string) => Pick<Change, 'next' | 'stopsOnPurpose'>,
@@ -16,7 +16,7 @@ const holding = (
   argumentCount: [1, 1],
   options: CHANGE_OPTIONS,
   async run(context, [resource = ''], options) {
-    return carryOutChange(context, options, {
+    return runChange(context, options, {
       ask: (wait) => context.api().hold(verb, resource, wait),
       about: resource,
       ...outcome(resource),
@@ -24,38 +24,38 @@ const holding = (
   },
 });
 
-export const stop: Command = holding(
+export const stop: Command = overrideCommand(
   'stop',
   {
-    summary: 'Stop a resource until somebody starts it',
+    summary: 'Stop a resource and keep it stopped',
     details: [
-      'RESOURCE is a resource, a member of a group, a whole group or a clone. What needs it stops too. It stays stopped over restarts ' +
-        'and changes of the configuration, and status says who wanted it.',
+      'RESOURCE is a resource, a group member, a group or a clone. Resources that depend on it stop too. It stays stopped across ' +
+        'restarts and configuration changes until you start it. The status shows who stopped it.',
     ],
     examples: ['nyxctl stop res_nginx -m "the disk is being copied"'],
   },
   (resource) => ({ next: `start ${resource}`, stopsOnPurpose: true }),
 );
 
-export const start: Command = holding(
+export const start: Command = overrideCommand(
   'start',
   {
-    summary: 'Start a resource that was stopped',
+    summary: 'Start a stopped resource',
     details: [
-      'It ends what stop said of RESOURCE and of everything in it. What failed is tried again by: nyxctl cleanup',
+      'Undoes nyxctl stop for RESOURCE and all of its members. To retry a resource that has failed: nyxctl cleanup',
     ],
     examples: ['nyxctl start res_nginx'],
   },
   () => ({ next: 'status' }),
 );
 
-export const restart: Command = holding(
+export const restart: Command = overrideCommand(
   'restart',
   {
-    summary: 'Stop a resource and start it again',
+    summary: 'Restart a resource',
     details: [
-      'What needs it is restarted too. It comes back on its node, if that can run it. The cluster does both halves by itself, also where ' +
-        'this command is interrupted.',
+      'Resources that depend on RESOURCE restart too. It starts on the same node if possible. The cluster completes the restart ' +
+        'even if this command is interrupted.',
     ],
     examples: ['nyxctl restart res_nginx'],
   },
@@ -75,8 +75,8 @@ async function scopeOf(
   if (unknown !== undefined) {
     const near = nearestWord(unknown, [...nodes, ...resources]);
     throw new UsageError(
-      `${unknown} is neither a node nor a resource.`,
-      near === null ? 'See the names with: nyxctl status' : `Did you mean ${near}?`,
+      `Unknown node or resource "${unknown}".`,
+      near === null ? 'List the names: nyxctl status' : `Did you mean ${near}?`,
     );
   }
   return {
@@ -92,7 +92,7 @@ const maintenance = (on: boolean, description: Pick<Command, 'summary' | 'detail
   options: CHANGE_OPTIONS,
   async run(context, names, options) {
     const scope = await scopeOf(context, names);
-    return carryOutChange(context, options, {
+    return runChange(context, options, {
       ask: (wait) => context.api().maintenance({ on, ...scope }, wait),
       next: on ? ['maintenance off', ...names].join(' ') : 'status',
     });
@@ -100,21 +100,21 @@ const maintenance = (on: boolean, description: Pick<Command, 'summary' | 'detail
 });
 
 export const maintenanceOn: Command = maintenance(true, {
-  summary: 'Leave the cluster, a node or a resource alone',
+  summary: 'Put the cluster, a node or a resource in maintenance mode',
   details: [
-    'Nothing of it is started, stopped, watched or repaired until maintenance off, also over restarts. What runs goes on. Without a name: ' +
-      'the whole cluster.',
-    'Nodes that lose each other still isolate each other. To work on the network between them, stop nyxd on every node as well: what is in ' +
-      'maintenance goes on without it.',
+    'In maintenance mode, resources keep running but are not started, stopped, monitored or recovered. The mode persists across ' +
+      'restarts until maintenance off. Without arguments, it applies to the whole cluster.',
+    'Nodes that lose contact with each other still fence each other. Before working on the cluster network, also stop nyxd on ' +
+      'every node. Resources in maintenance mode keep running without nyxd.',
   ],
   examples: ['nyxctl maintenance on -m "upgrade of the database"', 'nyxctl maintenance on nyx-secondary'],
 });
 
 export const maintenanceOff: Command = maintenance(false, {
-  summary: 'End that, and look at everything anew',
+  summary: 'Leave maintenance mode and re-probe resources',
   details: [
-    'What was left alone is probed, because nobody watched it, and then brought to where it belongs. Failures from before are ' +
-      'forgotten. Without a name: every maintenance there is.',
+    'The affected resources are probed, because they were not monitored, and then started, stopped or moved as needed. Their ' +
+      'earlier failures are cleared. Without arguments, ends maintenance mode for the cluster and all nodes and resources.',
   ],
   examples: ['nyxctl maintenance off'],
 });

@@ -29,7 +29,10 @@ async function readBackup(path: string): Promise<Source> {
   };
   const cib = await textOf('cib.xml');
   if (cib === null)
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `${path} has no cib.xml: is it of "pcs config backup"?`);
+    throw new NyxError(
+      'NYX_CLI_FILE_UNREADABLE',
+      `${path} does not contain cib.xml. Use an archive made by "pcs config backup".`,
+    );
   return { cib, corosync: await textOf('corosync.conf') };
 }
 
@@ -42,7 +45,7 @@ async function readSource(named: string | undefined, options: GivenOptions): Pro
   }
   const beside = corosync ?? (existsSync(COROSYNC_CONF) ? readFileSync(COROSYNC_CONF, 'utf8') : null);
   if (named !== undefined) return { cib: readInputFile(named), corosync };
-  const remedy = 'Start Pacemaker on this host, or name a file: nyxctl import cib.xml';
+  const remedy = 'Start Pacemaker on this host, or specify a file: nyxctl import cib.xml';
   return { cib: await readRunningCib(remedy), corosync: beside };
 }
 
@@ -53,28 +56,28 @@ function write(directory: string, { document, secrets }: ImportedCluster, report
     writeFileSync(join(directory, 'report.txt'), report);
     for (const [name, value] of secrets) writeFileSync(join(directory, 'secrets', name), value, { mode: 0o600 });
   } catch (cause) {
-    throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `${directory} cannot be written: ${(cause as Error).message}.`, {
+    throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${directory}: ${(cause as Error).message}.`, {
       cause,
     });
   }
 }
 
 export const importCommand: Command = {
-  summary: 'Make a configuration out of that of a Pacemaker cluster',
+  summary: 'Convert a Pacemaker configuration',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {
-    corosync: { value: 'FILE', help: `The corosync.conf of that cluster, which has the addresses (${COROSYNC_CONF})` },
-    beside: { help: 'Let Nyx look on at first, on ports of its own, while Pacemaker manages everything' },
-    out: { value: 'DIRECTORY', help: `Where to write nyx.yaml, report.txt and the secrets (${DIRECTORY})` },
-    json: { help: 'Print the account of everything that was there as JSON' },
+    corosync: { value: 'FILE', help: `corosync.conf with the node addresses (default: ${COROSYNC_CONF})` },
+    beside: { help: 'Run Nyx next to Pacemaker, on separate ports and only observing, until nyxctl adopt' },
+    out: { value: 'DIRECTORY', help: `Directory for nyx.yaml, report.txt and the secrets (default: ${DIRECTORY})` },
+    json: { help: 'Print the import report as JSON' },
   },
   details: [
-    "FILE is a document in Pacemaker's format, such as cib.xml, or a backup of pcs config backup. Without it the " +
-      'cluster that runs on this host is asked, and nothing of it is changed.',
-    'Each element and attribute, and each key of corosync.conf, is taken over, changed with a reason, or blocks the import. Then nodes are lost on paper, ' +
-      'one and two at a time, in both clusters, and what would run elsewhere is told.',
-    'Passwords are written to files of their own, which belong into /etc/nyx/secrets on every node.',
+    'FILE is a Pacemaker CIB, such as cib.xml, or an archive made by pcs config backup. Without FILE, the CIB is read from the ' +
+      'Pacemaker running on this host, which is not changed.',
+    'Every CIB element and attribute, and every key of corosync.conf, is either converted, changed with a stated reason, or reported as a blocker. ' +
+      'The command then simulates the loss of one and two nodes under both configurations, and reports any difference in placement.',
+    'Passwords are written to separate files. Copy them to /etc/nyx/secrets on every node.',
   ],
   examples: [
     'nyxctl import --beside',
@@ -84,7 +87,10 @@ export const importCommand: Command = {
   async run({ terminal }, [named], options) {
     const directory = options.value('out') ?? DIRECTORY;
     if (existsSync(join(directory, 'nyx.yaml'))) {
-      throw new NyxError('NYX_CLI_FILE_EXISTS', `${join(directory, 'nyx.yaml')} exists: name another --out.`);
+      throw new NyxError(
+        'NYX_CLI_FILE_EXISTS',
+        `${join(directory, 'nyx.yaml')} already exists. Choose another directory with --out.`,
+      );
     }
     const { importCluster } = await import('@nyx/crm/import');
     const imported = importCluster({
@@ -95,8 +101,8 @@ export const importCommand: Command = {
     write(directory, imported, `${importLines(imported, directory, plainStyles).join('\n')}\n`);
     const { isComplete, account, mistakes, failures } = imported;
     if (options.has('json')) {
-      const told = mistakes.map(({ line, message, remedy }) => ({ line, message, remedy }));
-      terminal.print(JSON.stringify({ isComplete, ...account, mistakes: told, failures }, null, 2));
+      const errors = mistakes.map(({ line, message, remedy }) => ({ line, message, remedy }));
+      terminal.print(JSON.stringify({ isComplete, ...account, mistakes: errors, failures }, null, 2));
     } else for (const line of importLines(imported, directory, terminal.styles)) terminal.print(line);
     return isComplete ? EXIT.done : EXIT.failed;
   },

@@ -11,9 +11,9 @@ import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
 import {
   CONFIGURATION_FILE,
-  FORGET_COMMAND,
-  layFiles,
+  installFiles,
   ownDocument,
+  RESET_NODE_COMMAND,
   refuseFormerNode,
   secretFiles,
 } from '../node-files.ts';
@@ -25,7 +25,7 @@ import { UsageError } from '../usage-error.ts';
 function urlOf(address: string): string {
   const url = `https://${isIPv6(address) ? `[${address}]` : address}`;
   if (URL.canParse(url) && new URL(url).pathname === '/') return url;
-  throw new UsageError(`${address} is no address of a node.`, 'Write it as an IP address or a host name.');
+  throw new UsageError(`Invalid node address: ${address}.`, 'Use an IP address or a host name.');
 }
 
 /**
@@ -33,7 +33,7 @@ function urlOf(address: string): string {
  * host can see command lines.
  */
 async function readInvitation({ terminal }: CommandContext): Promise<Invitation> {
-  return parseInvitation(await terminal.askSecret('Invitation (shown by nyxctl invite): '));
+  return parseInvitation(await terminal.askSecret('Invitation (from nyxctl invite): '));
 }
 
 async function askToJoin(
@@ -55,27 +55,27 @@ async function askToJoin(
     });
     return { name, files };
   } catch (error) {
-    throw inWordsOfJoining(error, address);
+    throw toJoinError(error, address);
   }
 }
 
 /** Rewords API errors for a joining host. Their default remedies are about API tokens and would not help. */
-function inWordsOfJoining(error: unknown, address: string): unknown {
+function toJoinError(error: unknown, address: string): unknown {
   if (!isNyxError(error)) return error;
-  const again = `make another one there with: nyxctl invite`;
+  const again = 'create a new one with: nyxctl invite';
   switch (error.code) {
     case 'NYX_API_UNAUTHENTICATED':
-      return new NyxError('NYX_API_INVITATION_OVER', `${address} does not know this invitation.`, {
-        remedy: `An invitation is valid on the node that made it. Name that one, or ${again}`,
+      return new NyxError('NYX_API_INVITATION_OVER', `${address} does not recognize this invitation.`, {
+        remedy: `An invitation is valid only on the node that created it. Use that node's address, or ${again}`,
       });
     case 'NYX_API_CERTIFICATE_MISMATCH':
-      return new NyxError(error.code, `${address} is not the node that made this invitation.`, {
-        remedy: `Name the node that made it, or ${again}`,
+      return new NyxError(error.code, `${address} is not the node that created this invitation.`, {
+        remedy: `Use the address of the node that created the invitation, or ${again}`,
         data: error.data,
       });
     case 'NYX_API_UNREACHABLE':
       return new NyxError(error.code, error.message, {
-        remedy: `See that nyxd runs there, and that TCP port 2224 can be reached from here.`,
+        remedy: 'Check that nyxd is running on that node and that TCP port 2224 is reachable from this host.',
         data: error.data,
       });
     default:
@@ -83,9 +83,9 @@ function inWordsOfJoining(error: unknown, address: string): unknown {
   }
 }
 
-async function layNode(address: string, { name, files }: Awaited<ReturnType<typeof askToJoin>>): Promise<void> {
+async function installNode(address: string, { name, files }: Awaited<ReturnType<typeof askToJoin>>): Promise<void> {
   try {
-    await layFiles([
+    await installFiles([
       ...secretFiles(files.secrets),
       { path: files.keyFile, text: files.key },
       // Written last: once this file exists, the host starts as a cluster node.
@@ -94,7 +94,7 @@ async function layNode(address: string, { name, files }: Awaited<ReturnType<type
   } catch (error) {
     if (!isNyxError(error)) throw error;
     const { code, message, remedy, data } = error;
-    const goOn = `Then repeat: nyxctl join ${address}, with the same invitation. To give up instead, on ${address}: nyxctl remove ${name}`;
+    const goOn = `Then run nyxctl join ${address} again with the same invitation. To cancel instead, run on ${address}: nyxctl remove ${name}`;
     throw new NyxError(code, message, { remedy: `${remedy}. ${goOn}`.replace('..', '.'), data, cause: error });
   }
 }
@@ -103,12 +103,12 @@ async function layNode(address: string, { name, files }: Awaited<ReturnType<type
  * Throws if this host is a single-node cluster, as when `setup` was run on both hosts. The operator must discard that
  * cluster explicitly; `join` never does.
  */
-function refuseFounder(document: string): void {
+function refuseOwnCluster(document: string): void {
   const read = readConfiguration(document, CONFIGURATION_FILE);
   if (!read.ok || read.configuration.nodes.length > 1) return;
   const { cluster } = read.configuration;
-  throw new NyxError('NYX_CLI_FILE_EXISTS', `This host is a cluster of its own already, ${cluster}.`, {
-    remedy: `If nothing needs that: ${FORGET_COMMAND}. Then repeat the command.`,
+  throw new NyxError('NYX_CLI_FILE_EXISTS', `This host already has its own cluster, ${cluster}.`, {
+    remedy: `If that cluster is not needed, delete it: ${RESET_NODE_COMMAND}. Then run this command again.`,
   });
 }
 
@@ -128,51 +128,52 @@ function notJoined(status: StatusView | null): NyxError {
   const down = links
     .filter(({ state }) => state === 'down')
     .map((each) => `${each.localAddress} to ${each.peerAddress}`);
-  const reason = status?.warnings[0]?.message ?? status?.manager.reason ?? 'nyxd does not answer here';
+  const reason = status?.warnings[0]?.message ?? status?.manager.reason ?? 'nyxd is not responding on this host';
   const isCut = down.length > 0;
   return new NyxError(
     'NYX_API_TIMED_OUT',
     isCut
-      ? `This host is a node now, but links do not work: ${down.join(', ')}.`
-      : `This host is a node now, and has not joined yet: ${reason}.`,
+      ? `This host was added to the cluster, but these links are down: ${down.join(', ')}.`
+      : `This host was added to the cluster, but has not finished joining: ${reason}.`,
     {
       remedy: isCut
-        ? `See that no firewall drops UDP from port 5405 on between the hosts, then look again: nyxctl links. If the cluster has removed this host since: ${FORGET_COMMAND}. Then repeat the command.`
-        : 'See what it waits for with: nyxctl status, and: journalctl -u nyxd -n 20',
+        ? 'Check that no firewall blocks UDP ports 5405 and up between the hosts, then run: nyxctl links. ' +
+          `If this host has since been removed from the cluster, reset it: ${RESET_NODE_COMMAND}. Then run this command again.`
+        : 'Check nyxctl status and the log: journalctl -u nyxd -n 20',
     },
   );
 }
 
 export const join: Command = {
-  summary: 'Make this host a node of a cluster',
+  summary: 'Join this host to an existing cluster',
   argumentsUsage: 'ADDRESS',
   argumentCount: [1, 1],
   options: OWN_NODE_OPTIONS,
   details: [
-    'ADDRESS is that of the node that has made the invitation, which is asked for, or read from standard input. Key, secrets and ' +
-      'configuration come from there; links take the networks that all nodes have. Nothing that is here is overwritten, and what ' +
-      'broke off goes on when the command is repeated.',
+    'ADDRESS is the address of the node that created the invitation. The command prompts for the invitation or reads it from stdin, ' +
+      'then fetches the cluster key, secrets and configuration from that node. Links use the networks that all nodes share. ' +
+      'Existing files are never overwritten. If the command is interrupted, run it again to resume.',
   ],
   examples: ['nyxctl join 10.77.1.1', 'nyxctl join 10.77.1.1 < invitation'],
   async run(context, [address = ''], options) {
-    if (context.isRemote) throw new UsageError('join works on the new host itself, not with --url.');
+    if (context.isRemote) throw new UsageError('join must run on the new host itself and does not work with --url.');
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const { terminal, program } = context;
     const document = ownDocument();
-    if (document === null) await layNode(address, await askToJoin(context, address, options));
+    if (document === null) await installNode(address, await askToJoin(context, address, options));
     else {
-      refuseFounder(document);
-      terminal.print(`This host has a configuration already, ${CONFIGURATION_FILE}, and goes on with it.`);
+      refuseOwnCluster(document);
+      terminal.print(`Using the existing configuration in ${CONFIGURATION_FILE}.`);
     }
-    terminal.note('This host starts as a node now, and looks for the others. On a busy host that can take a minute.');
+    terminal.note('Starting nyxd and connecting to the other nodes. This can take a minute on a busy host.');
     await startService(context);
     const status = await untilStatus(context, timeoutMs, isJoined, notJoined);
     const peers = peersOf(status).filter(isThere);
     const links = Math.min(...peers.map((peer) => peer.links.length));
     const names = [...peers.map(({ name }) => name), status.seenBy];
-    terminal.print(`${listed(names)} see each other on ${counted(links, 'link')}.`);
+    terminal.print(`${listed(names)} are connected over ${counted(links, 'link')}.`);
     const unfenced = status.warnings.find(({ code }) => code === ('NYX_CLUSTER_UNFENCED' satisfies NyxErrorCode));
-    if (unfenced) terminal.print(`There is no fence device yet. ${unfenced.remedy}`);
+    if (unfenced) terminal.print(`No fence device is configured yet. ${unfenced.remedy}`);
     else terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return EXIT.done;
   },

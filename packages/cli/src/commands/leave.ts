@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandAnswer, Wait } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError, listed, NyxError } from '@nyx/foundation';
-import { CHANGE_OPTIONS, STOP_SERVICES, TIMEOUT_DEFAULT_MS, tellMoves, waitOf } from '../change.ts';
+import { CHANGE_OPTIONS, printMoves, STOP_SERVICES, TIMEOUT_DEFAULT_MS, waitOf } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -40,7 +40,10 @@ async function waitForEnd(context: CommandContext, deadlineMs: number): Promise<
       return;
     }
     if (performance.now() >= deadlineMs) {
-      throw new NyxError('NYX_API_TIMED_OUT', 'This node has not left in time; its ring still runs.');
+      throw new NyxError(
+        'NYX_API_TIMED_OUT',
+        'Timed out waiting for this node to leave the cluster. Its ring process is still running.',
+      );
     }
     await delay(POLL_MS, undefined, { signal: context.signal });
   }
@@ -50,37 +53,38 @@ async function waitForEnd(context: CommandContext, deadlineMs: number): Promise<
  * Prints the resources that moved. This node exits as soon as its resources have stopped and may not see them start
  * elsewhere, so they are reported as stopped here rather than as running nowhere.
  */
-function tellHandover(context: CommandContext, outcome: NonNullable<CommandAnswer['outcome']>): void {
+function printHandover(context: CommandContext, outcome: NonNullable<CommandAnswer['outcome']>): void {
   const unseen = outcome.moved.filter(({ to }) => to === null && !outcome.settled);
-  tellMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
+  printMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
   if (unseen.length === 0) return;
-  context.terminal.print(`Stopped here: ${listed(unseen.map(({ resource }) => resource))}.`);
-  context.terminal.print('Whether another node has taken over, that one says: nyxctl status');
+  context.terminal.print(`Stopped on this node: ${listed(unseen.map(({ resource }) => resource))}.`);
+  context.terminal.print('To check that they have failed over, run on another node: nyxctl status');
 }
 
 /** Lists the unmanaged resources that keep running on this node. */
-function tellLeftAlone({ terminal }: CommandContext, { resources, seenBy }: StatusView): void {
+function printUnmanaged({ terminal }: CommandContext, { resources, seenBy }: StatusView): void {
   const left = resources.filter(
     ({ managed, state, activeOn, node }) =>
       (!managed && activeOn.includes(seenBy)) || (state === 'maintenance' && node === seenBy),
   );
-  if (left.length > 0) terminal.print(`Not stopped, because not managed: ${listed(left.map(({ id }) => id))}.`);
+  if (left.length > 0)
+    terminal.print(`Left running (unmanaged or in maintenance mode): ${listed(left.map(({ id }) => id))}.`);
 }
 
 export const leave: Command = {
-  summary: 'Move everything off this node and leave the cluster',
+  summary: 'Move resources off this node and stop nyxd',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: { yes: STOP_SERVICES, ...CHANGE_OPTIONS },
   details: [
-    'Resources stop here and start on other nodes where they may; then nyxd ends on this node. Its peers know ' +
-      'that it left and do not fence it. It is back with the next boot, or `systemctl start nyxd`.',
-    'Where no other node could run a service, the command is refused unless --yes is given. `systemctl stop nyxd` leaves ' +
-      'in any case, and tells everybody who is logged in.',
+    'Resources stop on this node and start on other nodes where possible. Then nyxd exits. The peers know that the shutdown was ' +
+      'clean and do not fence the node. It rejoins at the next boot or with `systemctl start nyxd`.',
+    'If no other node can run a service, the command is refused unless you pass --yes. `systemctl stop nyxd` always ' +
+      'proceeds, and warns all logged-in users.',
   ],
   examples: ['nyxctl leave --timeout 5min'],
   async run(context, _given, options): Promise<ExitCode> {
-    if (context.isRemote) throw new UsageError('leave works on the node itself, not with --url.');
+    if (context.isRemote) throw new UsageError('leave must run on the node itself and does not work with --url.');
     const { terminal } = context;
     const wait = waitOf(options);
     const deadlineMs = performance.now() + durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
@@ -93,9 +97,11 @@ export const leave: Command = {
       terminal.print(JSON.stringify(answer, null, 2));
       return EXIT.done;
     }
-    if (answer?.outcome) tellHandover(context, answer.outcome);
-    terminal.print(wait === null ? 'This node is leaving.' : 'This node has left, and nyxd has ended.');
-    tellLeftAlone(context, before);
+    if (answer?.outcome) printHandover(context, answer.outcome);
+    terminal.print(
+      wait === null ? 'This node is leaving the cluster.' : 'This node has left the cluster, and nyxd has stopped.',
+    );
+    printUnmanaged(context, before);
     return EXIT.done;
   },
 };

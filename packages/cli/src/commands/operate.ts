@@ -27,7 +27,7 @@ async function askOfRing<Answer>(
     return await ask(context.api());
   } catch (error) {
     if (context.isRemote || !isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE') throw error;
-    context.terminal.note('The manager does not answer; the ring is asked itself.');
+    context.terminal.note('The manager is not responding. Sending the request directly to the ring process.');
     return context.withRing((ring) => ask(operationsOf(ring)));
   }
 }
@@ -41,7 +41,7 @@ function reportingCommand(
     ...description,
     argumentsUsage: '',
     argumentCount: [0, 0],
-    options: { json: { help: 'Print it as JSON' } },
+    options: { json: { help: 'Print as JSON' } },
     async run(context, _given, options) {
       const report = await askOfRing(context, act);
       if (options.has('json')) context.terminal.print(JSON.stringify(report, null, 2));
@@ -53,54 +53,55 @@ function reportingCommand(
 
 export const keyRotate: Command = reportingCommand(
   {
-    summary: 'Replace the cluster key on all nodes while everything runs',
+    summary: 'Rotate the cluster key without downtime',
     details: [
-      'All nodes must be there. Each takes a new key into its key file and forgets the former one, in steps that keep any two ' +
-        'of them able to talk at any time. If it stops half-way nothing is lost; run it again.',
+      'All nodes must be online. Each node adds the new key to its key file and then drops the old key, in steps that keep all ' +
+        'nodes able to communicate. If the rotation is interrupted, it is safe to run the command again.',
     ],
     examples: ['nyxctl key rotate'],
   },
-  'Nothing had to be done.',
+  'Nothing to do.',
   (operations) => operations.rotateKey(),
 );
 
 export const votesExpect: Command = {
-  summary: 'Set the expected votes of the quorum',
+  summary: 'Set the expected votes for quorum',
   argumentsUsage: 'VOTES',
   argumentCount: [1, 1],
-  options: { json: { help: 'Print it as JSON' } },
+  options: { json: { help: 'Print as JSON' } },
   details: [
-    'They are effective once they are on the disk of every present member. Never fewer than the votes of all nodes: two ' +
-      'partitions could both be quorate.',
+    'The value takes effect when every current member has written it to disk. It cannot be lower than the total votes of all nodes, ' +
+      'because two partitions could then both have quorum.',
   ],
   examples: ['nyxctl votes expect 5'],
   async run(context, [given = ''], options) {
     if (!/^[1-9][0-9]{0,4}$/.test(given)) {
-      throw new UsageError(`${given} is no number of votes.`, 'Write a whole number from 1 on.');
+      throw new UsageError(`Invalid number of votes: ${given}.`, 'Use a whole number of 1 or more.');
     }
     const answer = await askOfRing(context, (operations) => operations.expectVotes(Number(given)));
-    tellVotes(context, options.has('json'), answer);
+    printVotes(context, options.has('json'), answer);
     return answer.committed ? EXIT.done : EXIT.timedOut;
   },
 };
 
-function tellVotes({ terminal }: CommandContext, asJson: boolean, answer: ExpectedVotesReport): void {
+function printVotes({ terminal }: CommandContext, asJson: boolean, answer: ExpectedVotesReport): void {
   if (asJson) terminal.print(JSON.stringify(answer, null, 2));
-  else if (answer.committed)
-    terminal.print(`The expected votes are ${answer.votes}, on the disk of every present member.`);
-  else terminal.note('Not effective yet: a member has not written it to its disk. See: nyxctl quorum');
+  else if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
+  else
+    terminal.note(
+      'The new value is not in effect yet because a member has not written it to disk. Check: nyxctl quorum',
+    );
 }
 
 export const reload: Command = reportingCommand(
   {
-    summary: "Take over changed keys, nodes and links from this node's files",
+    summary: "Reload keys, nodes and links from this node's files",
     details: [
-      'nyxd reads its configuration file and key file again. Added, changed and removed links and other keys are taken over ' +
-        'without a restart; anything else that differs is refused. Do it on one node after the other, and leave a link in ' +
-        'common at any time.',
+      'nyxd rereads its configuration file and key file. Changes to links and keys take effect without a restart; any other ' +
+        'change is refused. Reload one node at a time, and make sure that the nodes always share at least one link.',
     ],
     examples: ['nyxctl config check /etc/nyx/nyx.yaml && nyxctl reload'],
   },
-  'Nothing has changed.',
+  'No changes.',
   (operations) => operations.reload(),
 );

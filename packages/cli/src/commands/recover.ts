@@ -3,28 +3,31 @@
  * output shows the evidence first and the confirming command last.
  */
 import type { Recovery } from '@nyx/crm/contract';
-import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
+import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { recoveryLines } from '../screens/recovery-screen.ts';
 
 export const recover: Command = {
-  summary: 'Go on without nodes that you have seen to be off',
+  summary: 'Confirm that lost nodes are off, to unblock failover',
   argumentsUsage: '[--confirm=NODE[,NODE...]]',
   argumentCount: [0, 0],
-  options: { confirm: { value: 'NODES', help: 'The nodes that are off, joined by commas' }, ...CHANGE_OPTIONS },
+  options: {
+    confirm: { value: 'NODES', help: 'Comma-separated nodes that you have verified to be off' },
+    ...CHANGE_OPTIONS,
+  },
   details: [
-    'Without --confirm it changes nothing: it says what this node waits for, what is known of each absent node, what ' +
-      'you risk, and how to go on.',
-    'With --confirm the nodes count as isolated, and what they ran is started elsewhere. It is refused while one of them ' +
-      'answers on any network.',
+    'Without --confirm, changes nothing. Shows what this node is waiting for, what is known about each absent node, ' +
+      'the risks, and the command to continue.',
+    'With --confirm, the nodes are treated as fenced and their resources start on other nodes. The command is refused while ' +
+      'any of these nodes responds on any network.',
   ],
   examples: ['nyxctl recover', 'nyxctl recover --confirm=nyx-primary'],
   async run(context, _given, options) {
     const confirm = options.value('confirm');
     if (confirm !== null) {
       const off = confirm.split(',').filter((name) => name !== '');
-      return carryOutChange(context, options, {
+      return runChange(context, options, {
         ask: (wait) => context.api().recover(off, wait),
         next: 'status',
       });

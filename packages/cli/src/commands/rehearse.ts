@@ -16,9 +16,9 @@ import { UsageError } from '../usage-error.ts';
 
 /** A failover takes seconds, but the fenced host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;
-const ASK_EVERY_MS = 100;
+const PROBE_INTERVAL_MS = 100;
 /** URLs to try on a floating address if no service URL is given. */
-const USUAL = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const;
+const DEFAULT_URLS = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const;
 
 interface Plan {
   /** The node to power off. */
@@ -28,7 +28,7 @@ interface Plan {
   readonly url: URL | null;
 }
 
-export interface RehearsalFindings {
+export interface FailoverTestOutcome {
   readonly node: string;
   readonly downtimeMs: number | null;
   /** True if the downtime was measured by probing the service as a client. */
@@ -54,11 +54,11 @@ const servicesOn = ({ resources }: StatusView, node: string): readonly string[] 
 function chosenNode(status: StatusView, given: string | undefined): string {
   const holders = status.nodes.map(({ name }) => name).filter((name) => servicesOn(status, name).length > 0);
   const [only, ...others] = holders;
-  const leftAlone = status.resources.filter(
+  const inMaintenance = status.resources.filter(
     ({ state, node }) => state === 'maintenance' && (given === undefined ? only === undefined : node === given),
   );
-  if (leftAlone.length > 0) {
-    const services = listed([...new Set(leftAlone.map(({ id, group }) => group ?? id))]);
+  if (inMaintenance.length > 0) {
+    const services = listed([...new Set(inMaintenance.map(({ id, group }) => group ?? id))]);
     throw refusal(
       `${services} would not fail over in maintenance mode`,
       'End maintenance mode first: nyxctl maintenance off',
@@ -82,7 +82,7 @@ function chosenNode(status: StatusView, given: string | undefined): string {
 }
 
 /** Throws if the cluster would refuse the test, so that the user is not asked to confirm it first. */
-function refuseUseless(status: StatusView, node: string, program: string): void {
+function checkTestPossible(status: StatusView, node: string, program: string): void {
   const gap = status.takeoverGaps?.find((each) => each.node === node);
   if (gap) throw refusal(`no other node can take over ${listed(gap.resources)}: ${gap.why}`);
   if (status.seenBy !== node) return;
@@ -115,7 +115,7 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
   const addresses = floatingAddresses(read.configuration).map(({ address }) => address);
   for (const address of addresses) {
     const host = address.includes(':') ? `[${address}]` : address;
-    for (const place of USUAL) {
+    for (const place of DEFAULT_URLS) {
       const url = new URL(place.replace('HOST', host));
       if (await asks(url)) return url;
     }
@@ -129,7 +129,7 @@ async function agree(context: CommandContext, { node, services, url }: Plan, opt
   terminal.note(`${node} will be powered off without a shutdown, and powered on again once the fencing is verified.`);
   terminal.note(`These services will be unavailable while they fail over: ${listed(services)}.`);
   if (lastFailoverTest?.downtimeMs != null)
-    terminal.note(`The downtime in the last test was ${spokenDuration(lastRehearsal.awayMs)}.`);
+    terminal.note(`The downtime in the last test was ${spokenDuration(lastFailoverTest.downtimeMs)}.`);
   const from = context.isRemote ? 'from this host' : `from ${seenBy}`;
   terminal.note(
     url === null
@@ -182,7 +182,7 @@ const REPORTED_CHARACTERS_MAX = 200;
  * Records the failed test in the cluster and returns `error`. A failure to record it is ignored, because `error`
  * matters more.
  */
-async function remembered(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
+async function recordFailure(api: ApiClient, node: string, error: NyxError): Promise<NyxError> {
   const report = {
     downtimeMs: null,
     slowest: '',
@@ -199,16 +199,16 @@ const answersBy = (watch: ServiceWatch, deadlineMs: number): Promise<boolean> =>
     pause(Math.max(1, deadlineMs - performance.now()), false, { ref: false }),
   ]);
 
-async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs: number): Promise<RehearsalFindings> {
+async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs: number): Promise<FailoverTestOutcome> {
   const api = context.api();
   const deadlineMs = performance.now() + timeoutMs;
-  const watch: ServiceWatch | null = url === null ? null : watchService(url, ASK_EVERY_MS);
+  const watch: ServiceWatch | null = url === null ? null : watchService(url, PROBE_INTERVAL_MS);
   let downtimeMs: number | null = null;
   let slowest = '';
   try {
     const { acceptance, outcome } = await api.startFailoverTest(node, { timeoutMs });
     if (outcome?.settled !== true)
-      throw await remembered(
+      throw await recordFailure(
         api,
         node,
         new NyxError('NYX_API_TIMED_OUT', `Timed out waiting for the failover from ${node}.`),
@@ -222,9 +222,13 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
       );
     const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
     if (blocked)
-      throw await remembered(api, node, failure(`${blocked.resource} did not fail over from ${node}: ${blocked.why}`));
+      throw await recordFailure(
+        api,
+        node,
+        failure(`${blocked.resource} did not fail over from ${node}: ${blocked.why}`),
+      );
     if (watch !== null && !(await answersBy(watch, deadlineMs)))
-      throw await remembered(api, node, failure(`${url} has not responded since ${node} was powered off`));
+      throw await recordFailure(api, node, failure(`${url} has not responded since ${node} was powered off`));
     slowest = slowestPart(events);
   } finally {
     downtimeMs = watch?.end() ?? null;
@@ -234,7 +238,7 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
   return { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined };
 }
 
-function tell({ terminal, program }: CommandContext, findings: RehearsalFindings): void {
+function printResult({ terminal, program }: CommandContext, findings: FailoverTestOutcome): void {
   const { node, downtimeMs, slowest, rejoined } = findings;
   const { good, bad, dim } = terminal.styles;
   terminal.print(
@@ -257,7 +261,7 @@ function tell({ terminal, program }: CommandContext, findings: RehearsalFindings
   );
 }
 
-export const rehearseFailover: Command = {
+export const failoverTest: Command = {
   summary: 'Power off a node to test failover and measure downtime',
   argumentsUsage: '[NODE]',
   argumentCount: [0, 1],
@@ -280,19 +284,19 @@ export const rehearseFailover: Command = {
     const api = context.api();
     const status = await api.status();
     const node = chosenNode(status, given);
-    refuseUseless(status, node, context.program);
+    checkTestPossible(status, node, context.program);
     const services = servicesOn(status, node);
     const plan: Plan = { node, services, url: await findService(api, options) };
     if (!(await agree(context, plan, options))) return EXIT.failed;
     const progress = options.has('json') ? null : await showProgress(context);
-    let findings: RehearsalFindings;
+    let findings: FailoverTestOutcome;
     try {
       findings = await carryOut(context, plan, durationOption(options, 'timeout', TIMEOUT_MS));
     } finally {
       await progress?.end();
     }
     if (options.has('json')) context.terminal.print(JSON.stringify(findings, null, 2));
-    else tell(context, findings);
+    else printResult(context, findings);
     if (!findings.rejoined) return EXIT.timedOut;
     return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
   },

@@ -18,7 +18,7 @@ import { assert, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
-import { type DiskHost, prepareCopy } from '../replicated-disk.ts';
+import { type DiskHost, prepareReplica } from '../replicated-disk.ts';
 import { UsageError } from '../usage-error.ts';
 
 const RESOURCES = '/etc/drbd.d';
@@ -63,16 +63,16 @@ const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'role', '--noheadings'
  * link.
  */
 export function replicationAddresses(document: string, link: string): Readonly<Record<string, string>> {
-  const read = readConfiguration(document, 'the configuration in force');
+  const read = readConfiguration(document, 'the current configuration');
   const nodes = read.ok ? read.configuration.nodes : [];
   if (nodes.length !== 2) {
     throw new NyxError(
       'NYX_CLI_DISK_FAILED',
-      `A disk is replicated between two nodes, and the cluster has ${nodes.length}.`,
+      `DRBD replication requires exactly two nodes, but the cluster has ${nodes.length}.`,
     );
   }
   if (!/^\d$/.test(link) || nodes.some(({ links }) => links.length <= Number(link)))
-    throw new UsageError(`The cluster has no link ${link}.`, 'See their numbers with: nyxctl links');
+    throw new UsageError(`The cluster has no link ${link}.`, 'List the links: nyxctl links');
   return Object.fromEntries(nodes.map(({ name, links }) => [name, links[Number(link)] ?? '']));
 }
 
@@ -81,11 +81,15 @@ export function replicationAddresses(document: string, link: string): Readonly<R
  * would replace another resource.
  */
 export function isRunByCluster(document: string, name: string): boolean {
-  const read = readConfiguration(document, 'the configuration in force');
-  assert(read.ok, 'the configuration in force is without a mistake');
+  const read = readConfiguration(document, 'the current configuration');
+  assert(read.ok, 'the current configuration is valid');
   if (replicatedDisks(read.configuration).some((disk) => disk.name === name)) return true;
   const taken = read.configuration.resources.find(({ id }) => id === name || id === `${name}-files`);
-  if (taken) throw new UsageError(`The cluster has another resource ${taken.id}.`, 'Choose another name with --name.');
+  if (taken)
+    throw new UsageError(
+      `The cluster already has a different resource named ${taken.id}.`,
+      'Choose another name with --name.',
+    );
   return false;
 }
 
@@ -93,15 +97,15 @@ export function isRunByCluster(document: string, name: string): boolean {
  * Throws if the cluster has no resource, group or clone with this name. Called before anything is written to the disk.
  */
 export function requireService(document: string, service: string): void {
-  const read = readConfiguration(document, 'the configuration in force');
-  assert(read.ok, 'the configuration in force is without a mistake');
+  const read = readConfiguration(document, 'the current configuration');
+  assert(read.ok, 'the current configuration is valid');
   const names = placedPrimitives(read.configuration).flatMap(({ primitive, group, clone }) => [
     primitive.id,
     group,
     clone?.id,
   ]);
   if (!names.some((name) => name === service))
-    throw new UsageError(`The cluster has no resource ${service}.`, 'See their names with: nyxctl status');
+    throw new UsageError(`Unknown resource "${service}".`, 'List the resources: nyxctl status');
 }
 
 /**
@@ -131,22 +135,23 @@ function entriesFor(name: string, device: string, directory: string, service: st
 }
 
 export const replicate: Command = {
-  summary: 'Make a disk of each of two hosts one that outlives either',
+  summary: 'Set up DRBD replication between two nodes',
   argumentsUsage: 'DISK DIRECTORY',
   argumentCount: [2, 2],
   options: {
-    name: { value: 'NAME', help: 'What it is called (data)' },
+    name: { value: 'NAME', help: 'Name of the DRBD resource (default: data)' },
     for: {
       value: 'RESOURCE',
-      help: 'What needs it: a resource or group that runs where it is mounted, and after that',
+      help: 'Resource or group that uses the data; it starts on the same node, after the mount',
     },
-    link: { value: 'NUMBER', help: 'The link whose network carries the data (0)' },
-    overwrite: { help: 'Destroy what is on DISK, unless that has been replicated' },
+    link: { value: 'NUMBER', help: 'Link whose network carries the replication traffic (default: 0)' },
+    overwrite: { help: 'Destroy existing data on DISK, unless it has already been replicated' },
     ...DRAFT_OPTIONS,
   },
   details: [
-    'Type it on both hosts. DISK is an empty disk, partition or logical volume, and is mounted on DIRECTORY. DRBD writes every block to both before a program goes on. ' +
-      'The second host has the file system made, and the cluster mount it. Typed again, it goes on where it was left.',
+    'Run this on both hosts. DISK is an empty disk, partition or logical volume. DRBD replicates every write synchronously. ' +
+      'On the second host, the command also creates the file system and configures the cluster to mount it on DIRECTORY. ' +
+      'If the command is interrupted, run it again to resume.',
   ],
   examples: ['nyxctl replicate /dev/sdb /srv/nyx', 'nyxctl replicate /dev/sdb /srv/nyx --for web'],
   async run(context, [disk = '', directory = ''], options) {
@@ -163,16 +168,16 @@ export const replicate: Command = {
     // Ignore errors: if the unit does not exist, it cannot start DRBD at boot either.
     await host.run('systemctl', ['disable', '--quiet', 'drbd.service']).catch(() => {});
     const overwrite = options.has('overwrite');
-    const copy = await prepareCopy(host, { name, device: disk, addresses, overwrite, isInUse });
+    const copy = await prepareReplica(host, { name, device: disk, addresses, overwrite, isInUse });
     if (!copy.isReady) {
       const other = Object.keys(addresses).find((node) => node !== seenBy);
       terminal.print(
-        `${seenBy} has its copy. Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
+        `The disk on ${seenBy} is ready. Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
       );
       return EXIT.done;
     }
     if (isInUse) {
-      terminal.print(`Both hosts have their copies, and ${name} is in the configuration.`);
+      terminal.print(`The disks on both hosts are ready, and ${name} is already in the configuration.`);
       return EXIT.done;
     }
     const edits = entriesFor(name, copy.device, directory, service);

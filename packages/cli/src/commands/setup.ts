@@ -9,29 +9,29 @@ import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
-import { CONFIGURATION_FILE, KEY_FILE, layFiles, ownDocument, refuseFormerNode } from '../node-files.ts';
+import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument, refuseFormerNode } from '../node-files.ts';
 import { startService, untilStatus } from '../node-service.ts';
-import { OWN_NODE_OPTIONS, ownName, ownNetworks, tellUnfit } from '../own-node.ts';
+import { OWN_NODE_OPTIONS, ownName, ownNetworks, printUnusedInterfaces } from '../own-node.ts';
 import { UsageError } from '../usage-error.ts';
 
 const CLUSTER_DEFAULT = 'nyx';
 
-async function layFoundation(context: CommandContext, cluster: string, options: GivenOptions): Promise<void> {
+async function writeInitialFiles(context: CommandContext, cluster: string, options: GivenOptions): Promise<void> {
   const node = ownName(options);
   refuseFormerNode();
   const networks = await ownNetworks(options);
   if (networks.fit.length === 0) {
-    tellUnfit(context, networks);
-    throw new NyxError('NYX_CLI_NO_NETWORK', 'No network of this host is fit for a link to other nodes.');
+    printUnusedInterfaces(context, networks);
+    throw new NyxError('NYX_CLI_NO_NETWORK', 'This host has no network that is suitable for a cluster link.');
   }
   // Keep an existing key: the operator may already have copied it to other hosts.
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
   const document = foundingDocument({ cluster, node, links: networks.fit });
-  await layFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
+  await installFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
   context.terminal.print(`Wrote ${[...key.map(({ path }) => path), CONFIGURATION_FILE].join(' and ')}.`);
   for (const { interfaceName, address } of networks.fit)
     context.terminal.print(`  link on ${interfaceName}: ${address}`);
-  tellUnfit(context, networks);
+  printUnusedInterfaces(context, networks);
 }
 
 /**
@@ -43,33 +43,33 @@ function refuseOther(document: string, cluster: string | undefined): void {
   if (cluster === undefined || !read.ok || read.configuration.cluster === cluster) return;
   throw new NyxError(
     'NYX_CLI_FILE_EXISTS',
-    `${CONFIGURATION_FILE} is there already: this host is a node of the cluster ${read.configuration.cluster}.`,
-    { remedy: 'See it with: nyxctl status' },
+    `${CONFIGURATION_FILE} already exists: this host is a node of cluster ${read.configuration.cluster}.`,
+    { remedy: 'To see that cluster: nyxctl status' },
   );
 }
 
 export const setup: Command = {
-  summary: 'Found a cluster on this host',
+  summary: 'Create a cluster on this host',
   argumentsUsage: '[CLUSTER]',
   argumentCount: [0, 1],
   options: OWN_NODE_OPTIONS,
   details: [
-    `It writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with a link for each network of this host that is fit for one, starts nyxd, ` +
-      'and waits until it answers. What is there already stays as it is, so the command can be repeated.',
-    'Other hosts join with an invitation: nyxctl invite.',
+    `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +
+      'and waits until it responds. Existing files are not changed, so it is safe to run the command again.',
+    'To add more hosts, run nyxctl invite.',
   ],
   examples: ['nyxctl setup web', 'nyxctl setup web --link 10.77.1.1 --link 192.168.2.121'],
   async run(context, [cluster], options) {
-    if (context.isRemote) throw new UsageError('setup works on the host itself, not with --url.');
+    if (context.isRemote) throw new UsageError('setup must run on the host itself and does not work with --url.');
     if (cluster !== undefined && !isIdentifier(cluster)) {
       throw new UsageError(
-        `A cluster cannot be called ${cluster}.`,
-        'Its name begins with a letter, and has no spaces.',
+        `Invalid cluster name "${cluster}".`,
+        'The name must start with a letter and must not contain spaces.',
       );
     }
     const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
     const document = ownDocument();
-    if (document === null) await layFoundation(context, cluster ?? CLUSTER_DEFAULT, options);
+    if (document === null) await writeInitialFiles(context, cluster ?? CLUSTER_DEFAULT, options);
     else refuseOther(document, cluster);
     await startService(context);
     const status = await untilStatus(
@@ -79,15 +79,15 @@ export const setup: Command = {
       (last) =>
         new NyxError(
           'NYX_API_TIMED_OUT',
-          `The cluster was not founded in time: ${last?.manager.reason ?? 'nyxd does not answer'}.`,
+          `Timed out waiting for the cluster to start: ${last?.manager.reason ?? 'nyxd is not responding'}.`,
           {
-            remedy: 'See why with: journalctl -u nyxd -n 20. Then repeat the command.',
+            remedy: 'Check the log: journalctl -u nyxd -n 20. Then run this command again.',
           },
         ),
     );
     const { terminal, program } = context;
     const names = status.nodes.map(({ name }) => name);
-    terminal.print(`The cluster ${status.cluster} runs, with ${listed(names)}.`);
+    terminal.print(`Cluster ${status.cluster} is running on ${listed(names)}.`);
     terminal.print(terminal.styles.dim(`Next: ${program} ${names.length === 1 ? 'invite' : 'status'}`));
     return EXIT.done;
   },

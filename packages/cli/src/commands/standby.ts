@@ -1,5 +1,5 @@
 /** `standby` and `unstandby`: forbid nodes to run resources, and allow it again. */
-import { CHANGE_OPTIONS, carryOutChange, STOP_SERVICES } from '../change.ts';
+import { CHANGE_OPTIONS, runChange, STOP_SERVICES } from '../change.ts';
 import type { Command, GivenOptions } from '../command.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -8,17 +8,17 @@ const MANY = Number.MAX_SAFE_INTEGER;
 /** Returns the nodes named on the command line, or `'all'` for `--all`. */
 function namedNodes(words: string, given: readonly string[], options: GivenOptions): readonly string[] | 'all' {
   if (options.has('all')) {
-    if (given.length > 0) throw new UsageError('--all already names every node.');
+    if (given.length > 0) throw new UsageError('--all cannot be combined with node names.');
     return 'all';
   }
-  if (given.length === 0) throw new UsageError('Name a node, or say --all.', `Usage: nyxctl ${words} NODE... | --all`);
+  if (given.length === 0) throw new UsageError('Specify a node or --all.', `Usage: nyxctl ${words} NODE... | --all`);
   return given;
 }
 
-const ALL = { help: 'Every node' };
+const ALL = { help: 'Apply to all nodes' };
 
 export const standby: Command = {
-  summary: 'Move everything off nodes',
+  summary: 'Put nodes in standby and move their resources away',
   argumentsUsage: 'NODE... | --all',
   argumentCount: [0, MANY],
   options: {
@@ -27,14 +27,14 @@ export const standby: Command = {
     ...CHANGE_OPTIONS,
   },
   details: [
-    'A node in standby stays a member and votes, and runs nothing until unstandby. Where no other node could run a ' +
-      'service, the command is refused unless --yes is given.',
+    'A node in standby remains a member and votes, but runs no resources until unstandby. If no other node can run a ' +
+      'service, the command is refused unless you pass --yes.',
   ],
   examples: ['nyxctl standby nyx-primary', 'nyxctl unstandby --all'],
   async run(context, given, options) {
     const nodes = namedNodes('standby', given, options);
     const stopServices = options.has('yes');
-    return carryOutChange(context, options, {
+    return runChange(context, options, {
       ask: (wait) => context.api().standby(nodes, stopServices, wait),
       next: nodes === 'all' ? 'unstandby --all' : `unstandby ${nodes.join(' ')}`,
       stopsOnPurpose: stopServices,
@@ -43,15 +43,15 @@ export const standby: Command = {
 };
 
 export const unstandby: Command = {
-  summary: 'Allow resources on nodes again',
+  summary: 'Take nodes out of standby',
   argumentsUsage: 'NODE... | --all',
   argumentCount: [0, MANY],
   options: { all: ALL, ...CHANGE_OPTIONS },
-  details: ['What runs elsewhere stays there by its stickiness: nothing moves back by itself.'],
+  details: ['Resources do not move back automatically; their stickiness keeps them where they are.'],
   examples: ['nyxctl unstandby --all'],
   async run(context, given, options) {
     const nodes = namedNodes('unstandby', given, options);
-    return carryOutChange(context, options, {
+    return runChange(context, options, {
       ask: (wait) => context.api().unstandby(nodes, wait),
       next: 'status',
     });

@@ -3,10 +3,10 @@
  * resources.
  */
 import type { TicketState } from '@nyx/crm/contract';
-import { CHANGE_OPTIONS, carryOutChange } from '../change.ts';
+import { CHANGE_OPTIONS, runChange } from '../change.ts';
 import type { Command } from '../command.ts';
 
-const bringing = (
+const ticketCommand = (
   verb: string,
   state: TicketState,
   { next, ...description }: Pick<Command, 'summary' | 'details'> & { readonly next: string | null },
@@ -17,7 +17,7 @@ const bringing = (
   options: CHANGE_OPTIONS,
   examples: [`nyxctl ticket ${verb} berlin`],
   async run(context, [ticket = ''], options) {
-    return carryOutChange(context, options, {
+    return runChange(context, options, {
       ask: (wait) => context.api().ticket(ticket, state, wait),
       next: next === null ? 'status' : `ticket ${next} ${ticket}`,
       stopsOnPurpose: next !== null,
@@ -25,31 +25,33 @@ const bringing = (
   },
 });
 
-export const ticketGrant = bringing('grant', 'granted', {
-  summary: 'Allow what needs a ticket to run here',
+export const ticketGrant = ticketCommand('grant', 'granted', {
+  summary: 'Grant a ticket to this cluster',
   details: [
-    'TICKET is one that a constraint is about. Revoke it at the other sites first: each cluster knows of its own tickets alone, unless booth ' +
-      'grants them.',
+    'Allows the resources that depend on TICKET to run here. A constraint must refer to TICKET. Revoke the ticket at the other sites first: ' +
+      'unless booth manages the tickets, each cluster knows only its own.',
   ],
   next: null,
 });
 
-export const ticketRevoke = bringing('revoke', 'revoked', {
-  summary: 'Take a ticket back',
-  details: ['What needs the ticket ends as on-loss of its constraint says: it is stopped, unless that says otherwise.'],
+export const ticketRevoke = ticketCommand('revoke', 'revoked', {
+  summary: 'Revoke a ticket',
+  details: [
+    "The constraint's on-loss setting decides what happens to the resources that depend on the ticket. By default they are stopped.",
+  ],
   next: 'grant',
 });
 
-export const ticketStandby = bringing('standby', 'standby', {
-  summary: 'Keep a ticket and stop what needs it',
+export const ticketStandby = ticketCommand('standby', 'standby', {
+  summary: 'Put a ticket in standby and stop its resources',
   details: [
-    'What needs the ticket is stopped in order, and no node is isolated for it, whatever on-loss says: then another site can have it.',
+    'The cluster keeps the ticket but cleanly stops the resources that depend on it. No node is fenced, regardless of on-loss. Use this before moving the ticket to another site.',
   ],
   next: 'activate',
 });
 
-export const ticketActivate = bringing('activate', 'active', {
-  summary: 'End the standby of a ticket',
-  details: ['What needs the ticket runs again, where the ticket is granted.'],
+export const ticketActivate = ticketCommand('activate', 'active', {
+  summary: 'Take a ticket out of standby',
+  details: ['If the ticket is granted, the resources that depend on it start again.'],
   next: null,
 });

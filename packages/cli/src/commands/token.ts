@@ -7,32 +7,32 @@ import { EXIT } from '../exit-code.ts';
 import { scopeOption } from '../scope-option.ts';
 import { formatTable } from '../screens/table.ts';
 
-const JSON_OPTION = { json: { help: 'Print it as JSON' } };
+const JSON_OPTION = { json: { help: 'Print as JSON' } };
 
-async function tellUse(context: CommandContext, name: string): Promise<void> {
+async function printTokenUsage(context: CommandContext, name: string): Promise<void> {
   const { terminal } = context;
   const { fingerprint } = await context.api().certificate();
   const { seenBy } = await context.api().status();
   terminal.note(
-    `This is the token ${name}. It is shown this once and kept nowhere; store it in a file with mode 0600.`,
+    `Created token ${name}. It is not stored and will not be shown again. Save it in a file with mode 0600.`,
   );
   if (fingerprint === null) {
-    terminal.note('The API of this node is not reachable from elsewhere now; nyxctl status says why.');
+    terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
     return;
   }
-  terminal.note('Use it from elsewhere with:');
+  terminal.note('To use it from another host:');
   terminal.note(`  nyxctl status --url https://${seenBy}:2224 --token-file FILE \\`);
   terminal.note(`    --fingerprint ${fingerprint.replaceAll(':', '')}`);
 }
 
 export const tokenCreate: Command = {
-  summary: 'Allow someone to use the API from elsewhere',
+  summary: 'Create a token for remote API access',
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
-  options: { scope: { value: 'SCOPE', help: 'read (the default) or admin, which may change things' }, ...JSON_OPTION },
+  options: { scope: { value: 'SCOPE', help: 'read (default) or admin; only admin can make changes' }, ...JSON_OPTION },
   details: [
-    'The token is printed on stdout and everything else on stderr, so that the output can be a token file. A token is ' +
-      'valid on the node that made it.',
+    'The token goes to stdout and all other output to stderr, so you can redirect the output to a token file. A token is ' +
+      'valid only on the node that created it.',
   ],
   examples: [
     '(umask 077; nyxctl token create monitoring > monitoring.token)',
@@ -46,23 +46,23 @@ export const tokenCreate: Command = {
       return EXIT.done;
     }
     context.terminal.print(created.token);
-    await tellUse(context, name);
+    await printTokenUsage(context, name);
     return EXIT.done;
   },
 };
 
 export const tokenList: Command = {
-  summary: 'List the tokens of this node',
+  summary: "List this node's API tokens",
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: JSON_OPTION,
-  details: ['The secrets are not kept, so they cannot be shown.'],
+  details: ['Token values are not stored, so they cannot be shown.'],
   examples: [],
   async run(context, _given, options) {
     const { terminal } = context;
     const tokens = await context.api().tokens();
     if (options.has('json')) terminal.print(JSON.stringify(tokens, null, 2));
-    else if (tokens.length === 0) terminal.print('There are no tokens.');
+    else if (tokens.length === 0) terminal.print('This node has no API tokens.');
     else {
       const rows = tokens.map(({ name, scope, created }) => [name, scope, created.slice(0, 10)]);
       for (const line of formatTable(['NAME', 'SCOPE', 'CREATED'], rows, terminal)) terminal.print(line);
@@ -72,34 +72,34 @@ export const tokenList: Command = {
 };
 
 export const tokenRevoke: Command = {
-  summary: 'Withdraw a token',
+  summary: 'Revoke an API token',
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {},
-  details: ['Requests with it are refused from now on.'],
+  details: ['Requests that use the token are refused immediately.'],
   examples: ['nyxctl token revoke monitoring'],
   async run(context, [name = '']) {
     await context.api().revokeToken(name);
-    context.terminal.print(`The token ${name} is revoked.`);
+    context.terminal.print(`Revoked token ${name}.`);
     return EXIT.done;
   },
 };
 
 export const tokenFingerprint: Command = {
-  summary: 'Show the fingerprint by which this node is known',
+  summary: 'Show the certificate fingerprint for --fingerprint',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: JSON_OPTION,
   details: [
-    'Give the fingerprint to nyxctl --fingerprint on another machine. It is that of the authority of the cluster, unless people ' +
-      'have given this node a certificate of its own.',
+    "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate, unless " +
+      'this node has been given its own certificate.',
   ],
   examples: [],
   async run(context, _given, options) {
     const certificate = await context.api().certificate();
     if (options.has('json')) context.terminal.print(JSON.stringify(certificate, null, 2));
     else if (certificate.fingerprint === null) {
-      context.terminal.note('The API of this node is not reachable from elsewhere; nyxctl status says why.');
+      context.terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
       return EXIT.failed;
     } else context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);
     return EXIT.done;

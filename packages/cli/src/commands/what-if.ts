@@ -17,27 +17,27 @@ const assumptionsIn = (given: readonly string[]): readonly string[] =>
  * The scheduler assumes that a lost node can be fenced. Prints a warning if the live cluster knows that the failover
  * would not work.
  */
-async function tellGap(context: CommandContext, assumptions: readonly string[]): Promise<void> {
+async function printFailoverGap(context: CommandContext, assumptions: readonly string[]): Promise<void> {
   const [, node] = /^node (\S+) lost$/.exec(assumptions.join(' and ')) ?? [];
   if (node === undefined) return;
   const gap = (await context.api().status()).takeoverGaps?.find((each) => each.node === node);
   if (!gap) return;
   const { terminal } = context;
-  const words = `As things are, ${listed(gap.resources)} would not be taken over: ${printable(gap.why)}.`;
+  const words = `In the cluster's current state, ${listed(gap.resources)} would not fail over: ${printable(gap.why)}.`;
   for (const line of hangingText('', words, terminal.columns)) terminal.print(terminal.styles.warn(line));
 }
 
 export const whatIfCommand: Command = {
-  summary: 'Say what would follow if something were different',
+  summary: 'Predict the effect of a failure or change',
   argumentsUsage: 'CHANGE...',
   argumentCount: [1, 100],
-  options: { ...FILE_OPTIONS, json: { help: 'Print the answer as JSON' } },
+  options: { ...FILE_OPTIONS, json: { help: 'Print the result as JSON' } },
   details: [
     'CHANGE is one of: node NODE up|down|lost|standby|unstandby|maintenance|managed|leaving|fenced; ' +
       'RESOURCE failed on NODE; cleanup RESOURCE [on NODE]; move RESOURCE to NODE; remove constraint ID (in nyx.yaml: its number); ' +
       'set RESOURCE|NODE|cluster NAME=VALUE; quorum lost|gained; ticket TICKET granted|revoked|standby|active.',
-    'Several are joined by "and", or quoted one by one. Without --cib or --config the live cluster is asked; nothing is ' +
-      'changed, and a token that may read is enough.',
+    'Join several changes with "and", or quote each one. Without --cib or --config, uses the state of the live cluster. Nothing is ' +
+      'changed, and a read-only token is enough.',
   ],
   examples: [
     'nyxctl what-if node nyx-primary lost',
@@ -57,7 +57,7 @@ export const whatIfCommand: Command = {
       return EXIT.done;
     }
     for (const line of whatIfLines(answer, terminal)) terminal.print(line);
-    if (model === null) await tellGap(context, assumptions);
+    if (model === null) await printFailoverGap(context, assumptions);
     return EXIT.done;
   },
 };

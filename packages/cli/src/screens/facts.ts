@@ -19,7 +19,7 @@ function fact(label: string, text: string, columns: number, styles: Styles, styl
 
 function devicesText(status: StatusView): string {
   const { devices } = status.fencing;
-  if (devices.length === 0) return 'no devices: a lost node is never taken over from';
+  if (devices.length === 0) return 'no fence devices: resources of a lost node cannot fail over';
   const inState = (state: string) => devices.filter((device) => device.state === state).map((device) => device.id);
   const words: readonly (readonly [string, string])[] = [
     ['working', 'working'],
@@ -36,10 +36,10 @@ function devicesText(status: StatusView): string {
 function fencingFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { enabled, delay, devices, pending } = status.fencing;
   if (status.nodes.length === 1 && devices.length === 0) {
-    return fact('Fencing', 'not needed while there is no other node', columns, styles);
+    return fact('Fencing', 'not needed in a single-node cluster', columns, styles);
   }
   if (!enabled) {
-    return fact('Fencing', 'SWITCHED OFF: a service may run on two nodes at once', columns, styles, styles.bad);
+    return fact('Fencing', 'DISABLED: a service could run on two nodes at once', columns, styles, styles.bad);
   }
   const isFailing = devices.some((device) => device.state === 'failing');
   const lines = fact('Fencing', devicesText(status), columns, styles, isFailing ? styles.warn : undefined);
@@ -49,16 +49,16 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   );
   if (devices.length > 0 && pending.length === 0 && peers.length > 0) {
     const who = peers.length === 1 ? peers[0]?.name : 'a node';
-    const when = delay.ms === 0 ? 'at once' : `after ${spokenDuration(delay.ms)}`;
-    const text = `if ${who} falls silent, it is fenced ${when}: ${printable(delay.origin)}`;
+    const when = delay.ms === 0 ? 'immediately' : `after ${spokenDuration(delay.ms)}`;
+    const text = `if ${who} is lost, it is fenced ${when}: ${printable(delay.origin)}`;
     lines.push(...fact('', text, columns, styles, styles.dim));
   }
   for (const { target, attempt, state, reason, lastError } of pending) {
     const doing = {
-      delayed: 'is held back',
-      running: `is running, attempt ${attempt}`,
-      retrying: `is tried again, attempt ${attempt}`,
-      'no-device': 'is impossible, no device has it as a target',
+      delayed: 'is delayed',
+      running: `is in progress (attempt ${attempt})`,
+      retrying: `is being retried (attempt ${attempt})`,
+      'no-device': 'is not possible (no fence device)',
     }[state];
     const error = lastError === null ? '' : `; last error: ${printable(lastError)}`;
     const text = `fencing of ${target} ${doing}: ${printable(reason)}${error}`;
@@ -76,7 +76,7 @@ function managerFacts(status: StatusView, columns: number, styles: Styles): stri
   const isWarnedOf = status.warnings.some(({ message }) => message.endsWith(`waits: ${reason}`));
   return fact(
     'Manager',
-    `${state}: ${isWarnedOf ? 'it waits, see the warnings' : printable(reason)}`,
+    `${state}: ${isWarnedOf ? 'waiting, see Warnings below' : printable(reason)}`,
     columns,
     styles,
     state === 'joining' ? styles.warn : styles.bad,
@@ -97,7 +97,7 @@ function quorumText(status: StatusView): string {
  * Groups the maintenance overrides that were set by one command (same user, reason and time). Every other override
  * forms its own group.
  */
-function holdActs(holds: StatusView['overrides']): readonly StatusView['overrides'][] {
+function groupOverrides(holds: StatusView['overrides']): readonly StatusView['overrides'][] {
   const acts = Map.groupBy(holds, ({ kind, by, reason, at }) => JSON.stringify([kind, by, reason, at]));
   return [...acts.values()].flatMap((act) => (act[0]?.kind === 'maintenance' ? [act] : act.map((hold) => [hold])));
 }
@@ -105,18 +105,18 @@ function holdActs(holds: StatusView['overrides']): readonly StatusView['override
 /**
  * Formats a group of overrides: what is stopped or in maintenance mode, by whom and why, and the command that ends it.
  */
-function holdFact(act: StatusView['overrides'], now: string, columns: number, styles: Styles): string[] {
+function overrideFact(act: StatusView['overrides'], now: string, columns: number, styles: Styles): string[] {
   const [first] = act;
   if (first === undefined) return [];
   const { kind, node, resource, by, reason, at } = first;
-  if (kind === 'promotion') return claimFact({ node, resource, at }, now, columns, styles);
+  if (kind === 'promotion') return outdatedDataFact({ node, resource, at }, now, columns, styles);
   const names = act.flatMap((hold) => hold.node ?? hold.resource ?? []);
   const why = reason === '' ? '' : `: ${printable(reason)}`;
   const what = names.length === 0 ? 'the whole cluster' : listed(names);
   const end = [kind === 'stop' ? 'start' : 'maintenance off', ...names].join(' ');
-  const text = `${what}, since ${momentNear(at, now)} by ${printable(by)}${why}. To end it: nyxctl ${end}`;
+  const text = `${what}, since ${momentNear(at, now)} by ${printable(by)}${why}. To undo: nyxctl ${end}`;
   return fact(
-    kind === 'stop' ? 'Stopped' : 'Left alone',
+    kind === 'stop' ? 'Stopped' : 'Unmanaged',
     text,
     columns,
     styles,
@@ -133,23 +133,25 @@ function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styl
 }
 
 /** Formats the warning that only one node has up-to-date data for a replicated resource. */
-function claimFact(
+function outdatedDataFact(
   { node, resource, at }: Pick<StatusView['overrides'][number], 'node' | 'resource' | 'at'>,
   now: string,
   columns: number,
   styles: Styles,
 ): string[] {
   const text =
-    `${resource} has its latest data on ${node} alone since ${momentNear(at, now)}, and is promoted nowhere else until the others have caught up. ` +
-    `If ${node} is lost for good, use older data: /run/nyx/programs/drbd-unfence-peer ${resource}`;
+    `only ${node} has up-to-date data for ${resource} (since ${momentNear(at, now)}). No other node is promoted until it has resynchronized. ` +
+    `If ${node} is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${resource}`;
   return fact('Data', text, columns, styles, styles.warn);
 }
 
 /** Formats the state of each DRBD volume: which replicas are up to date and which are not. */
-function copyFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
+function replicaFacts({ replicas }: StatusView, columns: number, styles: Styles): string[] {
   return [...Map.groupBy(replicas, ({ resource }) => resource)].flatMap(([resource, all]) => {
-    const kinds = [...Map.groupBy(all, copyPhrase)].map(([phrase, of]) => `${phrase} ${listed(of.map(nodeAndShare))}`);
-    const isWhole = all.every((copy) => copyPhrase(copy) === UP_TO_DATE);
+    const kinds = [...Map.groupBy(all, replicaPhrase)].map(
+      ([phrase, of]) => `${phrase} ${listed(of.map(nodeAndShare))}`,
+    );
+    const isWhole = all.every((copy) => replicaPhrase(copy) === UP_TO_DATE);
     return fact('Data', `${resource}: ${kinds.join('; ')}`, columns, styles, isWhole ? undefined : styles.warn);
   });
 }
@@ -158,11 +160,11 @@ type Copy = StatusView['replicas'][number];
 const UP_TO_DATE = 'up to date on';
 
 /** Describes a replica's state as a phrase that is followed by node names. */
-function copyPhrase({ disk, connection, donePercent }: Copy): string {
-  if (connection === 'StandAlone') return 'changed apart on';
-  if (donePercent !== null) return disk === 'UpToDate' ? UP_TO_DATE : 'being copied to';
+function replicaPhrase({ disk, connection, donePercent }: Copy): string {
+  if (connection === 'StandAlone') return 'diverged (StandAlone) on';
+  if (donePercent !== null) return disk === 'UpToDate' ? UP_TO_DATE : 'syncing to';
   if (disk !== 'UpToDate') return `${printable(disk)} on`;
-  return connection === 'Connected' ? UP_TO_DATE : 'complete, and without another copy, on';
+  return connection === 'Connected' ? UP_TO_DATE : 'up to date but not connected on';
 }
 
 const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
@@ -174,11 +176,16 @@ function takeoverFact({ takeoverGaps, resources: all }: StatusView, columns: num
   if (takeoverGaps.length === 0) {
     // Blocked or failed resources are already down and would not fail over, so the line must not claim to cover them.
     const isWhole = all.every(({ state }) => state !== 'blocked' && state !== 'failed');
-    return fact('Takeover', `another node could take over ${isWhole ? 'now' : 'what still runs'}`, columns, styles);
+    return fact(
+      'Failover',
+      `ready: another node can take over${isWhole ? '' : ' the running resources'}`,
+      columns,
+      styles,
+    );
   }
   return takeoverGaps.flatMap(({ node, resources, why }, index) => {
-    const text = `if ${node} fails now, ${listed(resources)} ${resources.length === 1 ? 'stops' : 'stop'}: ${printable(why)}`;
-    return fact(index === 0 ? 'Takeover' : '', text, columns, styles, styles.warn);
+    const text = `if ${node} fails now, ${listed(resources)} cannot fail over: ${printable(why)}`;
+    return fact(index === 0 ? 'Failover' : '', text, columns, styles, styles.warn);
   });
 }
 
@@ -190,14 +197,14 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
   ];
   if (status.manager.state === 'down') return lines;
   const { version, author } = status.configuration;
-  const configuration = version === 0 ? 'not founded yet' : `version ${version} by ${author}`;
+  const configuration = version === 0 ? 'cluster not created yet' : `version ${version} by ${author}`;
   return [
     ...lines,
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
-    ...holdActs(status.overrides).flatMap((act) => holdFact(act, status.at, columns, styles)),
+    ...groupOverrides(status.overrides).flatMap((act) => overrideFact(act, status.at, columns, styles)),
     ...ticketFacts(status, columns, styles),
-    ...copyFacts(status, columns, styles),
+    ...replicaFacts(status, columns, styles),
     ...fencingFacts(status, columns, styles),
     ...takeoverFact(status, columns, styles),
   ];

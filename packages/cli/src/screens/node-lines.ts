@@ -28,7 +28,7 @@ const upText = (link: LinkStatus): string =>
 function linksInShort(links: readonly LinkStatus[]): string | null {
   if (links.every((link) => link.state === 'up')) return links.map(upText).join(', ');
   const sinceMs = Math.min(...links.map((link) => link.sinceMs));
-  if (links.every((link) => link.state === 'down')) return `every link down for ${spokenDuration(sinceMs)}`;
+  if (links.every((link) => link.state === 'down')) return `all links down for ${spokenDuration(sinceMs)}`;
   return null;
 }
 
@@ -51,20 +51,20 @@ function nodeLines(
   const remarks = [
     ...(node.dc ? ['DC'] : []),
     ...(node.name === status.seenBy ? ['this node'] : []),
-    ...(node.standby && node.state !== 'standby' ? ['standby when it is back'] : []),
+    ...(node.standby && node.state !== 'standby' ? ['will rejoin in standby'] : []),
     ...(short === null || short === '' ? [] : [short]),
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;
   // Do not repeat a reason that the Manager line already shows.
-  const awaited =
+  const pendingLines =
     node.pending === null || node.pending === status.manager.reason
       ? []
-      : hangingText('      awaited: ', printable(node.pending), columns);
+      : hangingText('      pending: ', printable(node.pending), columns);
   return [
     head.trimEnd(),
     ...(short === null ? node.links.map((link) => linkLine(link, styles)) : []),
-    ...awaited.map((line) => styles.warn(line)),
+    ...pendingLines.map((line) => styles.warn(line)),
   ];
 }
 

@@ -52,13 +52,16 @@ function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { co
 function restsOnLines(because: Because | null, { styles, columns }: Paper): readonly string[] {
   if (because === null) return [];
   const lines = because.sets.flatMap(({ facts, otherwise }, place) => [
-    styles.bold(place === 0 ? 'It would be otherwise without' : 'Or without'),
+    styles.bold(place === 0 ? 'The outcome would change without' : 'Or without'),
     ...facts.flatMap((fact) => hangingText('  ● ', printable(fact.sentence), columns)),
     ...hangingText('    ', `then ${printable(otherwise)}`, columns).map((line) => styles.dim(line)),
   ]);
   return because.complete
     ? lines
-    : [...lines, ...foldLine(styles.dim('The cluster is large: the search for more was ended early.'), columns)];
+    : [
+        ...lines,
+        ...foldLine(styles.dim('The search for further causes was cut short because the cluster is large.'), columns),
+      ];
 }
 
 const VERDICTS = { chosen: '✓', possible: '○', forbidden: '✗', unavailable: '✗' } as const;
@@ -81,16 +84,16 @@ function candidateLines(heading: string, candidates: readonly CandidateReasons[]
 }
 
 /** Returns the member whose scores are most informative: the first one that is assigned to a node. */
-const telling = (members: readonly MemberReasons[]): MemberReasons | undefined =>
+const mostInformative = (members: readonly MemberReasons[]): MemberReasons | undefined =>
   members.find(({ nextNode }) => nextNode !== null) ?? members[0];
 
 /** Formats the score of each node. For a promotable resource, shows the promotion scores. */
 function scoreLines({ resource, members, promotions }: WhyAnswer | WhyNotAnswer, paper: Paper): readonly string[] {
-  if (promotions.length > 0) return candidateLines('What counts for promotion', promotions, paper);
-  const member = telling(members);
+  if (promotions.length > 0) return candidateLines('Promotion scores', promotions, paper);
+  const member = mostInformative(members);
   if (!member) return [];
   const whose = member.resource === resource ? '' : ` for ${member.resource}`;
-  return candidateLines(`What counts for each node${whose}`, member.candidates, paper);
+  return candidateLines(`Node scores${whose}`, member.candidates, paper);
 }
 
 /** Action kinds that are self-explanatory, so their purpose is not printed. */
@@ -107,23 +110,23 @@ const PLAIN_STEPS: readonly string[] = [
 
 /** Formats the planned actions and what each one waits for. */
 function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): readonly string[] {
-  if (actions.length === 0) return ['Nothing is to be done.'];
+  if (actions.length === 0) return ['No actions are planned.'];
   const names = widest(actions.map((action) => action.sentence));
   const waits = ({ kind, waitsFor, purpose }: ActionReason): string =>
-    `${waitsFor.length === 0 ? 'at once' : `after ${waitsFor.join(', ')}`}${PLAIN_STEPS.includes(kind) ? '' : ` (${purpose})`}`;
+    `${waitsFor.length === 0 ? 'immediately' : `after ${waitsFor.join(', ')}`}${PLAIN_STEPS.includes(kind) ? '' : ` (${purpose})`}`;
   return [
-    styles.bold('What is done, and when'),
+    styles.bold('Planned actions'),
     ...actions.flatMap((action) =>
       hangingText(`  ${action.sentence.padEnd(names)}  `, printable(waits(action)), columns),
     ),
     ...(orders.length === 0
       ? []
-      : foldLine(styles.bold('What is ordered; nothing else waits for another resource'), columns)),
+      : foldLine(styles.bold('Ordering (no other action waits for another resource)'), columns)),
     ...orders.flatMap((order) => hangingText('  ', printable(order), columns)),
   ];
 }
 
-function adviceLines(
+function suggestionLines(
   { suggestion }: WhyAnswer | WhyNotAnswer,
   { program, files }: Place,
   { styles, columns }: Paper,
@@ -134,7 +137,7 @@ function adviceLines(
   const next = command !== null && (files === '' || isQuestion) ? `Next: ${program} ${command}${files}` : null;
   // `what-if` changes nothing, so it is not labeled "Next:" like a command that fixes the problem.
   const tried =
-    assumption && `To see what would follow: ${program} what-if ${JSON.stringify(printable(assumption))}${files}`;
+    assumption && `To preview the effect: ${program} what-if ${JSON.stringify(printable(assumption))}${files}`;
   const line = next ?? tried;
   return [
     ...(instructions === null ? [] : hangingText('To do: ', statement(instructions), columns)),
@@ -173,8 +176,7 @@ export function arrivalLines(
     first = next;
   const why = first === arrival ? '' : `: ${first.message}`;
   const when = momentNear(arrival.at, new Date().toISOString());
-  const what =
-    from === undefined ? `${arrival.resource} was last started at ${when}` : `Since ${when}, before on ${from}`;
+  const what = from === undefined ? `${arrival.resource} was last started at ${when}` : `Moved from ${from} at ${when}`;
   return hangingText('', printable(`${what}${why}.`), columns);
 }
 
@@ -191,13 +193,13 @@ export const whyLines = (answer: WhyAnswer, paper: Paper, shown: Shown): readonl
         .flatMap(({ sentence: what, purpose }) =>
           hangingText('First: ', statement(`${what}: ${purpose}`), paper.columns),
         )),
-  ...adviceLines(answer, shown, paper),
+  ...suggestionLines(answer, shown, paper),
 ];
 
 /** Formats the answer to `why-not`. */
 export const whyNotLines = (answer: WhyNotAnswer, paper: Paper, shown: Omit<Shown, 'actions'>): readonly string[] => [
   ...explanationLines(answer, paper, { ...shown, actions: false }),
-  ...adviceLines(answer, shown, paper),
+  ...suggestionLines(answer, shown, paper),
 ];
 
 /**
@@ -210,14 +212,14 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string
   const names = widest(differences.map(({ resource }) => resource));
   return [
     ...hangingText('If ', `${printable(assumed.join(', and '))}:`, columns),
-    ...(differences.length === 0 ? hangingText('  ', 'No resource would end up elsewhere.', columns) : []),
+    ...(differences.length === 0 ? hangingText('  ', 'No resource would change location.', columns) : []),
     ...differences.flatMap(({ resource, before, after }) =>
       hangingText(`  ${resource.padEnd(names)}  `, `${printable(before)} → ${printable(after)}`, columns),
     ),
-    ...(changes.length === 0 ? ['Nothing would be done.'] : [styles.bold('What would be done')]),
+    ...(changes.length === 0 ? ['No actions would be taken.'] : [styles.bold('Planned actions')]),
     ...changes.flatMap((change) => hangingText('  ', printable(change), columns)),
     ...blocked.flatMap(({ resource, sentence: why }) =>
-      hangingText(`  ${styles.bad('✗')} `, `${resource} would wait: ${sentence(why)}`, columns),
+      hangingText(`  ${styles.bad('✗')} `, `${resource} would be blocked: ${sentence(why)}`, columns),
     ),
   ];
 }

@@ -29,13 +29,13 @@ function commonPlace(members: readonly ResourceStatus[]): string | null {
   return members.every((member) => member.state === 'started' && placeWords(member) === place) ? place : null;
 }
 
-function stateWords(resource: ResourceStatus, isPlaceTold: boolean): string {
+function stateWords(resource: ResourceStatus, isPlaceShown: boolean): string {
   if (isActiveTwice(resource)) return `active on ${listed(resource.activeOn)}`;
   const place = placeWords(resource);
   // A clone in maintenance mode is not monitored, so its current location is unknown. Its reason line gives the last
   // known location.
   const isUnwatched = resource.state === 'maintenance' && resource.instances !== null;
-  if (isPlaceTold || isUnwatched || place === null) return resource.state;
+  if (isPlaceShown || isUnwatched || place === null) return resource.state;
   if (resource.state === 'started') return place;
   return `${resource.state}, ${resource.instances === null ? resource.node : place}`;
 }
@@ -57,14 +57,14 @@ const isQuiet = (resource: ResourceStatus): boolean =>
 const NOT_TRIED_AGAIN = 1_000_000;
 
 function failuresInWords(count: number, node: string): string {
-  if (count >= NOT_TRIED_AGAIN) return `failed on ${node}, where it is not tried again before a cleanup`;
+  if (count >= NOT_TRIED_AGAIN) return `failed on ${node}; not retried there until a cleanup`;
   return `failed ${count === 1 ? 'once' : `${count} times`} on ${node}`;
 }
 
 function remarkLines(
   resource: ResourceStatus,
   indent: string,
-  isReasonTold: boolean,
+  isReasonShown: boolean,
   columns: number,
   styles: Styles,
 ): string[] {
@@ -72,8 +72,8 @@ function remarkLines(
     .filter(([, count]) => count > 0)
     .map(([node, count]) => failuresInWords(count, node));
   const texts: readonly (readonly [text: string, style: 'warn' | 'dim'])[] = [
-    ...(resource.operation === null ? [] : [[`now: ${resource.operation}`, 'warn'] as const]),
-    ...(isQuiet(resource) || isReasonTold ? [] : [[printable(resource.why), 'dim'] as const]),
+    ...(resource.operation === null ? [] : [[`in progress: ${resource.operation}`, 'warn'] as const]),
+    ...(isQuiet(resource) || isReasonShown ? [] : [[printable(resource.why), 'dim'] as const]),
     ...(isQuiet(resource) && failed.length > 0 ? [[failed.join(', '), 'warn'] as const] : []),
   ];
   return texts.flatMap(([text, style]) =>
@@ -97,13 +97,13 @@ function withScript(text: string, { implementation }: ResourceStatus, columns: n
 function resourceLines(
   resource: ResourceStatus,
   branch: { readonly first: string; readonly rest: string },
-  told: { readonly place: boolean; readonly reason: boolean },
+  shownByGroup: { readonly place: boolean; readonly reason: boolean },
   widths: Widths,
   columns: number,
   styles: Styles,
 ): string[] {
   const [mark, style] = isActiveTwice(resource) ? (['✗', 'bad'] as const) : LOOKS[resource.state];
-  const words = stateWords(resource, told.place).padEnd(widths.state);
+  const words = stateWords(resource, shownByGroup.place).padEnd(widths.state);
   const shortAgent = resource.agent.split(':').at(-1) ?? resource.agent;
   const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
   const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
@@ -116,7 +116,7 @@ function resourceLines(
     `${styles[style](mark)} ${resource.id.padEnd(widths.id)}  `,
     details === undefined ? styles[style](words.trimEnd()) : `${styles[style](words)}  ${styles.dim(details)}`,
   ].join('');
-  return [head.trimEnd(), ...remarkLines(resource, `${branch.rest}  `, told.reason, columns, styles)];
+  return [head.trimEnd(), ...remarkLines(resource, `${branch.rest}  `, shownByGroup.reason, columns, styles)];
 }
 
 const asReason =
@@ -147,21 +147,21 @@ function groupLines(
 
 function widthsOf(resources: readonly ResourceStatus[]): Widths {
   const groups = new Set(resources.map((resource) => resource.group));
-  const isTold = (resource: ResourceStatus) =>
+  const isShownByGroup = (resource: ResourceStatus) =>
     resource.group !== null &&
     groups.has(resource.group) &&
     commonPlace(resources.filter((one) => one.group === resource.group)) !== null;
   return {
     id: widest(resources.map((resource) => resource.id)),
-    state: widest(resources.map((resource) => stateWords(resource, isTold(resource)))),
+    state: widest(resources.map((resource) => stateWords(resource, isShownByGroup(resource)))),
     agent: widest(resources.map((resource) => resource.agent)),
   };
 }
 
 export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { resources } = status;
-  if (status.manager.state === 'down') return [styles.dim('  not known until the manager answers')];
-  if (resources.length === 0) return [styles.dim('  none yet; to add one: nyxctl resource add --help')];
+  if (status.manager.state === 'down') return [styles.dim('  unknown until the manager responds')];
+  if (resources.length === 0) return [styles.dim('  none configured; to add one: nyxctl resource add --help')];
   const widths = widthsOf(resources);
   const shown = new Set<string>();
   return resources.flatMap((resource) => {

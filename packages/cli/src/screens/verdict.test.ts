@@ -25,7 +25,7 @@ const claim = {
 } as const;
 
 const failover = statuses.failoverStatus();
-const isolatedAtFirst: StatusView = {
+const firstFencingAttempt: StatusView = {
   ...failover,
   fencing: { ...failover.fencing, pending: failover.fencing.pending.map((one) => ({ ...one, lastError: null })) },
 };
@@ -37,26 +37,26 @@ describe('the verdict', () => {
     [withNode({ state: 'standby', standby: true }), 'warn', 'nyx-secondary is in standby'],
     [withNode({ state: 'left' }), 'warn', 'nyx-secondary has left'],
     [withNode({ state: 'never-seen' }), 'warn', 'nyx-secondary has not been seen yet'],
-    [withNode({ state: 'lost' }), 'bad', 'nyx-service still runs; nyx-secondary is lost'],
-    [withResource({ state: 'unknown' }), 'warn', 'not known yet where res_ip runs'],
+    [withNode({ state: 'lost' }), 'bad', 'nyx-service is still running; nyx-secondary is lost'],
+    [withResource({ state: 'unknown' }), 'warn', 'location of res_ip is not known yet'],
     [withResource({ state: 'failed' }), 'bad', 'res_ip has failed'],
     [withResource({ state: 'blocked' }), 'bad', 'res_ip is blocked'],
     [withResource({ activeOn: ['nyx-primary', 'nyx-secondary'] }), 'bad', 'res_ip is active on more than one node'],
-    [healthyStatus({ overrides: [claim] }), 'warn', 'the latest data of nyx-data are on nyx-primary alone'],
-    [healthyStatus({ settled: false }), 'warn', 'changes are under way'],
-    [healthyStatus({ quorum: noQuorum }), 'bad', 'not quorate: nothing is started here'],
+    [healthyStatus({ overrides: [claim] }), 'warn', 'only nyx-primary has up-to-date data for nyx-data'],
+    [healthyStatus({ settled: false }), 'warn', 'changes are in progress'],
+    [healthyStatus({ quorum: noQuorum }), 'bad', 'not quorate: this node starts no resources'],
     [healthyStatus({ quorum: noQuorum, manager: { state: 'down', reason: '' } }), 'bad', 'the manager is down'],
-    [healthyStatus({ manager: { state: 'refused', reason: '' } }), 'bad', 'this node may not take part'],
+    [healthyStatus({ manager: { state: 'refused', reason: '' } }), 'bad', 'this node cannot join the cluster'],
     [statuses.linkDownStatus(), 'warn', 'link 0 to nyx-secondary is down'],
-    [failover, 'bad', 'nyx-service may be down; nyx-primary cannot be isolated'],
-    [isolatedAtFirst, 'bad', 'nyx-service may be down; nyx-primary is being fenced'],
+    [failover, 'bad', 'nyx-service may be down; nyx-primary could not be fenced'],
+    [firstFencingAttempt, 'bad', 'nyx-service may be down; nyx-primary is being fenced'],
     [
-      { ...isolatedAtFirst, resources: healthyStatus().resources },
+      { ...firstFencingAttempt, resources: healthyStatus().resources },
       'bad',
-      'nyx-service still runs; nyx-primary is being fenced',
+      'nyx-service is still running; nyx-primary is being fenced',
     ],
     [statuses.lostUnfencedStatus(), 'bad', 'nyx-service may be down; nyx-secondary is lost and cannot be fenced'],
-    [statuses.unfencedStatus(), 'warn', 'it runs unfenced'],
+    [statuses.unfencedStatus(), 'warn', 'fencing is disabled'],
     [statuses.divergedStatus(), 'warn', '1 warning'],
   ])('%#: %s %s', (status, level, text) => {
     expect(clusterVerdict(status)).toEqual({ level, text });

@@ -26,23 +26,23 @@ const isAre = (names: readonly string[]): string => (names.length === 1 ? 'is' :
 const nameOrCount = (names: readonly string[]): string =>
   names.length === 1 ? (names[0] ?? '') : counted(names.length, 'resource');
 
-function membershipTrouble(status: StatusView): Verdict | null {
+function membershipVerdict(status: StatusView): Verdict | null {
   if (isStarting(status)) return warn('the manager is starting');
   if (status.manager.state === 'down') return bad('the manager is down');
-  if (status.manager.state === 'refused') return bad('this node may not take part');
-  if (!status.quorum.quorate) return bad('not quorate: nothing is started here');
+  if (status.manager.state === 'refused') return bad('this node cannot join the cluster');
+  if (!status.quorum.quorate) return bad('not quorate: this node starts no resources');
   const twice = status.resources.filter(isActiveTwice).map((resource) => resource.id);
   if (twice.length > 0) return bad(`${listed(twice)} ${isAre(twice)} active on more than one node`);
   const frozen = status.replicas.find((copy) => copy.frozen);
-  if (frozen) return bad(`${frozen.resource} is frozen: what uses it waits`);
+  if (frozen) return bad(`I/O on ${frozen.resource} is frozen`);
   return null;
 }
 
-function fencingTrouble(status: StatusView): Verdict | null {
+function fencingVerdict(status: StatusView): Verdict | null {
   const helpless = status.fencing.pending.filter((one) => one.state === 'no-device').map((one) => one.target);
   if (helpless.length > 0) return bad(`${listed(helpless)} ${isAre(helpless)} lost and cannot be fenced`);
   const vain = status.fencing.pending.filter((one) => one.lastError !== null).map((one) => one.target);
-  if (vain.length > 0) return bad(`${listed(vain)} cannot be isolated`);
+  if (vain.length > 0) return bad(`${listed(vain)} could not be fenced`);
   const pending = status.fencing.pending.map((one) => one.target);
   if (pending.length > 0) return bad(`${listed(pending)} ${isAre(pending)} being fenced`);
   const lost = status.nodes.filter((node) => node.state === 'lost').map((node) => node.name);
@@ -73,17 +73,17 @@ function serviceWords({ resources }: StatusView): string | null {
   if (doubtful.length > 0) return `${named(doubtful)} may be down`;
   const resting = having('stopped', 'maintenance');
   const running = having('started').filter((name) => !resting.includes(name));
-  return running.length === 0 ? null : `${named(running)} still ${running.length === 1 ? 'runs' : 'run'}`;
+  return running.length === 0 ? null : `${named(running)} ${isAre(running)} still running`;
 }
 
 /** Returns the verdict for a lost or unfenced node, preceded by the impact on services. */
-function nodeTrouble(status: StatusView): Verdict | null {
-  const trouble = fencingTrouble(status);
-  const services = trouble && serviceWords(status);
-  return trouble && services ? bad(`${services}; ${trouble.text}`) : trouble;
+function nodeVerdict(status: StatusView): Verdict | null {
+  const problem = fencingVerdict(status);
+  const services = problem && serviceWords(status);
+  return problem && services ? bad(`${services}; ${problem.text}`) : problem;
 }
 
-function resourceTrouble(status: StatusView): Verdict | null {
+function resourceVerdict(status: StatusView): Verdict | null {
   for (const state of ['failed', 'blocked'] as const) {
     const names = status.resources.filter((resource) => resource.state === state).map((resource) => resource.id);
     const [is, has] = names.length === 1 ? ['is', 'has'] : ['are', 'have'];
@@ -92,36 +92,35 @@ function resourceTrouble(status: StatusView): Verdict | null {
   return null;
 }
 
-function smallerTrouble(status: StatusView): Verdict | null {
-  if (!status.fencing.enabled && status.nodes.length > 1) return warn('it runs unfenced');
-  if (!status.settled) return warn('changes are under way');
+function warningVerdict(status: StatusView): Verdict | null {
+  if (!status.fencing.enabled && status.nodes.length > 1) return warn('fencing is disabled');
+  if (!status.settled) return warn('changes are in progress');
   const unknown = status.resources.filter((resource) => resource.state === 'unknown').map((resource) => resource.id);
-  if (unknown.length > 0)
-    return warn(`not known yet where ${nameOrCount(unknown)} ${unknown.length === 1 ? 'runs' : 'run'}`);
+  if (unknown.length > 0) return warn(`location of ${nameOrCount(unknown)} is not known yet`);
   const unmanaged = status.resources.filter((resource) => !resource.managed).map((resource) => resource.id);
   if (unmanaged.length > 0)
-    return warn(`${nameOrCount(unmanaged)} ${isAre(unmanaged)} not managed: nobody repairs what fails`);
+    return warn(`${nameOrCount(unmanaged)} ${isAre(unmanaged)} unmanaged and will not be recovered`);
   const absent = status.nodes.filter((node) => ['fenced', 'left', 'never-seen', 'joining'].includes(node.state));
   const [first] = absent;
   if (absent.length === 1 && first) return warn(`${first.name} ${ABSENCE[first.state] ?? 'is absent'}`);
   if (absent.length > 1) return warn(`${counted(absent.length, 'node')} absent`);
   const claim = status.overrides.find(({ kind }) => kind === 'promotion');
-  if (claim) return warn(`the latest data of ${claim.resource} are on ${claim.node} alone`);
+  if (claim) return warn(`only ${claim.node} has up-to-date data for ${claim.resource}`);
   const down = status.nodes.flatMap((node) => node.links).filter((link) => link.state === 'down');
   const [link] = down;
   if (down.length === 1 && link) return warn(`link ${link.link} to ${link.peer} is down`);
   if (down.length > 1) return warn(`${down.length} links are down`);
   if (status.warnings.length > 0) return warn(counted(status.warnings.length, 'warning'));
-  if (status.failures.length > 0) return warn(`${counted(status.failures.length, 'failure')} remembered`);
-  if (status.nodes.length === 1) return warn('no other node could take over: nyxctl invite');
-  if (status.takeoverGaps?.length) return warn('no other node could take over now');
+  if (status.failures.length > 0) return warn(`${counted(status.failures.length, 'failure')} recorded`);
+  if (status.nodes.length === 1) return warn('no redundancy; add a node: nyxctl invite');
+  if (status.takeoverGaps?.length) return warn('no other node can take over');
   const standby = status.nodes.filter((node) => node.state === 'standby').map((node) => node.name);
   if (standby.length > 0) return warn(`${listed(standby)} ${isAre(standby)} in standby`);
   return null;
 }
 
 const ABSENCE: Readonly<Record<string, string>> = {
-  fenced: 'was fenced and is not back',
+  fenced: 'was fenced and has not rejoined',
   left: 'has left',
   'never-seen': 'has not been seen yet',
   joining: 'is joining',
@@ -144,13 +143,13 @@ function maintenanceWords({ overrides }: StatusView): string | null {
   const names = overrides.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
   if (names.length === 0) return null;
   const named = names.filter((name) => name !== null);
-  return named.length < names.length ? 'in maintenance' : `${listed(named)} ${isAre(named)} in maintenance`;
+  return named.length < names.length ? 'in maintenance mode' : `${listed(named)} ${isAre(named)} in maintenance mode`;
 }
 
 /** Returns the most important fact about the cluster's current state. */
 export function clusterVerdict(status: StatusView): Verdict {
-  const trouble = membershipTrouble(status) ?? nodeTrouble(status) ?? resourceTrouble(status);
+  const problem = membershipVerdict(status) ?? nodeVerdict(status) ?? resourceVerdict(status);
   const maintenance = maintenanceWords(status);
-  if (maintenance === null) return trouble ?? smallerTrouble(status) ?? { level: 'good', text: wellText(status) };
-  return trouble === null ? warn(maintenance) : bad(`${trouble.text}; ${maintenance}`);
+  if (maintenance === null) return problem ?? warningVerdict(status) ?? { level: 'good', text: wellText(status) };
+  return problem === null ? warn(maintenance) : bad(`${problem.text}; ${maintenance}`);
 }

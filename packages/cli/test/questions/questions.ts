@@ -59,7 +59,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       options: { 'maintenance-mode': 'true' },
       resources: web,
       runs: { web: ['alpha'] },
-      failures: [{ ...failedAt('alpha'), isMadeGood: true }],
+      failures: [{ ...failedAt('alpha'), isRecovered: true }],
     },
     asked: [['why', 'web']],
   },
@@ -540,7 +540,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'alpha'],
     ],
   },
-  'nobody asks the gateway': {
+  'gateway is not pinged': {
     cluster: {
       nodes: { alpha: {}, beta: { attributes: { pingd: '1000' } } },
       resources: web + gateway,

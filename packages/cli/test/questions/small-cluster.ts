@@ -28,7 +28,7 @@ interface SmallFailure {
   readonly count?: number | 'INFINITY';
   readonly secondsAgo?: number;
   /** True if the resource has been restarted since the failure. */
-  readonly isMadeGood?: boolean;
+  readonly isRecovered?: boolean;
 }
 
 export interface SmallCluster {
@@ -93,7 +93,7 @@ function history(cluster: SmallCluster, id: string, node: string): string {
     const intervalMs = operation === 'monitor' ? 10_000 : 0;
     done.push({ operation, code, intervalMs, secondsAgo, ...(reason === undefined ? {} : { reason }) });
     if (!isActive) done.push({ operation: 'stop', code: 0 });
-    if (failed.isMadeGood) done.push({ operation: 'start', code: 0, secondsAgo: 30 });
+    if (failed.isRecovered) done.push({ operation: 'start', code: 0, secondsAgo: 30 });
   }
   return records(id, agentOf(cluster, id), done);
 }

@@ -21,15 +21,16 @@ export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly As
 
 function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHost[]): TestReport['attempts'][number] {
   const { target, trouble, power, durationMs } = answer;
-  if (trouble !== '') return { works: false, message: `${node} was not told the power of ${target}: ${trouble}` };
-  const told = `${node} was told the power of ${target} in ${Math.round(durationMs)} ms`;
+  if (trouble !== '')
+    return { works: false, message: `${node} could not get the power status of ${target}: ${trouble}` };
+  const summary = `${node} got the power status of ${target} in ${Math.round(durationMs)} ms`;
   if (isFalselyOff(answer, hosts)) {
     return {
       works: false,
-      message: `${told}: it is off, although ${target} answers. Is the address or plug that of another machine?`,
+      message: `${summary}: off, although ${target} is running. Check whether the address or plug belongs to another machine.`,
     };
   }
-  return { works: true, message: power === undefined ? told : `${told}: it is ${power}` };
+  return { works: true, message: power === undefined ? summary : `${summary}: ${power}` };
 }
 
 const attemptsAbout = (device: string, target: string, hosts: readonly AskingHost[]) =>
@@ -42,7 +43,9 @@ const attemptsAbout = (device: string, target: string, hosts: readonly AskingHos
 export function deviceReport(device: string, targets: readonly string[], hosts: readonly AskingHost[]): TestReport {
   const attempts = targets.flatMap((target) => {
     const made = attemptsAbout(device, target, hosts).map(({ attempt }) => attempt);
-    return made.length > 0 ? made : [{ works: false, message: `no other node could ask for the power of ${target}` }];
+    return made.length > 0
+      ? made
+      : [{ works: false, message: `no other node was available to query the power status of ${target}` }];
   });
   return { works: attempts.every(({ works }) => works), attempts };
 }

@@ -9,7 +9,7 @@ import { listed } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
 import { pairs, seconds } from './finding-kind.ts';
-import { GUARDING } from './guarding.ts';
+import { FAILOVER_READINESS } from './guarding.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
@@ -21,7 +21,7 @@ import { configurationFindings, SERVICES } from './services.ts';
 export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
   ...SERVICES,
   ...NETWORKS,
-  ...GUARDING,
+  ...FAILOVER_READINESS,
   ...NAMES_AND_CLOCKS,
 };
 
@@ -35,10 +35,10 @@ export function judge(examined: Examined): Pick<Examination, 'findings' | 'passe
     ...configurationFindings(examined),
   ];
   const rank = ({ severity }: (typeof findings)[number]): number => SEVERITIES.indexOf(severity);
-  return { findings: findings.toSorted((one, other) => rank(one) - rank(other)), passed: [...fine(examined)] };
+  return { findings: findings.toSorted((one, other) => rank(one) - rank(other)), passed: [...passedChecks(examined)] };
 }
 
-function fine(examined: Examined): readonly string[] {
+function passedChecks(examined: Examined): readonly string[] {
   const { hosts, lastFailoverTest } = examined;
   const links = pairs(hosts).flatMap(([one, other]) => {
     const up = (one.facts.ring?.links ?? []).filter(({ peer, isUp }) => peer === other.node && isUp);
@@ -56,11 +56,11 @@ function fine(examined: Examined): readonly string[] {
   return [
     ...links,
     ...devices,
-    ...(lastFailoverTest && !lastFailoverTest.failure ? [rehearsalWords(lastFailoverTest)] : []),
+    ...(lastFailoverTest && !lastFailoverTest.failure ? [describeFailoverTest(lastFailoverTest)] : []),
   ];
 }
 
-function rehearsalWords({ node, at, downtimeMs }: FailoverTestResult): string {
+function describeFailoverTest({ node, at, downtimeMs }: FailoverTestResult): string {
   const gap = downtimeMs === null ? '' : `, and the downtime was ${seconds(downtimeMs)}`;
   return `the last failover test passed on ${at.slice(0, 10)}: ${node} was powered off${gap}`;
 }

@@ -14,8 +14,8 @@ const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
 const USUAL_CAUSES: Readonly<Record<string, string>> = {
-  fence_ipmilan: ' A board that is slow to answer may need cipher=3 or cipher=17, and then ipmitool_timeout=10.',
-  fence_virsh: ' Guests that the hypervisor knows by other names need plugs.',
+  fence_ipmilan: ' A slow BMC may need cipher=3 or cipher=17, and then ipmitool_timeout=10.',
+  fence_virsh: ' If the hypervisor knows the guests by other names, set plugs.',
 };
 
 const fencingFails: FindingKind = {
@@ -30,8 +30,8 @@ const fencingFails: FindingKind = {
         )
         .map(({ device, agent, target, trouble }) => ({
           nodes: [node],
-          message: `${node} could not isolate ${target} through ${device} (${agent}): ${trouble}`,
-          remedy: `Settle what ${agent} says; until then nothing of ${target} is taken over when it dies.${USUAL_CAUSES[agent] ?? ''}`,
+          message: `${node} would not be able to fence ${target} through ${device} (${agent}): ${trouble}`,
+          remedy: `Fix the error that ${agent} reports. Until then, the resources on ${target} cannot fail over.${USUAL_CAUSES[agent] ?? ''}`,
           commands: [],
         })),
     ),
@@ -46,9 +46,9 @@ const fencingLies: FindingKind = {
         .filter((answer) => isFalselyOff(answer, hosts))
         .map(({ device, agent, target }) => ({
           nodes: [node],
-          message: `${device} (${agent}) tells ${node} that ${target} is off, although ${target} answers: if it falls silent, what it runs may run twice`,
+          message: `${device} (${agent}) reports to ${node} that ${target} is off, but ${target} is running: if it becomes unreachable, its resources may run on two nodes`,
           remedy:
-            'See whether the address or plug is that of another machine, and whether the agent understands the answers of the device.',
+            "Check whether the address or plug belongs to another machine, and whether the fence agent parses the device's replies correctly.",
           commands: [],
         })),
     ),
@@ -63,8 +63,8 @@ const fencingSlow: FindingKind = {
         .filter(({ trouble, durationMs }) => trouble === '' && durationMs > DEVICE_SLOW_MS)
         .map(({ device, target, durationMs }) => ({
           nodes: [node],
-          message: `${device} takes ${seconds(durationMs)} to tell ${node} whether ${target} has power: a takeover waits at least as long`,
-          remedy: 'That is how some devices are. See whether the device is overloaded, or its network slow.',
+          message: `${device} takes ${seconds(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
+          remedy: 'This is normal for some devices. Check whether the device is overloaded or its network is slow.',
           commands: [],
         })),
     ),
@@ -85,13 +85,13 @@ const notFenced: FindingKind = {
     if (without.length === 0) return [];
     const names = without.map(({ name }): string => name);
     const consequence = fencing.enabled
-      ? 'what they run is not taken over when they fall silent'
-      : 'when they merely fall silent, what they run runs twice';
+      ? 'resources cannot fail over from a lost node'
+      : 'a network failure can make resources run on two nodes (split brain)';
     return [
       {
         nodes: names,
-        message: `no device can isolate ${listed(names)}: ${consequence}`,
-        remedy: 'Add a device for each, such as its management board; see: nyxctl fence add --help',
+        message: `no fence device is configured for ${listed(names)}: ${consequence}`,
+        remedy: 'Add a fence device for each node, such as its BMC. See: nyxctl fence add --help',
         commands: [],
       },
     ];
@@ -114,14 +114,15 @@ const drbdCallsPacemaker: FindingKind = {
 
 const watchdogUnusable: FindingKind = {
   severity: 'warning',
-  commands: { untriedBecause: 'a test cannot load modules into the kernel of the machine that it runs on' },
+  commands: { untriedBecause: 'a test cannot load kernel modules on the machine that it runs on' },
   look: ({ configuration, hosts }) =>
     hosts
       .filter(({ facts }) => configuration?.watchdog && facts.ring && facts.ring.watchdogTrouble !== '')
       .map(({ node, facts }) => ({
         nodes: [node],
-        message: `no watchdog guards ${node}: ${facts.ring?.watchdogTrouble}`,
-        remedy: 'Load the driver of the board, or else that of the kernel, also at each boot (/etc/modules).',
+        message: `${node} has no usable watchdog: ${facts.ring?.watchdogTrouble}`,
+        remedy:
+          "Load the hardware watchdog's driver, or else softdog. Add the module to /etc/modules so that it loads at boot.",
         commands: [{ node, command: 'modprobe softdog' }],
       })),
 };
@@ -135,8 +136,8 @@ const watchdogUnused: FindingKind = {
     return [
       {
         nodes: having,
-        message: `${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a host that freezes stays frozen`,
-        remedy: 'Add `watchdog` to the configuration, once no other program feeds the device.',
+        message: `${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a hung host does not reset itself`,
+        remedy: 'Make sure that no other program uses the device, then add `watchdog` to the configuration.',
         commands: [],
       },
     ];
@@ -159,8 +160,8 @@ const secretDiffers: FindingKind = {
       return [
         {
           nodes: [first.node, ...others],
-          message: `the secret ${name} of ${listed(others)} is another than that of ${first.node}: one of them does not open what it is for`,
-          remedy: `Type the right one, and Ctrl-D; or on ${first.node}, if it is the wrong one there.`,
+          message: `the secret ${name} on ${listed(others)} differs from the one on ${first.node}: at least one of them is wrong`,
+          remedy: `Run this command, type the correct value and press Ctrl-D. If the value on ${first.node} is the wrong one, run it there instead.`,
           commands: others.map((node) => ({ node, command: writeSecret(name) })),
         },
       ];
@@ -178,15 +179,15 @@ const diskNearlyFull: FindingKind = {
         : [
             {
               nodes: [node],
-              message: `${node} has ${Math.floor(disk.freeBytes / 1024 ** 2)} MB left for ${disk.path}: once it is full, nothing of the cluster can be changed`,
-              remedy: 'Make room; what takes it is told by: du -xh --max-depth=2 / | sort -h | tail',
+              message: `${node} has only ${Math.floor(disk.freeBytes / 1024 ** 2)} MB free for ${disk.path}: if the disk fills up, the cluster cannot accept changes`,
+              remedy: 'Free some disk space. To find the largest directories: du -xh --max-depth=2 / | sort -h | tail',
               commands: [],
             },
           ],
     ),
 };
 
-const neverRehearsed: FindingKind = {
+const failoverUntested: FindingKind = {
   severity: 'hint',
   commands: 'none',
   look: ({ lastFailoverTest, configuration }) =>
@@ -195,14 +196,14 @@ const neverRehearsed: FindingKind = {
       : [
           {
             nodes: [],
-            message: 'no failover was ever rehearsed: that one works is a guess',
-            remedy: 'Have one happen while you watch, on the node without the service: nyxctl failover test',
+            message: 'failover has never been tested',
+            remedy: 'Run a test from the node that is not running the service: nyxctl failover test',
             commands: [],
           },
         ],
 };
 
-const rehearsalFailed: FindingKind = {
+const failoverTestFailed: FindingKind = {
   severity: 'warning',
   commands: 'none',
   look: ({ lastFailoverTest }) =>
@@ -210,15 +211,15 @@ const rehearsalFailed: FindingKind = {
       ? [
           {
             nodes: [lastFailoverTest.node],
-            message: `the last rehearsal, on ${lastFailoverTest.at.slice(0, 10)}, has failed: ${lastFailoverTest.failure}`,
-            remedy: 'Mend the cause, type nyxctl cleanup, and try again: nyxctl failover test',
+            message: `the last failover test failed on ${lastFailoverTest.at.slice(0, 10)}: ${lastFailoverTest.failure}`,
+            remedy: 'Fix the cause, run nyxctl cleanup, and repeat the test: nyxctl failover test',
             commands: [],
           },
         ]
       : [],
 };
 
-export const GUARDING = {
+export const FAILOVER_READINESS = {
   'fencing-fails': fencingFails,
   'fencing-lies': fencingLies,
   'not-fenced': notFenced,
@@ -226,8 +227,8 @@ export const GUARDING = {
   'secret-differs': secretDiffers,
   'watchdog-unusable': watchdogUnusable,
   'disk-nearly-full': diskNearlyFull,
-  'rehearsal-failed': rehearsalFailed,
+  'rehearsal-failed': failoverTestFailed,
   'fencing-slow': fencingSlow,
   'watchdog-unused': watchdogUnused,
-  'never-rehearsed': neverRehearsed,
+  'never-rehearsed': failoverUntested,
 } as const satisfies Readonly<Record<string, FindingKind>>;

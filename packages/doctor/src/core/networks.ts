@@ -15,7 +15,8 @@ const acceptAt = (host: ExaminedHost | undefined, packets: string): Occurrence['
     command: `nft insert rule ${chain} ${packets} accept`,
   })) ?? [];
 
-const KEEP_RULES = 'Let them pass, and write the rule where the host keeps its rules, such as /etc/nftables.conf.';
+const KEEP_RULES =
+  "Open the port, and add the rule to the host's persistent firewall configuration, such as /etc/nftables.conf.";
 
 const interfaceDown: FindingKind = {
   severity: 'fault',
@@ -26,12 +27,12 @@ const interfaceDown: FindingKind = {
         if (own?.isUp) return [];
         const [message, commands] =
           own === null
-            ? [`no interface of ${node} has ${address}, the address of its link ${link}`, []]
+            ? [`${node} has no interface with the address ${address} (link ${link})`, []]
             : [
-                `${own.name} of ${node}, the interface of its link ${link}, is down`,
+                `interface ${own.name} on ${node} (link ${link}) is down`,
                 [{ node, command: `ip link set dev ${own.name} up` }],
               ];
-        const remedy = 'See that the interface is configured at each boot, such as in /etc/network/interfaces.';
+        const remedy = 'Make sure that the interface is configured at boot, for example in /etc/network/interfaces.';
         return [{ nodes: [node], message, remedy, commands }];
       }),
     ),
@@ -40,11 +41,11 @@ const interfaceDown: FindingKind = {
 /** Returns the links that are down between two members although both interfaces are up. Each link is listed once. */
 function deadLinks({ hosts }: Examined) {
   return pairs(hosts).flatMap(([one, other]) => {
-    const told = [
+    const reported = [
       ...(one.facts.ring?.links.filter(({ peer }) => peer === other.node) ?? []),
       ...(other.facts.ring?.links.filter(({ peer }) => peer === one.node) ?? []),
     ];
-    const dead = [...new Set(told.filter(({ isUp }) => !isUp).map(({ link }) => link))];
+    const dead = [...new Set(reported.filter(({ isUp }) => !isUp).map(({ link }) => link))];
     return dead.flatMap((link) => {
       const isUsable = (host: ExaminedHost): boolean =>
         host.facts.links.find((own) => own.link === link)?.interface?.isUp === true;
@@ -66,7 +67,7 @@ const heartbeatsFiltered: FindingKind = {
       .filter(({ answers }) => answers)
       .map(({ one, other, link }) => ({
         nodes: [one.node, other.node],
-        message: `link ${link} between ${one.node} and ${other.node} does not work, although both answer there: something keeps UDP port ${first + link} from passing`,
+        message: `link ${link} between ${one.node} and ${other.node} is down, although ping works: UDP port ${first + link} is blocked`,
         remedy: KEEP_RULES,
         commands: [one, other].flatMap((host) => acceptAt(host, `udp dport ${first + link}`)),
       }));
@@ -81,8 +82,8 @@ const linkDead: FindingKind = {
       .filter(({ answers }) => !answers)
       .map(({ one, other, link }) => ({
         nodes: [one.node, other.node],
-        message: `link ${link} between ${one.node} and ${other.node} does not work: nothing comes through`,
-        remedy: 'Look at its cables and at what is between them.',
+        message: `link ${link} between ${one.node} and ${other.node} is down: no traffic gets through`,
+        remedy: "Check the link's cables and switches.",
         commands: [],
       })),
 };
@@ -100,8 +101,8 @@ const longPacketsLost: FindingKind = {
       return [
         {
           nodes: [node],
-          message: `packets of more than ${peer.longestPacket} bytes get lost from ${node} to ${peer.node} on link ${peer.link}, and ${own.name} sends up to ${own.mtu}: heartbeats pass, and long messages do not`,
-          remedy: 'Have every interface and switch of the link take the same, also after the next boot.',
+          message: `packets larger than ${peer.longestPacket} bytes are lost from ${node} to ${peer.node} on link ${peer.link}, but the MTU of ${own.name} is ${own.mtu}: heartbeats get through and large messages do not`,
+          remedy: 'Use the same MTU on all interfaces and switches of the link, and make the setting persistent.',
           commands: [{ node, command: `ip link set dev ${own.name} mtu ${peer.longestPacket}` }],
         },
       ];
@@ -121,12 +122,12 @@ const apiUnreachable: FindingKind = {
     return targets.map((target) => {
       const from = closed.filter(({ peer }) => peer.node === target);
       const isSilent = from.some(({ peer }) => peer.api === 'silent');
-      const askers = [...new Set(from.map(({ host }) => host.node))];
-      const what = isSilent ? 'something keeps the packets from passing' : 'nothing of Nyx listens there';
+      const sources = [...new Set(from.map(({ host }) => host.node))];
+      const what = isSilent ? 'the port is blocked' : 'Nyx is not listening on that port';
       return {
-        nodes: askers,
-        message: `${listed(askers)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
-        remedy: isSilent ? KEEP_RULES : `See on ${target} who has the port: ss -ltnp 'sport = :${port}'`,
+        nodes: sources,
+        message: `${listed(sources)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
+        remedy: isSilent ? KEEP_RULES : `On ${target}, check which process uses the port: ss -ltnp 'sport = :${port}'`,
         commands: isSilent ? acceptAt(hostOf(examined, target), `tcp dport ${port}`) : [],
       };
     });
@@ -155,8 +156,8 @@ const linksSharePort: FindingKind = {
     linksAlike(examined, (one, other) => new Set([...one.ports, ...other.ports]).size === 1).map(
       ({ node, links, on }) => ({
         nodes: [node],
-        message: `${links} go through the same port, ${on.ports[0]}: one cable that breaks ends both`,
-        remedy: 'Give one of them an interface of its own, best with a switch of its own or none.',
+        message: `${links} use the same physical port, ${on.ports[0]}: one broken cable takes down both`,
+        remedy: 'Move one link to a separate interface, ideally with a separate switch or a direct cable.',
         commands: [],
       }),
     ),
@@ -169,8 +170,8 @@ const linksShareNetwork: FindingKind = {
     linksAlike(examined, (one, other) => one.name !== other.name && one.network === other.network).map(
       ({ node, links, on }) => ({
         nodes: [node],
-        message: `${links} are in one network, ${on.network}: the kernel sends both through one interface`,
-        remedy: 'Give each link a network of its own.',
+        message: `${links} are in the same subnet, ${on.network}: the kernel routes both through one interface`,
+        remedy: 'Use a separate subnet for each link.',
         commands: [],
       }),
     ),
@@ -199,8 +200,8 @@ const linksShareSwitch: FindingKind = {
       return [
         {
           nodes: hosts.map(({ node }) => node),
-          message: `links ${first} and ${second} end in the same switch, or in switches that are connected: one that fails ends both`,
-          remedy: 'Have one of them go through another switch, or from host to host.',
+          message: `links ${first} and ${second} use the same switch or connected switches: one switch failure can take down both`,
+          remedy: 'Move one link to a separate switch or a direct cable.',
           commands: [],
         },
       ];
@@ -217,8 +218,8 @@ const singleLink: FindingKind = {
     return [
       {
         nodes: nodes.map(({ name }) => name),
-        message: 'the nodes have one link: when it breaks they lose each other, and one of them is switched off',
-        remedy: 'Add a second one on another network, such as a cable between two hosts, to `links` of each node.',
+        message: 'the cluster has only one link: if it fails, the nodes lose contact and one of them is fenced',
+        remedy: "Add a second link on another network, such as a direct cable, to each node's `links`.",
         commands: [],
       },
     ];

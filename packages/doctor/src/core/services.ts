@@ -5,37 +5,43 @@ import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 const NYX_UNIT = 'nyxd.service';
 
 /** Debian's units of other cluster managers, which also move addresses and services between hosts. */
-const RIVALS = ['pacemaker.service', 'corosync.service', 'heartbeat.service', 'keepalived.service', 'pcsd.service'];
+const CONFLICTING_UNITS = [
+  'pacemaker.service',
+  'corosync.service',
+  'heartbeat.service',
+  'keepalived.service',
+  'pcsd.service',
+];
 
 /** The systemd units whose state each host reports. */
-export const EXAMINED_UNITS: readonly string[] = [NYX_UNIT, ...RIVALS];
+export const EXAMINED_UNITS: readonly string[] = [NYX_UNIT, ...CONFLICTING_UNITS];
 
-const rivals = ({ hosts }: Examined, isMeant: (unit: { isEnabled: boolean; isActive: boolean }) => boolean) =>
+const conflictingUnits = ({ hosts }: Examined, isMeant: (unit: { isEnabled: boolean; isActive: boolean }) => boolean) =>
   hosts.flatMap(({ node, facts }) => {
-    const units = (facts.units ?? []).filter((each) => RIVALS.includes(each.unit) && isMeant(each));
+    const units = (facts.units ?? []).filter((each) => CONFLICTING_UNITS.includes(each.unit) && isMeant(each));
     return units.length === 0 ? [] : [{ node, units: units.map(({ unit }) => unit) }];
   });
 
-const rivalRuns: FindingKind = {
+const conflictingUnitRuns: FindingKind = {
   severity: 'fault',
   commands: 'tried',
   look: (examined) =>
-    rivals(examined, ({ isActive }) => isActive).map(({ node, units }) => ({
+    conflictingUnits(examined, ({ isActive }) => isActive).map(({ node, units }) => ({
       nodes: [node],
-      message: `${listed(units)} ${units.length === 1 ? 'runs' : 'run'} on ${node} and may move what Nyx runs`,
-      remedy: 'End it once nothing depends on it: what it runs ends with it.',
+      message: `${listed(units)} ${units.length === 1 ? 'is' : 'are'} running on ${node} and may interfere with the resources that Nyx manages`,
+      remedy: 'Stop and disable the other cluster software once nothing depends on it. Its resources stop with it.',
       commands: [{ node, command: `systemctl disable --now ${units.join(' ')}` }],
     })),
 };
 
-const rivalEnabled: FindingKind = {
+const conflictingUnitEnabled: FindingKind = {
   severity: 'warning',
   commands: 'tried',
   look: (examined) =>
-    rivals(examined, ({ isEnabled, isActive }) => isEnabled && !isActive).map(({ node, units }) => ({
+    conflictingUnits(examined, ({ isEnabled, isActive }) => isEnabled && !isActive).map(({ node, units }) => ({
       nodes: [node],
-      message: `the next boot of ${node} starts ${listed(units)}, which may move what Nyx runs`,
-      remedy: 'Have the host start it no more.',
+      message: `${listed(units)} will start at the next boot of ${node} and may interfere with the resources that Nyx manages`,
+      remedy: 'Disable the other cluster software.',
       commands: [{ node, command: `systemctl disable ${units.join(' ')}` }],
     })),
 };
@@ -49,8 +55,8 @@ const nyxNotEnabled: FindingKind = {
       .filter(() => configuration !== null)
       .map(({ node }) => ({
         nodes: [node],
-        message: `${node} does not start Nyx at boot: after a power cut or its isolation it stays out of the cluster`,
-        remedy: 'Have the host start it.',
+        message: `Nyx is not enabled at boot on ${node}: the node will not rejoin after a power failure or fencing`,
+        remedy: 'Enable the service.',
         commands: [{ node, command: `systemctl enable ${NYX_UNIT}` }],
       })),
 };
@@ -68,8 +74,8 @@ const versionDiffers: FindingKind = {
     return [
       {
         nodes: hosts.map(({ node }) => node),
-        message: `${listed(each)}: that is meant for the time of an upgrade alone`,
-        remedy: 'Install the same package on each, one after the other.',
+        message: `${listed(each)}: mixed versions are meant only for the duration of an upgrade`,
+        remedy: 'Install the same version on all nodes, one node at a time.',
         commands: [],
       },
     ];
@@ -84,22 +90,22 @@ const nodeAbsent: FindingKind = {
       .filter(({ how }) => how === 'absent')
       .map(({ node }) => ({
         nodes: [node],
-        message: `${node} is not in the cluster, and was not looked at: it could take nothing over`,
-        remedy: `Start Nyx there, and see what it says: journalctl -u ${NYX_UNIT}`,
+        message: `${node} is offline and was not checked: it cannot take over any resources`,
+        remedy: `Start Nyx on that node and check its log: journalctl -u ${NYX_UNIT}`,
         commands: [{ node, command: `systemctl start ${NYX_UNIT}` }],
       })),
 };
 
 const nodeMute: FindingKind = {
   severity: 'fault',
-  commands: { untriedBecause: 'a manager that hangs is started again by itself before a test could type anything' },
+  commands: { untriedBecause: 'a hung manager is restarted automatically before a test could run the command' },
   look: ({ silent }) =>
     silent
       .filter(({ how }) => how === 'mute')
       .map(({ node }) => ({
         nodes: [node],
-        message: `${node} is in the cluster and has not answered: its manager hangs or is down, its host is overloaded, or its Nyx is older`,
-        remedy: `See what it says: journalctl -u ${NYX_UNIT}`,
+        message: `${node} is a cluster member but did not respond: its manager is hung or down, the host is overloaded, or it runs an older Nyx`,
+        remedy: `Check the log on that node: journalctl -u ${NYX_UNIT}`,
         commands: [{ node, command: `systemctl restart ${NYX_UNIT}` }],
       })),
 };
@@ -112,8 +118,9 @@ const hostHalfSeen: FindingKind = {
       .filter(({ facts }) => facts.missed.length > 0)
       .map(({ node, facts }) => ({
         nodes: [node],
-        message: `${node} could not look at ${listed(facts.missed)}, or not in time: nothing is known of that`,
-        remedy: 'Ask again when the host is less busy. If it stays so, something there hangs.',
+        message: `${node} could not check ${listed(facts.missed)}: the check failed or timed out`,
+        remedy:
+          'Run the checks again when the host is less busy. If this persists, look for a hung process on that host.',
         commands: [],
       })),
 };
@@ -125,8 +132,8 @@ const nodeRefused: FindingKind = {
     hosts.flatMap(({ node, facts }) =>
       (facts.ring?.refused ?? []).map(({ peer, reason }) => ({
         nodes: [node],
-        message: `${node} refuses ${peer}: ${reason}`,
-        remedy: 'Make the key and the settings equal on both nodes, then restart Nyx on the one that was changed.',
+        message: `${node} rejects its peer ${peer}: ${reason}`,
+        remedy: 'Use the same cluster key and settings on both nodes, then restart Nyx on the node that you changed.',
         commands: [],
       })),
     ),
@@ -150,7 +157,7 @@ export function configurationFindings({ hosts }: Examined) {
         kind: code,
         severity: severity === 'error' ? ('fault' as const) : severity,
         nodes,
-        message: `on ${listed(nodes)} ${message}`,
+        message: `on ${listed(nodes)}: ${message}`,
         remedy,
         commands,
       },
@@ -163,8 +170,8 @@ export const SERVICES = {
   'node-mute': nodeMute,
   'node-refused': nodeRefused,
   'host-half-seen': hostHalfSeen,
-  'rival-runs': rivalRuns,
-  'rival-enabled': rivalEnabled,
+  'rival-runs': conflictingUnitRuns,
+  'rival-enabled': conflictingUnitEnabled,
   'nyx-not-enabled': nyxNotEnabled,
   'version-differs': versionDiffers,
 } as const satisfies Readonly<Record<string, FindingKind>>;

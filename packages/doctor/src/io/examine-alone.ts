@@ -4,19 +4,19 @@ import type { Examination } from '@nyx/crm/contract';
 import type { WallClock } from '@nyx/foundation';
 import { judge } from '../core/findings.ts';
 import { intentOf } from './examiner.ts';
-import { type HostLook, lookAtHost } from './look-at-host.ts';
+import { collectHostFacts, type HostCheckContext } from './look-at-host.ts';
 
 /**
  * Runs the checks on this host. `document` is the text of the configuration file, or empty if there is none. Never
  * rejects.
  */
 export async function examineAlone(
-  look: Omit<HostLook, 'ringStatus'>,
+  look: Omit<HostCheckContext, 'ringStatus'>,
   document: string,
   wallClock: WallClock,
 ): Promise<Examination> {
   const intent = intentOf(document);
-  const facts = await lookAtHost({ ...look, ringStatus: async () => null }, intent);
+  const facts = await collectHostFacts({ ...look, ringStatus: async () => null }, intent);
   const node = nodeOfHost(intent.configuration?.nodes ?? [], look.hostName)?.name ?? look.hostName;
   return {
     at: new Date(wallClock.epochMs()).toISOString(),

@@ -19,7 +19,7 @@ import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
-import { type HostLook, type Intent, lookAtHost } from './look-at-host.ts';
+import { collectHostFacts, type HostCheckContext, type Intent } from './look-at-host.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
 /** Longer than the timeout of any single check on a host. */
@@ -49,7 +49,7 @@ const isMessage = Compile(Message);
 
 export interface ExaminerOptions {
   readonly ring: RingClient;
-  readonly look: Omit<HostLook, 'ringStatus'>;
+  readonly look: Omit<HostCheckContext, 'ringStatus'>;
   /** Returns the current configuration text, or the initial one if the cluster has not been created yet. */
   readonly document: () => string;
   readonly lastFailoverTest: () => FailoverTestResult | null;
@@ -166,7 +166,7 @@ export class Examiner implements Doctor {
         this.#settle();
       }
     } catch (error) {
-      this.#options.log.log('debug', 'hosts are examined no more', { reason: String(error) });
+      this.#options.log.log('debug', 'stopped handling doctor requests', { reason: String(error) });
     }
     this.#question?.all.resolve();
   }
@@ -174,7 +174,7 @@ export class Examiner implements Doctor {
   #take(sender: GroupMember, payload: Uint8Array): void {
     const message = readMessage(payload);
     if (message === null) {
-      this.#options.log.log('warn', 'an answer about a host cannot be read here: its Nyx is another', {
+      this.#options.log.log('warn', 'cannot parse a doctor message; the sender may run a different Nyx version', {
         node: sender.node,
       });
     } else if (message.type === 'look') void this.#answer(message.question);
@@ -187,13 +187,13 @@ export class Examiner implements Doctor {
     try {
       await this.#send({ format: 1, type: 'seen', question, clockMs, facts: await this.#look() });
     } catch (error) {
-      log.log('warn', 'what was seen of this host could not be told', { reason: String(error) });
+      log.log('warn', "could not send this host's doctor results", { reason: String(error) });
     }
   }
 
   #look(): Promise<HostFacts> {
     const { look, ring } = this.#options;
-    this.#looking ??= lookAtHost({ ...look, ringStatus: () => ring.status() }, this.#intent()).finally(() => {
+    this.#looking ??= collectHostFacts({ ...look, ringStatus: () => ring.status() }, this.#intent()).finally(() => {
       this.#looking = null;
     });
     return this.#looking;

@@ -35,7 +35,7 @@ import {
 const DEVICE_LIMIT_MS = 15_000;
 const PART_LIMIT_MS = 20_000;
 
-export interface HostLook {
+export interface HostCheckContext {
   readonly hostName: string;
   readonly version: string;
   /** The state directory, `/var/lib/nyx`. It may not exist yet. */
@@ -61,7 +61,10 @@ export interface Intent {
 let checks = 0;
 
 /** Runs all checks on this host and returns the facts. Never rejects. */
-export async function lookAtHost(look: HostLook, { document, configuration }: Intent): Promise<HostFacts> {
+export async function collectHostFacts(
+  look: HostCheckContext,
+  { document, configuration }: Intent,
+): Promise<HostFacts> {
   const self = nodeOfHost(configuration?.nodes ?? [], look.hostName);
   const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
   const own = await addressesHere().catch(() => null);
@@ -77,14 +80,14 @@ export async function lookAtHost(look: HostLook, { document, configuration }: In
   };
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
-    part('its way to the others', peersOf(others, links, configuration), []),
+    part('its connectivity to the other nodes', peersOf(others, links, configuration), []),
     part('its services', look.catalogue.units(...EXAMINED_UNITS), null),
-    part('its packet filter', inputChains(), []),
+    part('its firewall', inputChains(), []),
     part('its agents and files', document === '' ? Promise.resolve([]) : look.problemsOf(document), []),
     part('its secrets', secretDigests(look, document, configuration), []),
     deviceAnswers(look, configuration, self?.name ?? ''),
-    part('its ring', look.ringStatus(), null),
-    part('its disk', freeSpace(look.stateDirectory), null),
+    part('its ring process', look.ringStatus(), null),
+    part('its free disk space', freeSpace(look.stateDirectory), null),
     part('its DRBD configuration', pacemakerHandlersIn('/etc'), []),
   ]);
   return {
@@ -136,19 +139,19 @@ const peersOf = (
  * to the secrets anyway.
  */
 async function secretDigests(
-  { resolveSecret }: HostLook,
+  { resolveSecret }: HostCheckContext,
   document: string,
   configuration: ClusterConfiguration | null,
 ): Promise<HostFacts['secrets']> {
   if (configuration === null) return [];
   const key = keyIn(configuration.keyFile);
   if (key === null) return [];
-  const told = secretsNamed(document).map(async (name) => {
+  const result = secretsNamed(document).map(async (name) => {
     const value = await resolveSecret(name).catch(() => null);
     if (value === null) return [];
     return [{ name, digest: createHmac('sha256', key).update(`nyx-secret\0${name}\0${value}`).digest('hex') }];
   });
-  return (await Promise.all(told)).flat();
+  return (await Promise.all(result)).flat();
 }
 
 /**
@@ -167,7 +170,7 @@ function keyIn(path: string): Uint8Array | null {
  * host would do the fencing.
  */
 async function deviceAnswers(
-  look: HostLook,
+  look: HostCheckContext,
   configuration: ClusterConfiguration | null,
   self: string,
 ): Promise<HostFacts['devices']> {
@@ -188,11 +191,11 @@ async function deviceAnswers(
 }
 
 async function askDevice(
-  { fencing, resolveSecret }: HostLook,
+  { fencing, resolveSecret }: HostCheckContext,
   { device, agent, plug, targetId, parameters, secrets, timeoutMs }: DeviceUse,
   target: string,
 ): Promise<HostFacts['devices'][number]> {
-  const told = { device, agent, target };
+  const result = { device, agent, target };
   try {
     const values = Object.entries(secrets).map(async ([name, secret]) => [name, await resolveSecret(secret)] as const);
     const known = Object.fromEntries(await Promise.all(values));
@@ -212,10 +215,10 @@ async function askDevice(
     const isKnown = succeeded && power !== 'unknown';
     // A fabric fencing agent (switch port or disk) reports no power state, but still counts as working.
     const works = isKnown || (succeeded && exitCode === 0);
-    const trouble = works ? '' : exitReason || `it ended as ${status} and did not say whether there is power`;
-    return { ...told, trouble, durationMs, ...(isKnown ? { power } : {}) };
+    const trouble = works ? '' : exitReason || `the agent ended with status ${status} and did not report a power state`;
+    return { ...result, trouble, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
-    return { ...told, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
+    return { ...result, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
   }
 }
 
