@@ -5,18 +5,18 @@
 import { parseArgs } from 'node:util';
 import { nearestWord } from '@nyx/foundation';
 import type { GivenOptions, OptionDescriptions } from './command.ts';
+import { translate } from './command-hints.ts';
 import { ENTRIES, type TableEntry } from './command-table.ts';
-import { translate } from './foreign-words.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Options that every command takes. */
 export const GLOBAL_OPTIONS: OptionDescriptions = {
   help: { help: 'Show this help' },
-  socket: { value: 'PATH', help: 'The socket of the API on this host' },
-  'ring-socket': { value: 'PATH', help: 'The socket of the ring on this host' },
-  url: { value: 'URL', help: 'Use the API of another host, such as https://nyx-primary:2224' },
-  'token-file': { value: 'FILE', help: 'With --url: the file that holds the token' },
-  fingerprint: { value: 'HEX', help: 'With --url: the fingerprint of its certificate' },
+  socket: { value: 'PATH', help: 'Path of the local API socket' },
+  'ring-socket': { value: 'PATH', help: 'Path of the local ring socket' },
+  url: { value: 'URL', help: 'Use a remote API, such as https://nyx-primary:2224' },
+  'token-file': { value: 'FILE', help: 'With --url: file that contains the API token' },
+  fingerprint: { value: 'HEX', help: 'With --url: expected certificate fingerprint' },
 };
 
 interface Split {
@@ -29,7 +29,7 @@ const SHORT_FORMS: Readonly<Record<string, string>> = { h: 'help', V: 'version',
 function unknownOption(rawName: string, known: OptionDescriptions): UsageError {
   const name = rawName.replace(/^-+/, '');
   const near = nearestWord(name, Object.keys(known));
-  return new UsageError(`There is no option ${rawName}.`, near === null ? null : `Did you mean --${near}?`);
+  return new UsageError(`Unknown option ${rawName}.`, near === null ? null : `Did you mean --${near}?`);
 }
 
 /** True if an option's value is missing: nothing follows the option, or another option does. */
@@ -56,10 +56,10 @@ export function splitCommandLine(argv: readonly string[], known: OptionDescripti
     const description = Object.hasOwn(known, token.name) ? known[token.name] : undefined;
     if (description === undefined) throw unknownOption(token.rawName, known);
     if (description.value !== undefined && isNoValue(token.value, token.inlineValue)) {
-      throw new UsageError(`${token.rawName} needs a value: --${token.name} ${description.value}`);
+      throw new UsageError(`${token.rawName} requires a value: --${token.name} ${description.value}`);
     }
     if (description.value === undefined && token.value !== undefined) {
-      throw new UsageError(`${token.rawName} takes no value.`);
+      throw new UsageError(`${token.rawName} does not take a value.`);
     }
     values.set(token.name, token.value ?? null);
     inOrder.push({ name: token.name, value: token.value ?? null });
@@ -93,11 +93,11 @@ function findVerb(noun: string, verb: string | undefined): UsageError | null {
   if (verbs.length === 0) return null;
   const list = verbs.map((word) => `nyxctl ${noun} ${word}`).join(', ');
   if (verb === undefined || verb.startsWith('-'))
-    return new UsageError(`${noun} needs a second word.`, `There are: ${list}.`);
+    return new UsageError(`nyxctl ${noun} requires a subcommand.`, `Available commands: ${list}.`);
   const near = nearestWord(verb, verbs);
   return new UsageError(
-    `There is no command ${noun} ${verb}.`,
-    near === null ? `There are: ${list}.` : `Did you mean nyxctl ${noun} ${near}?`,
+    `Unknown command "${noun} ${verb}".`,
+    near === null ? `Available commands: ${list}.` : `Did you mean nyxctl ${noun} ${near}?`,
   );
 }
 
@@ -126,10 +126,9 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   // The same applies to commands of other tools: `quorum unblock` gets a hint instead of running `quorum`.
   if (entry && wordsOf(entry).length >= (known?.foreign.split(' ').length ?? 0))
     return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
-  if (known !== null)
-    throw new UsageError(`There is no command ${known.foreign}.`, `Did you mean nyxctl ${known.own}?`);
+  if (known !== null) throw new UsageError(`Unknown command "${known.foreign}".`, `Did you mean nyxctl ${known.own}?`);
   const verbError = findVerb(noun, argv[start + 1]);
   if (verbError !== null) throw verbError;
   const near = nearestWord(noun, [...new Set(ENTRIES.map((entry) => wordsOf(entry)[0] ?? ''))]);
-  throw new UsageError(`There is no command ${noun}.`, near === null ? null : `Did you mean nyxctl ${near}?`);
+  throw new UsageError(`Unknown command "${noun}".`, near === null ? null : `Did you mean nyxctl ${near}?`);
 }

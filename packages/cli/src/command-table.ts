@@ -132,27 +132,27 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       {
         words: 'stop',
         summary: 'Stop a resource and keep it stopped',
-        load: async () => (await import('./commands/hold.ts')).stop,
+        load: async () => (await import('./commands/overrides.ts')).stop,
       },
       {
         words: 'start',
         summary: 'Start a stopped resource',
-        load: async () => (await import('./commands/hold.ts')).start,
+        load: async () => (await import('./commands/overrides.ts')).start,
       },
       {
         words: 'restart',
         summary: 'Restart a resource',
-        load: async () => (await import('./commands/hold.ts')).restart,
+        load: async () => (await import('./commands/overrides.ts')).restart,
       },
       {
         words: 'maintenance on',
         summary: 'Put the cluster, a node or a resource in maintenance mode',
-        load: async () => (await import('./commands/hold.ts')).maintenanceOn,
+        load: async () => (await import('./commands/overrides.ts')).maintenanceOn,
       },
       {
         words: 'maintenance off',
         summary: 'Leave maintenance mode and re-probe resources',
-        load: async () => (await import('./commands/hold.ts')).maintenanceOff,
+        load: async () => (await import('./commands/overrides.ts')).maintenanceOff,
       },
       {
         words: 'ticket grant',
@@ -187,7 +187,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       {
         words: 'failover test',
         summary: 'Power off a node to test failover and measure downtime',
-        load: async () => (await import('./commands/rehearse.ts')).failoverTest,
+        load: async () => (await import('./commands/failover-test.ts')).failoverTest,
       },
       {
         words: 'recover',

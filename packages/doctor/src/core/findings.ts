@@ -7,9 +7,9 @@
 import type { Examination, FailoverTestResult } from '@nyx/crm/contract';
 import { listed } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
+import { FAILOVER_READINESS } from './failover-readiness.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
 import { pairs, seconds } from './finding-kind.ts';
-import { FAILOVER_READINESS } from './guarding.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';

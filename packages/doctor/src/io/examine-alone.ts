@@ -3,8 +3,8 @@ import { nodeOfHost } from '@nyx/crm/configuration';
 import type { Examination } from '@nyx/crm/contract';
 import type { WallClock } from '@nyx/foundation';
 import { judge } from '../core/findings.ts';
+import { collectHostFacts, type HostCheckContext } from './collect-host-facts.ts';
 import { intentOf } from './examiner.ts';
-import { collectHostFacts, type HostCheckContext } from './look-at-host.ts';
 
 /**
  * Runs the checks on this host. `document` is the text of the configuration file, or empty if there is none. Never

@@ -19,7 +19,7 @@ import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
-import { collectHostFacts, type HostCheckContext, type Intent } from './look-at-host.ts';
+import { collectHostFacts, type HostCheckContext, type Intent } from './collect-host-facts.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
 /** Longer than the timeout of any single check on a host. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { COMMAND_HINTS } from './command-hints.ts';
 import { findCommand } from './command-line.ts';
-import { COMMAND_HINTS } from './foreign-words.ts';
 
 it.each([...COMMAND_HINTS])('answers "%s" by suggesting "%s"', (foreign, own) => {
   expect(() => findCommand(foreign.split(' '))).toThrow(
