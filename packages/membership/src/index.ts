@@ -1,4 +1,7 @@
-/** The ring as a part of a process: start it, take leave, read its status. Programs that only talk to a ring use `@nyx/membership/client`. */
+/**
+ * Embeds the ring in a process: start it, leave the cluster, and read its status. Programs that only connect to a ring
+ * use `@nyx/membership/client`.
+ */
 export type * from './contract.ts';
 export type { LinkedNode, LinkPolicy } from './core/links/links-io.ts';
 export type { SupervisionNews } from './core/supervision/terms.ts';

@@ -1,10 +1,10 @@
-/** Addresses in the one form in which the kernel reports them, so that texts can be compared. */
+/** Normalizes IP addresses to the form that the kernel reports, so that they can be compared as strings. */
 import { isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { NyxError } from '@nyx/foundation';
 import { LINKS_MAX, type LinkedNode } from '../core/links/links-io.ts';
 
-/** The kernel's way of writing `address`, or `null` where it is no IP address. */
+/** Returns the canonical form of `address`, or `null` if it is not an IP address. */
 export function canonicalAddress(address: string): string | null {
   if (isIPv4(address)) return address;
   if (!isIPv6(address)) return null;
@@ -14,7 +14,10 @@ export function canonicalAddress(address: string): string | null {
 const refusal = (message: string, node: LinkedNode): NyxError =>
   new NyxError('NYX_RING_ADDRESS_INVALID', message, { data: { node: node.name } });
 
-/** The nodes with canonical addresses. Throws `NYX_RING_ADDRESS_INVALID` where links do not fit together. */
+/**
+ * Returns the nodes with canonical addresses. Throws `NYX_RING_ADDRESS_INVALID` for an invalid or duplicate address or
+ * a wrong number of links.
+ */
 export function withCanonicalAddresses(nodes: readonly LinkedNode[]): readonly LinkedNode[] {
   const users = new Map<string, string>();
   const linkCount = nodes[0]?.addresses.length ?? 0;
@@ -38,7 +41,7 @@ export function withCanonicalAddresses(nodes: readonly LinkedNode[]): readonly L
   });
 }
 
-/** Whether an interface of this host bears `address`; loopback addresses always count as present. */
+/** True if an interface of this host has `address`. Loopback addresses always count as local. */
 export function isLocalAddress(address: string): boolean {
   if (address.startsWith('127.')) return true;
   return Object.values(networkInterfaces()).some((entries) =>

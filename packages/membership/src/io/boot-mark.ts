@@ -1,8 +1,8 @@
 /**
- * A mark in the run directory: something that is true of this host until its next boot.
+ * A flag file in the run directory that stays set until the host reboots.
  *
- * It outlives the process, for a start after a crash. The run directory is kept in memory, so that writing there waits for
- * no disk: what was asked for is done when the call returns, in the order of the calls.
+ * It survives the process, so it is still there after a crash and restart. The run directory is in memory, so the
+ * synchronous writes never block on a disk and take effect in call order.
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { type Log, NyxError } from '@nyx/foundation';
@@ -12,19 +12,22 @@ export class BootMark {
   readonly #text: string;
   readonly #log: Log;
 
-  /** `format` opens the file, and says what the mark means. */
+  /** `format` is the first line of the file and identifies the flag. */
   constructor(path: string, format: string, log: Log) {
     this.#path = path;
     this.#text = `${format}\n${bootId()}\n`;
     this.#log = log;
   }
 
-  /** Whether it was set in this boot and not forgotten. Throws `NYX_RING_STATE_UNUSABLE` where it cannot be read. */
+  /**
+   * True if the flag was set during this boot and not cleared. Throws `NYX_RING_STATE_UNUSABLE` if the file is
+   * unreadable.
+   */
   get isSet(): boolean {
     return readIfThere(this.#path) === this.#text;
   }
 
-  /** A failure is logged with `consequence`: what follows for the next start. */
+  /** Sets the flag. A failure is logged with `consequence`, which describes the effect on the next start. */
   set(consequence: string): void {
     try {
       writeFileSync(`${this.#path}.new`, this.#text, { mode: 0o600 });
@@ -53,7 +56,7 @@ export class BootMark {
   }
 }
 
-/** The text of a file, or `null` where there is none. Throws `NYX_RING_STATE_UNUSABLE` where it cannot be read. */
+/** Returns a file's text, or `null` if it does not exist. Throws `NYX_RING_STATE_UNUSABLE` if it is unreadable. */
 export function readIfThere(path: string): string | null {
   try {
     return readFileSync(path, 'utf8');
@@ -63,7 +66,10 @@ export function readIfThere(path: string): string | null {
   }
 }
 
-/** The kernel's name for this boot; empty where there is none, so that the run directory alone tells boots apart. */
+/**
+ * Returns the kernel's boot ID, or an empty string if it is unavailable. Flags then rely on the run directory being
+ * cleared at boot.
+ */
 function bootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();

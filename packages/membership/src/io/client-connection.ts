@@ -1,8 +1,8 @@
 /**
- * One client on the ring's socket: its frames in and out, and the bounds on both.
+ * Server side of one client connection: frame I/O and flow control.
  *
- * What a client is given must have no gap, so frames for it are kept, up to a bound; a client that leaves more
- * than that unread is disconnected. Before that it is no longer read from, which holds it back as a sender.
+ * A client must receive every event, so outgoing frames are buffered. When the buffer grows large, the ring stops
+ * reading from that client. When it exceeds the hard limit, the client is disconnected.
  */
 import type { Socket } from 'node:net';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
@@ -13,33 +13,33 @@ import type { PayloadEncoding } from '../core/payload-encoding.ts';
 import { ReceivedEncodings } from '../core/remembered-encodings.ts';
 import { decodeRequest, type NumberedRequest, ringFrames } from './request-codec.ts';
 
-/** A client with more than this unread is not listened to until it has read half of it. */
+/** The ring stops reading from a client that has more unread bytes than this, until half of them are read. */
 export const UNREAD_THROTTLE_BYTES = 4 * 1024 * 1024;
-/** A client with more than this unread is disconnected as too slow. */
+/** A client that has more unread bytes than this is disconnected as too slow. */
 export const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 
 export type GoneReason = 'farewell' | 'process-died' | 'too-slow' | 'malformed';
 
-/** What the ring process does for a connection. */
+/** Callbacks from a connection to the ring process. */
 export interface ConnectionOwner {
-  /** The preambles have met; the client may be told who it is. */
+  /** Called after the preamble exchange, when the client can be sent its ID. */
   onGreeted(connection: ClientConnection): void;
   onRequest(connection: ClientConnection, request: NumberedRequest): void;
-  /** The requests of one reading have been handled. */
+  /** Called after all requests from one socket read have been handled. */
   onRead(connection: ClientConnection): void;
-  /** The client was told why it is turned away. */
+  /** Called when the client is sent an error. */
   onRefused(code: NyxErrorCode): void;
   onGone(connection: ClientConnection, reason: GoneReason): void;
 }
 
 export class ClientConnection {
-  /** The number of this connection; no other of this ring process has it. */
+  /** The connection number, which is unique within this ring process. */
   readonly number: number;
   readonly #socket: Socket;
   readonly #owner: ConnectionOwner;
   readonly #reader = new FrameReader();
   readonly #writer: FrameWriter;
-  /** By the group that they go to. */
+  /** Cached multicast headers, each with its destination group. */
   readonly #multicasts = new ReceivedEncodings<string>();
   #isGreeted = false;
   #isGone = false;
@@ -62,37 +62,37 @@ export class ClientConnection {
     socket.on('close', onEnded);
   }
 
-  /** Sends a frame with this content, together with others of the same moment. */
+  /** Queues a frame. Frames from the same tick are written together. */
   send(content: Uint8Array): void {
     if (this.#isGone) return;
     this.#writer.send(content);
     this.#checkCongestion();
   }
 
-  /** Sends a frame of `payload` likewise. */
+  /** Like `send`, for a frame that consists of `payload` with a precomputed header. */
   sendPayload(encoding: PayloadEncoding, payload: Uint8Array): void {
     if (this.#isGone) return;
     this.#writer.sendPayload(encoding, payload);
     this.#checkCongestion();
   }
 
-  /** What the client was given and has not read yet. */
+  /** Bytes queued for the client that it has not read yet. */
   get unreadBytes(): number {
     return this.#writer.unreadBytes;
   }
 
-  /** Whether the client is held back as a sender. */
+  /** True if flow control is blocking input from the client. */
   get isHeldBack(): boolean {
     return this.#isThrottled || this.#isCongested;
   }
 
-  /** Holds the client back as a sender, or no longer. */
+  /** Pauses or resumes reading from the client. */
   throttle(throttled: boolean): void {
     this.#isThrottled = throttled;
     this.#applyThrottle();
   }
 
-  /** Tells the client why it is turned away, and ends the connection. */
+  /** Sends the client an error and closes the connection. */
   refuse(code: NyxErrorCode, message: string, reason: GoneReason): void {
     this.#owner.onRefused(code);
     this.send(ringFrames.refusal(0, new NyxError(code, message)));
@@ -101,7 +101,7 @@ export class ClientConnection {
     this.#end(reason);
   }
 
-  /** Sends what is pending and ends the connection; the client finds the ring gone. */
+  /** Flushes pending frames and closes the connection. */
   close(): void {
     this.#writer.flush();
     this.#socket.destroySoon();
@@ -195,7 +195,7 @@ export class ClientConnection {
       this.#socket.pause();
     } else if (this.#socket.isPaused()) {
       this.#socket.resume();
-      // What was read before the pause is handled in a turn of its own: the caller is in the middle of something.
+      // Process already buffered frames in a later tick, to avoid re-entering the caller.
       setImmediate(() => this.#read());
     }
   }

@@ -1,6 +1,4 @@
-/**
- * The unix socket on which the ring serves programs of its host. Only its owner may open it.
- */
+/** The Unix socket on which the ring serves local clients. Only the socket's owner can connect. */
 import { chmodSync, lstatSync, mkdirSync, unlinkSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
 import { dirname } from 'node:path';
@@ -34,7 +32,7 @@ export class ClientServer {
     });
   }
 
-  /** Opens the socket, in place of one that a dead process left. Throws `NYX_RING_SOCKET_UNUSABLE`. */
+  /** Starts listening, replacing a stale socket file if there is one. Throws `NYX_RING_SOCKET_UNUSABLE`. */
   async listen(): Promise<void> {
     try {
       mkdirSync(dirname(this.#path), { recursive: true, mode: DIRECTORY_MODE });
@@ -53,7 +51,8 @@ export class ClientServer {
   #bind(): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.#server.once('error', reject);
-    // Node binds within the call, so the mode is right from the first moment on, and nothing else is made meanwhile.
+    // Node.js binds synchronously, so the temporary umask gives the socket the right mode from the start and affects no
+    // other file.
     const formerMask = process.umask(0o177);
     this.#server.listen(this.#path, resolve);
     process.umask(formerMask);
@@ -68,14 +67,14 @@ export class ClientServer {
     return this.#connections.values();
   }
 
-  /** Ends all connections and removes the socket. */
+  /** Closes all connections and removes the socket. */
   close(): void {
     for (const connection of this.#connections.values()) connection.close();
     this.#server.close();
   }
 }
 
-/** Removes a socket that nobody listens on; refuses to take the place of one that answers. */
+/** Removes a stale socket file. Throws if another process is still listening on it. */
 async function removeStale(path: string): Promise<void> {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (!stats) return;

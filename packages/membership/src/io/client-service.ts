@@ -1,8 +1,8 @@
 /**
- * Serves the clients of the ring: turns their requests into inputs of the core and its deliveries into
- * frames for those who asked.
+ * Serves the ring's clients: converts requests into core inputs, and core deliveries into frames for subscribed
+ * clients.
  *
- * A group event is encoded once for all the clients it goes to.
+ * A group event is encoded only once for all of its recipients.
  */
 import { assertNever, type Log, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { groupMessageEncoding } from '../client/view-codec.ts';
@@ -23,12 +23,12 @@ export interface ClientServiceOptions {
   readonly status: () => RingStatus;
   readonly supervision: Supervision;
   readonly messageBytesMax: number;
-  /** Whether anything runs here that must run once in the cluster, as a client tells. */
+  /** Called when a client reports whether this node runs any resource that must be active on only one node. */
   readonly occupied: (occupied: boolean) => void;
-  /** Throws a {@link NyxError} where the number cannot be. */
+  /** Sets the expected votes. Throws a {@link NyxError} if the value is invalid. */
   readonly expectVotes: (votes: number) => void;
   readonly operator: OperatorActions | undefined;
-  /** A client asks that the node takes leave; settles when it has. */
+  /** Starts a graceful leave and resolves when it is complete. */
   readonly leaveCluster: () => Promise<void>;
   readonly connection: (number: number) => ClientConnection | undefined;
   readonly log: Log;
@@ -39,17 +39,20 @@ interface ClientState {
   isWatching: boolean;
   multicasts: number;
   multicastsTold: number;
-  /** Messages of the present reading that the core has not been given yet. */
+  /** Messages from the current socket read that have not been submitted to the core yet. */
   messages: GroupSubmission[];
-  /** The request to begin the checking, while it waits for the quorum. */
+  /** Number of the `start-checks` request, whose reply may have to wait for quorum. */
   startRequest: number;
   statusTimer: NodeJS.Timeout | null;
 }
 
-/** Every member of the ring keeps every group: a program that never tires of joining must not fill their memory. */
+/**
+ * Maximum groups per connection. Every ring member stores every group, so one client must not be able to exhaust their
+ * memory.
+ */
 const GROUPS_MAX = 1024;
 const TOO_SLOW: NyxErrorCode = 'NYX_RING_CLIENT_TOO_SLOW';
-/** What may still be asked while the node takes leave. */
+/** The requests that are still allowed during a graceful leave. */
 const WHILE_LEAVING: ReadonlySet<ClientRequest['type']> = new Set<ClientRequest['type']>([
   'beat',
   'start-checks',
@@ -147,23 +150,23 @@ export class ClientService implements ConnectionOwner {
     this.#options.step({ type: 'client-gone', client: connection.number, reason: said });
   }
 
-  /** The node begins to take leave: nothing new is begun for clients. */
+  /** Starts rejecting requests that are not allowed during a graceful leave. */
   beginLeave(): void {
     this.#isLeaving = true;
   }
 
-  /** Asks a supervised client for a sign of life. */
+  /** Sends a ping to a supervised client. */
   ping(client: number): void {
     this.#options.connection(client)?.send(ringFrames.ping());
   }
 
-  /** Tells a supervised client that it is checked from now on. */
+  /** Notifies a supervised client that its health checks have started. */
   checksStarted(client: number): void {
     const request = this.#clients.get(client)?.startRequest ?? 0;
     if (request !== 0) this.#options.connection(client)?.send(ringFrames.done(request));
   }
 
-  /** What is known of each client, by the number of its connection. */
+  /** Returns the status of each connected client. */
   views(): readonly ClientView[] {
     return [...this.#clients].map(([number, client]) => {
       const connection = this.#options.connection(number);
@@ -177,12 +180,12 @@ export class ClientService implements ConnectionOwner {
     });
   }
 
-  /** Clients that are gone, by how they went, and requests that were refused, by code. */
+  /** Returns the counts of disconnected clients by cause and of rejected requests by error code. */
   counts(): Pick<StatisticsView, 'clientsGone' | 'refusals'> {
     return { clientsGone: Object.fromEntries(this.#gone), refusals: Object.fromEntries(this.#refusals) };
   }
 
-  /** Gives a group event to the local members it is for. */
+  /** Sends a group event to its local recipients. */
   deliverGroupEvent(delivery: GroupDelivery): void {
     const { group, event, clients } = delivery;
     if (event.type === 'message') {
@@ -194,7 +197,7 @@ export class ClientService implements ConnectionOwner {
     for (const number of clients) this.#options.connection(number)?.send(frame);
   }
 
-  /** Gives a new view to all who watch the membership. */
+  /** Sends a new view to all clients that watch the membership. */
   deliverMembership(view: MembershipView): void {
     const frame = ringFrames.membership(view);
     for (const [number, client] of this.#clients) {
@@ -202,7 +205,7 @@ export class ClientService implements ConnectionOwner {
     }
   }
 
-  /** Tells all who watch the membership that a peer is silent, or is so no more. */
+  /** Notifies all clients that watch the membership that a peer is silent or is responding again. */
   deliverSilence(silence: PeerSilence): void {
     const frame = ringFrames.silence(silence);
     for (const [number, client] of this.#clients) {
@@ -275,7 +278,10 @@ export class ClientService implements ConnectionOwner {
     }
   }
 
-  /** Gives the core what the client has said to its groups, before anything else of the client's is done. */
+  /**
+   * Submits the client's pending multicasts to the core. Called before any other request of that client, to preserve
+   * order.
+   */
   #submit(number: number, client: ClientState): void {
     if (client.messages.length === 0) return;
     const { messages } = client;
@@ -335,7 +341,7 @@ export class ClientService implements ConnectionOwner {
     const tell = (): void => connection.send(ringFrames.status(0, this.#options.status()));
     tell();
     client.statusTimer = setInterval(() => {
-      // The next one replaces this one anyway: a client that has not read yet is spared it.
+      // Skip this update if the client still has unread data. The next update supersedes it.
       if (connection.unreadBytes === 0) tell();
     }, intervalMs);
   }
@@ -343,7 +349,7 @@ export class ClientService implements ConnectionOwner {
   #multicast(connection: ClientConnection, client: ClientState, request: ClientRequest & { type: 'multicast' }): void {
     const { group, payload, isSafe } = request;
     const { messageBytesMax } = this.#options;
-    // Multicasts are answered in sum, so that one which cannot be taken over leaves no other way than to hang up.
+    // Multicasts are acknowledged cumulatively, so the only way to reject one is to close the connection.
     if (!client.groups.has(group)) {
       connection.refuse('NYX_RING_REQUEST_INVALID', `Only members may send to the group ${group}.`, 'malformed');
       return;

@@ -1,9 +1,9 @@
 /**
- * What the membership core asks of the outside after one step.
+ * The effects that one step of the membership core returns.
  *
- * The order of the fields is part of the contract: begin `persist`, then `send`, then change `timers`,
- * then `deliver`, then `trace`. A persist request is not waited for: whatever depends on it is sent only
- * after the matching input says that it is durable.
+ * The caller must apply them in this order: start `persist`, then `send`, `timers`, `deliver` and `trace`. It does not
+ * wait for persist requests. The core holds back anything that depends on one until an input confirms that it is
+ * durable.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { AbsentPeer, GroupEvent, GroupMember, MembershipView, RingConfiguration, RingId } from '../../contract.ts';
@@ -11,29 +11,29 @@ import type { FrameToSend } from '../boundary.ts';
 import type { SetVotes } from '../quorum/expected-votes.ts';
 import type { RingTimer } from './inputs.ts';
 
-/** Write durably that ring sequence numbers up to `upTo` may have been used, then give `ring-seq-reserved`. */
+/** Persist that ring sequence numbers up to `upTo` may have been used, then confirm with `ring-seq-reserved`. */
 export interface ReserveRingSeq {
   readonly type: 'reserve-ring-seq';
   readonly upTo: number;
 }
 
 /**
- * Remember that all nodes have been seen together (`waitForAllSatisfied` of the next start), until this host's next boot or
- * {@link ForgetBoot}.
+ * Record that wait-for-all is satisfied, until the next boot or {@link ForgetBoot}. The next process start reads this
+ * as `waitForAllSatisfied`.
  */
 export interface RememberWaitForAll {
   readonly type: 'remember-wait-for-all';
 }
 
 /**
- * Forget, before the process ends, all that is remembered until this host's next boot: the node has left in order, and its next
- * start is as the first after a boot. What is remembered is for a start after a crash, which goes on where the former one was.
+ * Delete all per-boot state before the process exits. That state exists so that a restart after a crash can resume.
+ * After a graceful shutdown, the next start must behave like the first one after a boot.
  */
 export interface ForgetBoot {
   readonly type: 'forget-boot';
 }
 
-/** Write the expected votes durably, then give `votes-stored` with them. */
+/** Persist the expected votes, then confirm with `votes-stored`. */
 export interface StoreVotes {
   readonly type: 'store-votes';
   readonly set: SetVotes;
@@ -54,19 +54,19 @@ export interface CancelTimer {
 
 export type TimerChange = ArmTimer | CancelTimer;
 
-/** The ring entered a configuration. Between two of these lie the messages of the first. */
+/** A new ring configuration. All messages up to the next such delivery belong to it. */
 export interface ConfigurationDelivery {
   readonly type: 'configuration';
   readonly configuration: RingConfiguration;
 }
 
-/** What is known of the membership has changed. */
+/** The membership view has changed. */
 export interface MembershipDelivery {
   readonly type: 'membership';
   readonly view: MembershipView;
 }
 
-/** An event of a group for these local clients; `clients` is never empty and in ascending order. */
+/** A group event for local clients. `clients` is sorted and never empty. */
 export interface GroupDelivery {
   readonly type: 'group';
   readonly group: string;
@@ -74,14 +74,14 @@ export interface GroupDelivery {
   readonly event: GroupEvent;
 }
 
-/** Stop (or go on) reading what this client sends: its messages wait in the core up to a bound. */
+/** Pause or resume reading from a client, to bound its backlog of unsent messages. */
 export interface ClientThrottled {
   readonly type: 'client-throttled';
   readonly client: number;
   readonly throttled: boolean;
 }
 
-/** The orderly leave is complete; the core answers nothing from now on. */
+/** The graceful leave is complete. The core ignores all further input. */
 export interface LeftCluster {
   readonly type: 'left-cluster';
 }
@@ -90,7 +90,7 @@ export type RingDelivery = ConfigurationDelivery | MembershipDelivery | GroupDel
 
 export type RingState = 'gather' | 'commit' | 'recovery' | 'operational';
 
-/** Why the ring began to gather. */
+/** Why the node entered the Gather state. */
 export type GatherReason =
   | 'start'
   | 'peer-suspected'
@@ -121,7 +121,7 @@ export type FrameDropReason =
   | 'out-of-window'
   | 'left';
 
-/** One step of the protocol, for the log and the black box. Reading traces changes nothing. */
+/** A protocol event for the log and the flight recorder. Traces do not affect behavior. */
 export type RingTrace =
   | {
       readonly type: 'state';
@@ -131,7 +131,7 @@ export type RingTrace =
     }
   | {
       readonly type: 'gather';
-      /** The state that is left. */
+      /** The previous state. */
       readonly from: RingState;
       readonly reason: GatherReason;
       readonly members: readonly NodeId[];
@@ -142,12 +142,15 @@ export type RingTrace =
       readonly type: 'recovery';
       readonly ring: RingId;
       readonly format: number;
-      /** Messages of old rings that are sent again. */
+      /** Number of old-ring messages to retransmit. */
       readonly messages: number;
       readonly transitional: readonly NodeId[];
     }
   | { readonly type: 'installed'; readonly ring: RingId; readonly members: readonly NodeId[] }
-  /** Messages of the old ring that cannot be delivered: behind one that is missing, from senders that did not come along. */
+  /**
+   * Old-ring messages that cannot be delivered, because they follow a gap and their senders are not in the transitional
+   * configuration.
+   */
   | { readonly type: 'left-behind'; readonly ring: RingId; readonly count: number }
   | { readonly type: 'token-late'; readonly silentMs: number }
   | { readonly type: 'token-retransmitted'; readonly to: NodeId }
@@ -157,20 +160,20 @@ export type RingTrace =
   | {
       readonly type: 'synchronised';
       readonly ring: RingId;
-      /** All groups at this place in the agreed order. */
+      /** All groups at this position in the agreed order. */
       readonly groups: readonly { readonly group: string; readonly members: readonly GroupMember[] }[];
       readonly absent: readonly AbsentPeer[];
     }
-  /** Somebody knows by other means that this node need not wait for all. */
+  /** A client canceled wait-for-all. */
   | { readonly type: 'wait-for-all-ended'; readonly reason: string }
-  /** This member has waited long enough for a lost node to have been reset by its own watchdog, and tells the others. */
+  /** This member has waited long enough for a lost node's watchdog reset, and announces that to the other members. */
   | { readonly type: 'reset-awaited'; readonly node: NodeId; readonly incarnation: Incarnation }
-  /** All members hold a lost node for reset by its own watchdog. */
+  /** All members agree that a lost node has been reset by its watchdog. */
   | { readonly type: 'self-fenced'; readonly node: NodeId; readonly incarnation: Incarnation }
   | { readonly type: 'peer-refused'; readonly node: NodeId; readonly reason: string }
   | { readonly type: 'frame-dropped'; readonly from: NodeId; readonly reason: FrameDropReason };
 
-/** See the head of this file for the order in which the parts are carried out. */
+/** The effects of one step. The comment at the top of this file gives their order. */
 export interface RingEffects {
   readonly persist: readonly PersistRequest[];
   readonly send: readonly FrameToSend[];

@@ -1,4 +1,4 @@
-/** A ring that is being formed: its commit token's way, and then its recovery. */
+/** State of a ring that is being formed, in the Commit and Recovery phases. */
 import type { NodeId } from '@nyx/foundation';
 import type { RingId } from '../../contract.ts';
 import type { TokenRing } from '../ordering/token-ring.ts';
@@ -6,16 +6,16 @@ import type { CommitMember, CommitTokenFrame, OldRingHoldings } from './frames.t
 import { sameRing } from './frames.ts';
 import type { RecoveryPlan } from './recovery-plan.ts';
 
-/** The commit token is on its first rotation, or this node waits for the second. */
+/** Commit state: the commit token is on its first rotation, or this node is waiting for the second. */
 export interface Committing {
   readonly phase: 'commit';
   readonly ring: RingId;
   readonly members: readonly NodeId[];
-  /** What this node has sent on and sends again until it knows of its arrival. */
+  /** The commit token that this node forwarded. It is retransmitted until its arrival is confirmed. */
   readonly sent: CommitTokenFrame;
 }
 
-/** Members exchange what they hold of their old rings. */
+/** Recovery state: members exchange the messages of their old rings. */
 export interface Recovering {
   readonly phase: 'recovery';
   readonly ring: RingId;
@@ -23,13 +23,13 @@ export interface Recovering {
   readonly sent: CommitTokenFrame;
   readonly plan: RecoveryPlan;
   readonly tokenRing: TokenRing;
-  /** The token of the new ring has been seen, or made. */
+  /** True once this node has received or created the new ring's regular token. */
   tokenSeen: boolean;
 }
 
 export type Formation = Committing | Recovering;
 
-/** The commit token with this node's holdings filled in. */
+/** Returns the commit token with this node's old-ring state filled in. */
 export function fillCommitToken(token: CommitTokenFrame, self: NodeId, holdings: OldRingHoldings): CommitTokenFrame {
   const members = token.members.map((member) => (member.node === self ? { node: self, holdings } : member));
   return { ...token, members };
@@ -38,12 +38,12 @@ export function fillCommitToken(token: CommitTokenFrame, self: NodeId, holdings:
 export const isFilled = (members: readonly CommitMember[]): boolean =>
   members.every((member) => member.holdings !== null);
 
-/** The member after `self`, in the direction of the token. */
+/** Returns the member that receives the token after `self`. */
 export function nextMember(members: readonly NodeId[], self: NodeId): NodeId {
   return members[members.indexOf(self) + 1] ?? (members[0] as NodeId);
 }
 
-/** Whether the token belongs to this formation and carries this node's holdings as it gave them. */
+/** True if the commit token has the same ring ID and members as this formation. */
 export function isOwnCommit(formation: Formation, token: CommitTokenFrame): boolean {
   return (
     sameRing(formation.ring, token.ring) &&

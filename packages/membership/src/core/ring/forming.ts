@@ -1,9 +1,9 @@
 /**
- * The commit and recovery states: making a ring of the members agreed on.
+ * Totem's Commit and Recovery states, which form a ring from the agreed members.
  *
- * The commit token goes round twice, so that each member knows that all have accepted the ring and what
- * each holds of its old one. Then the token of the new ring carries the messages that someone lacks. The
- * ring is entered once every member is known to hold all of them.
+ * The commit token makes two rotations, so that each member learns that all have accepted the ring and which old
+ * messages each has. The new ring then retransmits the messages that any member is missing. The ring is installed once
+ * all members are known to have them.
  */
 import type { NodeId } from '@nyx/foundation';
 import { RingInstance } from '../ordering/ring-instance.ts';
@@ -14,19 +14,19 @@ import { type CommitTokenFrame, type MessageFrame, type OldRingHoldings, sameRin
 import { planRecovery } from './recovery-plan.ts';
 import type { RingContext } from './ring-context.ts';
 
-/** Stands for a message that nobody can send again; no message decodes from it. */
+/** Placeholder for a message that can no longer be retransmitted. It does not decode as a frame. */
 const BEYOND_RECALL = Uint8Array.of(0);
 
 export interface FormingHooks {
-  /** The ring this node comes from. */
+  /** Returns this node's previous ring. */
   readonly oldRing: () => RingInstance;
-  /** What is sent once the ring is entered. */
+  /** Supplies the frames to send once the ring is installed. */
   readonly source: FrameSource;
-  /** A commit token came for members on whom this node does not agree any more. */
+  /** Called when a commit token's members differ from this node's current candidates. */
   readonly onDisagreement: () => void;
   readonly onCommitting: () => void;
   readonly onRecovering: (formation: Recovering) => void;
-  /** Every member holds all that was owed: the ring is to be entered. */
+  /** Called when all members have all recovered messages, so the ring can be installed. */
   readonly onRecovered: (formation: Recovering) => void;
 }
 
@@ -34,7 +34,7 @@ export class Forming {
   readonly #context: RingContext;
   readonly #hooks: FormingHooks;
   #formation: Formation | null = null;
-  /** A commit token that waits for a durable reservation. */
+  /** A commit token that is waiting for its ring sequence number to be reserved on disk. */
   #waiting: CommitTokenFrame | null = null;
 
   constructor(context: RingContext, hooks: FormingHooks) {
@@ -50,7 +50,7 @@ export class Forming {
     return this.#formation?.phase === 'recovery' ? this.#formation : null;
   }
 
-  /** As the representative of `members`: sends the commit token on its first rotation. */
+  /** Creates the commit token and starts its first rotation. Called on the representative of `members`. */
   propose(members: readonly NodeId[]): void {
     const { reservation, outbox, self } = this.#context;
     const seq = reservation.highest + 1;
@@ -65,7 +65,9 @@ export class Forming {
     this.#commit({ type: 'commit-token', ring, format, rotation: 1, members: blank });
   }
 
-  /** Takes a commit token; `candidates` is whom this node would have in a ring while it gathers, else empty. */
+  /**
+   * Processes a commit token. `candidates` is this node's proposed membership in the Gather state, and otherwise empty.
+   */
   onCommitToken(from: NodeId, token: CommitTokenFrame, candidates: readonly NodeId[]): void {
     const { self } = this.#context;
     const formation = this.#formation;
@@ -94,7 +96,7 @@ export class Forming {
     this.#context.drop(from, 'duplicate');
   }
 
-  /** A reservation has become durable. True where a waiting commit token went on. */
+  /** Called when a sequence reservation is durable. Returns true if a waiting commit token was forwarded. */
   onReserved(candidates: readonly NodeId[]): boolean {
     const token = this.#waiting;
     if (token === null || this.#formation !== null) return false;
@@ -128,7 +130,7 @@ export class Forming {
     this.#context.outbox.arm('commit-retransmit', this.#context.options.timing.joinTimeoutMs);
   }
 
-  /** The ring will not be: back to what was before. */
+  /** Abandons the ring that is being formed. */
   abandon(): void {
     this.recovering?.tokenRing.stop();
     this.#context.outbox.cancel('commit-retransmit', 'token-loss');
@@ -136,7 +138,7 @@ export class Forming {
     this.#waiting = null;
   }
 
-  /** The ring was entered: its token ring goes on by itself. */
+  /** Clears the formation state once the ring is installed. Its token keeps circulating. */
   complete(): void {
     this.#context.outbox.cancel('commit-retransmit');
     this.#formation = null;
@@ -161,7 +163,8 @@ export class Forming {
       token.members.every((member, index) => member.node === candidates[index]);
     if (!agreed) {
       this.#context.drop(from, 'stale');
-      // Its sender would wait for this token in vain: a join of the same age calls it back (deviation D6).
+      // The representative would wait for this token until it timed out. A join with the same ring sequence number
+      // returns it to Gather sooner (deviation D6).
       if (isUnheard && candidates.length > 0) this.#hooks.onDisagreement();
       return;
     }
@@ -216,8 +219,8 @@ export class Forming {
         const seq = owed.shift();
         const message = seq === undefined ? undefined : store.get(seq);
         if (seq === undefined) return null;
-        // What was taken for held by all is gone. The others count on its place in the plan all the same: only a member at
-        // fault can have said so, and no more than this message may be lost by that.
+        // The message may have been discarded because a faulty member claimed that all members had it. Send a
+        // placeholder to keep the planned message count, so that only this message is lost.
         return { recovered: message?.encoded ?? BEYOND_RECALL };
       },
       onVisit: () => {
@@ -250,7 +253,7 @@ export class Forming {
     this.resend();
   }
 
-  /** Puts a message of the old ring, sent again by another member, where it belongs. */
+  /** Stores a message recovered by another member in the old ring's message store. */
   #restore(from: NodeId, bytes: Uint8Array): void {
     const message = decodeFrame(bytes);
     const old = this.#hooks.oldRing();

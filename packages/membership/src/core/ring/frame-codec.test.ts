@@ -1,6 +1,6 @@
 /**
- * The codec of the ring's frames: what is encoded comes back the same; no bytes make it throw; what comes
- * back from any bytes lies within the domain types; numbers beyond the safe integers are refused.
+ * Tests the ring frame codec: round trips, robustness against arbitrary bytes, and rejection of invalid values and
+ * unsafe integers.
  */
 import { incarnation, nodeId } from '@nyx/foundation';
 import fc from 'fast-check';
@@ -102,7 +102,7 @@ const message = fc
   })
   .map((frame) => encodeMessage({ ...frame, recovered: frame.entries.length === 0 ? new Uint8Array([1, 2]) : null }));
 
-/** For comparing: byte arrays of any class as arrays of numbers. */
+/** Converts byte arrays of any class to plain number arrays, so that they compare equal. */
 const plain = (value: unknown): unknown => {
   if (value instanceof Uint8Array) return [...value];
   if (Array.isArray(value)) return value.map(plain);

@@ -1,8 +1,8 @@
 /**
- * Encodes the ring's frames and turns arbitrary bytes back into them, or into the reason why not.
+ * Encodes and decodes ring frames.
  *
- * Decoding never throws and never gives a value outside the domain types: what a faulty member sends
- * cannot reach the protocol in a shape the protocol does not know.
+ * Decoding never throws and validates every field, so a faulty member cannot feed the protocol a value outside its
+ * types.
  */
 import { isIncarnation, isNodeId, type NodeId } from '@nyx/foundation';
 import type { ValueOf } from '@nyx/foundation/protobuf';
@@ -21,18 +21,18 @@ import {
   type TokenFrame,
 } from './frames.ts';
 
-/** Why bytes are no frame: not of the format at all, or of the format but without a possible meaning. */
+/** Why decoding failed: the bytes are malformed (`undecodable`), or well-formed with impossible values (`invalid`). */
 export type FrameDecodeFailure = 'undecodable' | 'invalid';
 
-/** The type of a message of `proto/ring.proto` among the frames. */
+/** The wire types of frames, as defined in `proto/ring.proto`. */
 type FrameBody = NonNullable<ValueOf<typeof protocol.Frame>['body']>;
 type BodyOf<Type extends FrameBody['type']> = Extract<FrameBody, { readonly type: Type }>;
 
-/** Encodes every frame but a message, whose bytes are made once by {@link encodeMessage}. */
+/** Encodes any frame except a message frame, which {@link encodeMessage} encodes once. */
 export const encodeFrame = (frame: Exclude<RingFrame, MessageFrame>): Uint8Array =>
   protocol.Frame.encode({ body: frameBody(frame) });
 
-/** The message with its `encoded` bytes. */
+/** Builds a message frame, including its `encoded` bytes. */
 export function encodeMessage(message: Omit<MessageFrame, 'encoded' | 'type'>): MessageFrame {
   const body = { type: 'message', ...message, recovered: message.recovered ?? NO_BYTES } as const;
   return { type: 'message', ...message, encoded: protocol.Frame.encode({ body }) };
@@ -61,7 +61,7 @@ const memberBody = ({ node, holdings }: CommitMember): BodyOf<'commit-token'>['m
     ? { node, ...NO_HOLDINGS }
     : { node, filled: true, ...holdings, missing: holdings.missing.flatMap((run) => [run.first, run.last]) };
 
-/** The frame that `bytes` hold, or why they hold none. Byte fields of the result share memory with `bytes`. */
+/** Decodes a frame, or returns the reason for the failure. Byte fields of the result share memory with `bytes`. */
 export function decodeFrame(bytes: Uint8Array): RingFrame | FrameDecodeFailure {
   let body: FrameBody | null;
   try {

@@ -1,55 +1,57 @@
 /**
- * The frames of the ring protocol as the core sees them: decoded, validated, in domain types.
+ * Decoded and validated frames of the ring protocol.
  *
- * Arrays of node ids are strictly ascending; every number is a safe integer. docs/internals/protocol/ring.md says
- * what each frame is for.
+ * Arrays of node IDs are strictly ascending, and every number is a safe integer. See docs/internals/protocol/ring.md
+ * for the purpose of each frame.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { RingId } from '../../contract.ts';
 
-/** The formats that a sender can speak, lowest and highest. */
+/** The range of protocol versions that a sender supports. */
 export interface FormatRange {
   readonly min: number;
   readonly max: number;
 }
 
-/** "I want a ring of `proc` without `failed`." */
+/** Totem's join message: proposes a ring of the nodes in `proc` minus those in `failed`. */
 export interface JoinFrame {
   readonly type: 'join';
-  /** The highest ring sequence number the sender knows of. */
+  /** The highest ring sequence number known to the sender. */
   readonly ringSeq: number;
-  /** The number of the last ring whose commit token the sender took since it started, or 0; at most `ringSeq`. */
+  /**
+   * Sequence number of the last ring whose commit token the sender accepted since it started, or 0. At most `ringSeq`.
+   */
   readonly committedSeq: number;
   readonly proc: readonly NodeId[];
   readonly failed: readonly NodeId[];
-  /** Whom the sender's links reach. */
+  /** The nodes that the sender's links can reach. */
   readonly reachable: readonly NodeId[];
   readonly formats: FormatRange;
 }
 
-/** A run of sequence numbers, both ends included. */
+/** An inclusive range of sequence numbers. */
 export interface SeqRun {
   readonly first: number;
   readonly last: number;
 }
 
-/** What a member of a forming ring holds of the ring it comes from. */
+/** The messages that a member of a forming ring has from its old ring. */
 export interface OldRingHoldings {
   readonly incarnation: Incarnation;
   readonly oldRing: RingId;
-  /** All-received-up-to: it holds every message up to this one. */
+  /** All received up to: the member has every message up to this sequence number. */
   readonly aru: number;
-  /** The highest message it holds. */
+  /** The highest sequence number that the member has received. */
   readonly high: number;
-  /** It knows that every member of the old ring holds all messages up to this one. */
+  /** The member knows that all old-ring members have every message up to this sequence number. */
   readonly safe: number;
-  /** What it lacks between `aru` and `high`, in ascending order. */
+  /** The missing ranges between `aru` and `high`, in ascending order. */
   readonly missing: readonly SeqRun[];
 }
 
 export interface CommitMember {
   readonly node: NodeId;
-  /** `null` until the member has filled it in. */
+  /** The member's old-ring state, or `null` until the member has filled it in. */
   readonly holdings: OldRingHoldings | null;
 }
 
@@ -64,39 +66,39 @@ export interface CommitTokenFrame {
 export interface TokenFrame {
   readonly type: 'token';
   readonly ring: RingId;
-  /** Grows with each hop, so that a repeated token is known. */
+  /** Incremented at each hop, to detect retransmitted tokens. */
   readonly tokenSeq: number;
-  /** The highest message sent on this ring. */
+  /** The highest message sequence number assigned on this ring. */
   readonly seq: number;
-  /** All-received-up-to, over all members, as far as this token knows. */
+  /** All received up to: the lowest value among the members that the token has visited. */
   readonly aru: number;
-  /** The member that lowered `aru`, or `null` where `aru` equals `seq`. */
+  /** The member that lowered `aru`, or `null` if `aru` equals `seq`. */
   readonly aruMember: NodeId | null;
-  /** Messages that someone lacks, ascending. */
+  /** Retransmission requests: sequence numbers that a member is missing, in ascending order. */
   readonly retransmit: readonly number[];
   readonly framesInRotation: number;
   readonly idleRotations: number;
 }
 
-/** A place in the order of a ring, with what the sender put there. */
+/** A sequenced message: one position in the ring's total order and its content. */
 export interface MessageFrame {
   readonly type: 'message';
   readonly ring: RingId;
   readonly seq: number;
   readonly sender: NodeId;
   readonly safe: boolean;
-  /** The first entry goes on where the sender's last frame ended. */
+  /** True if the first entry is a continuation from the sender's previous frame. */
   readonly continues: boolean;
-  /** The last entry goes on in the sender's next frame. */
+  /** True if the last entry continues in the sender's next frame. */
   readonly continued: boolean;
   readonly entries: readonly Uint8Array[];
-  /** In recovery: a message frame of an old ring, encoded. Then there are no entries. */
+  /** During recovery, an encoded message frame from an old ring. `entries` is then empty. */
   readonly recovered: Uint8Array | null;
-  /** The whole frame as it travels, for retransmission. */
+  /** The encoded frame, kept for retransmission. */
   readonly encoded: Uint8Array;
 }
 
-/** "My ring stands beside yours." */
+/** Announces the sender's ring to nodes outside it, like Corosync's merge detect message. */
 export interface AnnouncementFrame {
   readonly type: 'announcement';
   readonly ring: RingId;
@@ -105,7 +107,7 @@ export interface AnnouncementFrame {
   readonly formats: FormatRange;
 }
 
-/** "I have something to send: let the token of the idle ring go." */
+/** Asks the member that holds the idle token to release it, like Corosync's token hold cancel message. */
 export interface ReleaseTokenFrame {
   readonly type: 'release-token';
   readonly ring: RingId;
@@ -119,17 +121,17 @@ export type RingFrame =
   | AnnouncementFrame
   | ReleaseTokenFrame;
 
-/** Highest ring sequence number that is accepted from a peer, far beyond any cluster's life. */
+/** The highest ring sequence number accepted from a peer. No real cluster can reach it. */
 export const RING_SEQ_MAX = 2 ** 52;
 
 /**
- * How far beyond what this node knows a ring sequence number may lie. Rings do not form so often; a peer that
- * claims more is at fault, and following it would use up numbers that cannot be had back.
+ * How far a peer's ring sequence number may be ahead of this node's. A larger jump means that the peer is faulty, and
+ * following it would irreversibly use up sequence numbers.
  */
 export const RING_SEQ_JUMP_MAX = 2 ** 32;
 
 export const sameRing = (left: RingId, right: RingId): boolean =>
   left.seq === right.seq && left.representative === right.representative;
 
-/** A ring id as a map key and for people: `seq.representative`. */
+/** Formats a ring ID as `seq.representative`, for map keys and display. */
 export const ringKey = (ring: RingId): string => `${ring.seq}.${ring.representative}`;

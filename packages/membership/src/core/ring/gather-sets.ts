@@ -1,13 +1,13 @@
 /**
- * The two sets on which the members of a forming ring must agree, and who has agreed.
+ * The two sets that Totem's membership algorithm agrees on, and the nodes that have agreed so far.
  *
- * Totem's membership algorithm: `proc` are the nodes considered, `failed` those of them given up. Both only
- * grow while a gather lasts, so it ends: consensus is reached when everybody in `proc` without `failed` has
- * sent a join with the same two sets.
+ * `proc` contains the nodes under consideration, and `failed` the subset considered failed. Both only grow during a
+ * Gather phase, which guarantees termination. Consensus is reached when every node in `proc` minus `failed` has sent a
+ * join with the same two sets.
  */
 import type { NodeId } from '@nyx/foundation';
 
-/** What a join did to the sets. */
+/** The effect of a join message on the sets. */
 export type JoinOutcome = 'agreed' | 'changed' | 'ignored';
 
 export class GatherSets {
@@ -30,7 +30,7 @@ export class GatherSets {
     return ascending(this.#failed);
   }
 
-  /** The members of the ring to be formed. */
+  /** The proposed members: `proc` minus `failed`. */
   get candidates(): readonly NodeId[] {
     return ascending(this.#proc).filter((node) => !this.#failed.has(node));
   }
@@ -43,7 +43,7 @@ export class GatherSets {
     return this.#unagreed().length === 0;
   }
 
-  /** Takes a join of `from` in. A sender that was given up is not listened to. */
+  /** Merges a join message from `from`. Joins from nodes in the failed set are ignored. */
   receive(from: NodeId, proc: readonly NodeId[], failed: readonly NodeId[]): JoinOutcome {
     if (this.#failed.has(from)) return 'ignored';
     if (sameSet(this.#proc, proc) && sameSet(this.#failed, failed)) {
@@ -60,7 +60,7 @@ export class GatherSets {
     return 'changed';
   }
 
-  /** Gives `node` up; false where it was not considered. */
+  /** Adds `node` to the failed set. Returns false if it is not a candidate or is the local node. */
   fail(node: NodeId): boolean {
     if (!this.considers(node) || node === this.#self) return false;
     this.#failed.add(node);
@@ -68,14 +68,14 @@ export class GatherSets {
     return true;
   }
 
-  /** Gives up everybody who has not agreed, and returns them. */
+  /** Adds all nodes that have not agreed to the failed set, and returns them. */
   failUnagreed(): readonly NodeId[] {
     const unagreed = this.#unagreed();
     for (const node of unagreed) this.fail(node);
     return unagreed;
   }
 
-  /** Asks everybody again. */
+  /** Clears all agreement, so that every candidate must agree again. */
   forgetAgreement(): void {
     this.#agreed.clear();
   }

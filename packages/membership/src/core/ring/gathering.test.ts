@@ -1,4 +1,4 @@
-/** When a representative that forms no ring is given up. */
+/** Tests when a representative that sends no commit token is marked as failed. */
 import { incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { Gathering } from './gathering.ts';
@@ -36,7 +36,9 @@ function gathering(): Gathering {
   return new Gathering(context, () => {});
 }
 
-/** All agree on the ring, and the representative sends no commit token for as long as a consensus is waited for. */
+/**
+ * Reaches consensus, then lets the consensus timeout expire without a commit token. Returns the remaining candidates.
+ */
 function isLeftUnanswered(gather: Gathering): readonly NodeId[] {
   const join = { ringSeq: 0, committedSeq: 0, proc: NODES, failed: [], reachable: NODES, formats: FORMATS };
   gather.receive(REPRESENTATIVE, { type: 'join', ...join });

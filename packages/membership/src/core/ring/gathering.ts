@@ -1,8 +1,8 @@
 /**
- * The gather state: agreeing on the members of the next ring.
+ * Totem's Gather state, in which nodes agree on the members of the next ring.
  *
- * A node that the links call unreachable is failed at once; everybody else must send the same sets before
- * there is consensus, or is failed when the consensus timeout runs out (deviation D1).
+ * A node that the link layer reports as unreachable is marked as failed immediately (deviation D1). Every other node
+ * must send matching sets, or it is marked as failed when the consensus timeout expires.
  */
 import type { NodeId } from '@nyx/foundation';
 import type { GatherReason, RingState } from './effects.ts';
@@ -11,7 +11,7 @@ import type { JoinFrame } from './frames.ts';
 import { GatherSets } from './gather-sets.ts';
 import type { RingContext } from './ring-context.ts';
 
-/** Consensus without a commit token, so often in a row, means that the representative is at fault. */
+/** The representative is marked as failed after this many consecutive consensus rounds without a commit token. */
 const UNANSWERED_CONSENSUS_MAX = 2;
 
 export class Gathering {
@@ -19,7 +19,7 @@ export class Gathering {
   readonly #onConsensus: (candidates: readonly NodeId[]) => void;
   #sets: GatherSets | null = null;
   #unansweredConsensus = 0;
-  /** How often a gather began. */
+  /** Number of times the Gather state was entered. */
   count = 0;
 
   constructor(context: RingContext, onConsensus: (candidates: readonly NodeId[]) => void) {
@@ -27,7 +27,7 @@ export class Gathering {
     this.#onConsensus = onConsensus;
   }
 
-  /** Whether a ring is sought, be it in gather, commit or recovery. */
+  /** True while a ring is being formed (Gather, Commit or Recovery). */
   get isUnsettled(): boolean {
     return this.#sets !== null;
   }
@@ -44,7 +44,7 @@ export class Gathering {
     return this.#sets?.proc.includes(node) === true;
   }
 
-  /** Begins, or begins again with what was known before a formation that failed. */
+  /** Enters the Gather state. After a failed formation, the previous sets are carried over. */
   begin(from: RingState, reason: GatherReason, proc: readonly NodeId[], failed: readonly NodeId[]): void {
     const { self } = this.#context;
     const before = this.#sets;
@@ -55,12 +55,12 @@ export class Gathering {
     this.#askAll();
   }
 
-  /** A ring is being formed of the sets agreed on; they are kept in case it fails. */
+  /** Stops the Gather timers on entering Commit. The sets are kept in case the formation fails. */
   pause(): void {
     this.#context.outbox.cancel('join', 'consensus');
   }
 
-  /** A ring was installed. */
+  /** Clears the Gather state once a ring is installed. */
   settle(): void {
     this.pause();
     this.#sets = null;
@@ -72,7 +72,7 @@ export class Gathering {
     if (outcome === 'changed') {
       this.#failUnreachable();
       this.#askAll();
-      // The join that brought the change may agree with the changed sets already.
+      // The join that changed the sets may already match the new sets, so process it again.
       this.#sets?.receive(from, join.proc, join.failed);
     }
     if (outcome === 'agreed' || outcome === 'changed') this.checkConsensus();
@@ -88,7 +88,7 @@ export class Gathering {
     if (this.#sets?.hasConsensus) this.#onConsensus(this.#sets.candidates);
   }
 
-  /** Repeats the join, unless this node may not enter the ring that would follow. */
+  /** Sends or resends the join, unless the next ring sequence number is not yet reserved on disk. */
   sendJoin(): void {
     const { outbox, options, peers, reservation, committed } = this.#context;
     if (this.#sets === null) return;
@@ -115,7 +115,7 @@ export class Gathering {
     this.checkConsensus();
   }
 
-  /** Everybody agreed, but the representative did not send a commit token. */
+  /** Handles a consensus after which the representative sent no commit token. */
   #onUnanswered(sets: GatherSets): void {
     const [representative] = sets.candidates;
     this.#unansweredConsensus++;

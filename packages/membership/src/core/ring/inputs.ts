@@ -1,9 +1,8 @@
 /**
- * What can happen to the membership core: one value of {@link RingInput} a step.
+ * Inputs of the membership core. Each step takes one {@link RingInput}.
  *
- * Every input carries `nowMs`, a reading of the monotonic clock that never goes back from one input to
- * the next. After a stall of its own loop the shell first drains its sockets, giving each datagram as
- * an input, then gives {@link OwnLoopStalled}, and only then timers that have run out.
+ * Every input carries `nowMs` from the monotonic clock. After an event loop stall, the caller must first deliver all
+ * queued datagrams, then {@link OwnLoopStalled}, and only then expired timers.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { GuardTerms } from '../../contract.ts';
@@ -11,10 +10,10 @@ import type { LinkEvent } from '../boundary.ts';
 import type { SetVotes } from '../quorum/expected-votes.ts';
 import type { ClusterNode, QuorumOptions } from './options.ts';
 
-/** Whether all members must hold a message before anyone is given it (`safe`), or its place in the order is enough. */
+/** `agreed` delivers a message in total order. `safe` also waits until all members have received it. */
 export type DeliveryGuarantee = 'agreed' | 'safe';
 
-/** The timers of the core. Each exists once; arming one that is armed replaces it. */
+/** The core's timers. Arming a timer that is already armed replaces its deadline. */
 export type RingTimer =
   | 'token-loss'
   | 'token-retransmit'
@@ -26,7 +25,7 @@ export type RingTimer =
   | 'synchronisation'
   | 'leave';
 
-/** The first input, exactly once. */
+/** Must be the first input, and is sent exactly once. */
 export interface RingStarted {
   readonly type: 'start';
 }
@@ -36,19 +35,19 @@ export interface TimerFired {
   readonly timer: RingTimer;
 }
 
-/** The shell noticed that its loop did not run for `stalledMs`: silence in that time says nothing about peers. */
+/** The event loop stalled for `stalledMs`, so missing traffic in that period does not indicate a peer failure. */
 export interface OwnLoopStalled {
   readonly type: 'stalled';
   readonly stalledMs: number;
 }
 
-/** A {@link ReserveRingSeq} is durable: written, and synced to the disk. */
+/** Confirms that a {@link ReserveRingSeq} request has been written and synced to disk. */
 export interface RingSeqReserved {
   readonly type: 'ring-seq-reserved';
   readonly upTo: number;
 }
 
-/** A local process wants to be a member of a group. `client` is the number of its connection, never used twice by a ring process. */
+/** A local process joins a group. `client` is its connection number, which a ring process never reuses. */
 export interface ClientJoined {
   readonly type: 'client-join';
   readonly client: number;
@@ -61,69 +60,72 @@ export interface ClientLeft {
   readonly group: string;
 }
 
-/** A connection has ended: the client leaves all its groups, for this reason. What it had submitted before is still sent. */
+/** A client disconnected and leaves all of its groups. Messages that it has already submitted are still sent. */
 export interface ClientGone {
   readonly type: 'client-gone';
   readonly client: number;
   readonly reason: 'process-died' | 'too-slow';
 }
 
-/** A message to a group. The core keeps `payload` without copying it: the shell must not write to it again. */
+/** A message for a group. The core does not copy `payload`, so the caller must not modify it. */
 export interface GroupSubmission {
   readonly group: string;
   readonly payload: Uint8Array;
   readonly guarantee: DeliveryGuarantee;
 }
 
-/** Messages of one client, in its order: all that one reading of its connection held. */
+/** All messages from one read of a client's socket, in order. */
 export interface ClientMulticast {
   readonly type: 'client-multicast';
   readonly client: number;
   readonly messages: readonly GroupSubmission[];
 }
 
-/** Someone isolated this incarnation of a node (`null`: whatever ran there, where it was never seen). Every member is told in agreed order. */
+/**
+ * A client reports that a node was fenced. `incarnation` is `null` if the node was never seen. All members are informed
+ * in agreed order.
+ */
 export interface FencedReported {
   readonly type: 'report-fenced';
   readonly node: NodeId;
   readonly incarnation: Incarnation | null;
 }
 
-/** What guards this node from now on, to be told to every member; `null`: no armed watchdog does. */
+/** New watchdog guarantees to publish to all members, or `null` if this node has no armed watchdog. */
 export interface GuardChanged {
   readonly type: 'guard-changed';
   readonly guard: GuardTerms | null;
 }
 
-/** This node has waited long enough for the reset of a lost node by its own watchdog. */
+/** This node has waited long enough for a lost node's watchdog to have reset that node. */
 export interface ResetAwaited {
   readonly type: 'reset-awaited';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
-/** An operator sets the expected votes; the caller has found them possible. */
+/** An operator sets the expected votes. The caller has already validated the value. */
 export interface VotesExpected {
   readonly type: 'expect-votes';
   readonly votes: number;
 }
 
-/** A {@link StoreVotes} is durable. */
+/** Confirms that a {@link StoreVotes} request is durable. */
 export interface VotesStored {
   readonly type: 'votes-stored';
   readonly set: SetVotes;
 }
 
-/** Somebody knows by other means that this node need not wait for all: they count as seen since the boot. */
+/** A client cancels wait-for-all, so all nodes count as seen since boot. */
 export interface WaitForAllEnded {
   readonly type: 'end-wait-for-all';
-  /** For people. */
+  /** Text for the log. */
   readonly reason: string;
 }
 
 /**
- * The cluster has other nodes from now on, by this node's own files. The caller has found the quorum options possible. Members take it
- * one after the other, and go by different nodes meanwhile.
+ * The node list in the local configuration file changed. The caller has validated the quorum options. Members apply the
+ * change one at a time, so their node lists differ for a while.
  */
 export interface NodesChanged {
   readonly type: 'nodes-changed';
@@ -131,7 +133,10 @@ export interface NodesChanged {
   readonly quorum: QuorumOptions;
 }
 
-/** Take leave in order: peers see `left`. The core ends with a delivery of type `left-cluster`. */
+/**
+ * Requests a graceful leave, after which peers see this node as `left`. The core finishes with a `left-cluster`
+ * delivery.
+ */
 export interface LeaveRequested {
   readonly type: 'leave-cluster';
 }

@@ -1,15 +1,18 @@
-/** What the ring tells the layer above it, in the order of extended virtual synchrony, and what it asks there. */
+/** Callbacks from the ring to the layer above, made in the order that extended virtual synchrony requires. */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { RingInstance } from '../ordering/ring-instance.ts';
 import type { MessageFrame } from './frames.ts';
 
 export interface LayerAbove {
   onMessage(message: MessageFrame): void;
-  /** The ring ends; `transitional` go on together. Messages that follow belong to the transitional configuration. */
+  /**
+   * The old ring has ended and the `transitional` members continue together. The following messages belong to the
+   * transitional configuration.
+   */
   onTransitional(old: RingInstance, transitional: readonly NodeId[]): void;
   onRegular(instance: RingInstance): void;
-  /** A node that is in no ring with this one says that it is in ring `ringSeq`. */
+  /** A node outside this ring announced that it is in ring `ringSeq`. */
   onPeerMet(node: NodeId, incarnation: Incarnation, ringSeq: number): void;
-  /** Whether the node has said that it leaves. */
+  /** True if the node has announced a graceful leave. */
   isLeaving(node: NodeId): boolean;
 }

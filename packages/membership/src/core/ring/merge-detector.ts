@@ -1,20 +1,19 @@
 /**
- * Decides with which neighbouring rings this one should merge.
+ * Decides which other rings this ring should merge with.
  *
- * The rule that lets rings settle under connections that are not transitive (deviation D5): a merge is
- * tried only where everyone of all rings concerned reaches everyone else, as the nodes of the other rings
- * themselves announce and this node's own links confirm. Of several rings that cannot all be merged, those
- * whose lowest member is lowest come first. A ring is never left for a better one, so under stable
- * connections the number of rings only falls, and then stays.
+ * To stay stable when connectivity is not transitive (deviation D5), a merge is attempted only if all nodes involved
+ * can reach each other, according to their announcements and this node's links. If not all rings can be merged, those
+ * with the lowest node IDs are preferred. A node never leaves its ring for a better one, so on a stable network the
+ * number of rings only decreases.
  *
- * A node that did not come along although it was asked is asked again after twice the time, up to a bound.
+ * A node that fails to join an attempted merge is retried with capped exponential backoff.
  */
 import type { NodeId } from '@nyx/foundation';
 import type { RingId } from '../../contract.ts';
 import { type AnnouncementFrame, ringKey } from './frames.ts';
 
 interface Neighbour {
-  /** The ring it announced, or `null` where it is forming one. */
+  /** The ring that the node announced, or `null` if it is forming one. */
   readonly ring: RingId | null;
   readonly members: readonly NodeId[];
   readonly reachable: ReadonlySet<NodeId>;
@@ -26,9 +25,9 @@ interface Backoff {
   readonly delayMs: number;
 }
 
-/** An announcement is believed for this many merge intervals. */
+/** An announcement expires after this many merge intervals. */
 const FRESH_INTERVALS = 3;
-/** The longest wait before a node that does not come along is asked again, in merge intervals. */
+/** Maximum backoff after a failed merge, in merge intervals. */
 const BACKOFF_INTERVALS_MAX = 64;
 
 export class MergeDetector {
@@ -45,7 +44,7 @@ export class MergeDetector {
     this.#neighbours.set(from, { ring, members, reachable: new Set(announcement.reachable), atMs: nowMs });
   }
 
-  /** A node that forms a ring has said whom it reaches. */
+  /** Records the nodes reachable from a node that is in the Gather state. */
   gathers(from: NodeId, reachable: readonly NodeId[], nowMs: number): void {
     this.#neighbours.set(from, { ring: null, members: [], reachable: new Set(reachable), atMs: nowMs });
   }
@@ -55,7 +54,9 @@ export class MergeDetector {
     this.#backoffs.delete(node);
   }
 
-  /** The result of an attempt: `asked` are the nodes of other rings, `members` who is in the new ring. */
+  /**
+   * Records the result of a merge attempt. `asked` are the invited nodes and `members` are the members of the new ring.
+   */
   attempted(asked: readonly NodeId[], members: readonly NodeId[], nowMs: number): void {
     for (const node of members) this.#backoffs.delete(node);
     for (const node of asked) {
@@ -66,7 +67,10 @@ export class MergeDetector {
     }
   }
 
-  /** Nodes of other rings to merge with now; empty where there is nobody. `reached` are those this node's links reach. */
+  /**
+   * Returns the nodes of other rings to merge with now, if any. `reached` are the nodes that this node's links can
+   * reach.
+   */
   candidates(members: readonly NodeId[], reached: ReadonlySet<NodeId>, nowMs: number): readonly NodeId[] {
     const union = [...members];
     for (const ring of this.#announcedRings(nowMs)) {
@@ -76,7 +80,7 @@ export class MergeDetector {
     return union.slice(members.length).sort((left, right) => left - right);
   }
 
-  /** Whether everyone of `nodes` outside `known` reaches everyone of `nodes`, and is reached by this node. */
+  /** True if each of `nodes` that is not in `known` is reachable from this node and can reach all other `nodes`. */
   canBeOneRing(
     nodes: readonly NodeId[],
     known: readonly NodeId[],
@@ -101,7 +105,7 @@ export class MergeDetector {
     return neighbour;
   }
 
-  /** The rings whose members all announced them, by lowest member. */
+  /** Returns the rings that all of their members have announced, sorted by lowest node ID. */
   #announcedRings(nowMs: number): readonly (readonly NodeId[])[] {
     const rings = new Map<string, readonly NodeId[]>();
     for (const node of this.#neighbours.keys()) {

@@ -1,4 +1,4 @@
-/** Rings beside this one: announcing this ring to them, hearing theirs, and seeing when to merge. */
+/** Exchanges announcements with nodes in other rings and detects when rings can merge. */
 import type { NodeId } from '@nyx/foundation';
 import type { RingInstance } from '../ordering/ring-instance.ts';
 import { encodeFrame } from './frame-codec.ts';
@@ -20,7 +20,7 @@ export class Neighbourhood {
     this.#merge.forget(node);
   }
 
-  /** Tells every node in reach that is not of `ring` about it, now and again from time to time. */
+  /** Announces `ring` to all reachable nodes outside it, and schedules the next announcement. */
   announceToAll(ring: RingInstance): void {
     const strangers = this.#context.peers.reachable().filter((node) => !ring.has(node));
     if (strangers.length === 0) return;
@@ -40,7 +40,7 @@ export class Neighbourhood {
     this.#merge.announced(from, announcement, this.#context.nowMs);
   }
 
-  /** Nodes to form a larger ring with, now. */
+  /** Returns the nodes with which to form a larger ring now. */
   mergeCandidates(ring: RingInstance): readonly NodeId[] {
     const reached = new Set(this.#context.peers.reachable());
     const candidates = this.#merge.candidates(ring.nodes, reached, this.#context.nowMs);
@@ -48,7 +48,9 @@ export class Neighbourhood {
     return candidates;
   }
 
-  /** Whether a join from outside `members` may be followed: a ring of all it names can hold together. */
+  /**
+   * True if a join from a node outside `members` should be accepted, because all proposed nodes can reach each other.
+   */
   mayFollow(from: NodeId, join: JoinFrame, members: readonly NodeId[]): boolean {
     const { self, peers, nowMs } = this.#context;
     this.#merge.gathers(from, join.reachable, nowMs);
@@ -58,7 +60,7 @@ export class Neighbourhood {
     return this.#merge.canBeOneRing([...members, ...new Set([from, ...wanted])], members, reached, nowMs);
   }
 
-  /** A ring of these members was entered. */
+  /** Records that a ring with these members was installed. */
   settled(members: readonly NodeId[]): void {
     this.#merge.attempted(this.#asked, members, this.#context.nowMs);
     this.#asked = [];

@@ -1,4 +1,4 @@
-/** What a member at fault leaves behind, once it is silent, keeps the others neither apart nor waiting. */
+/** Tests that bad data from a faulty member does not block or partition the others once that member is gone. */
 import { incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import type { RingEffects } from './effects.ts';
@@ -25,14 +25,14 @@ const TIMING = {
 
 type Core = ReturnType<typeof createMembershipCore>;
 
-/** Cores that hear each other at once, in virtual time, with disks that never wait. */
+/** Connects membership cores in virtual time, with instant delivery and instant disk writes. */
 class Bus {
   nowMs = 0;
   readonly #cores = new Map<NodeId, Core>();
   readonly #timers = new Map<NodeId, Map<RingTimer, number>>();
   readonly #reachable = new Set<string>();
   #flying: { readonly from: NodeId; readonly to: NodeId; readonly frame: Uint8Array }[] = [];
-  /** Whether a frame arrives. */
+  /** Filter that decides whether a frame is delivered. */
   passes: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean = () => true;
 
   constructor(reserved: Partial<Record<number, number>> = {}) {
@@ -58,7 +58,7 @@ class Bus {
     return this.#cores.get(node) as Core;
   }
 
-  /** Lets two nodes hear each other. */
+  /** Makes two nodes reachable from each other. */
   connect(one: NodeId, other: NodeId): void {
     for (const [node, peer] of [
       [one, other],
@@ -139,7 +139,7 @@ test('a message that was taken for held by all, because a member lied, holds nob
   expect(bus.members(ONE)).toEqual(NODES);
   bus.give(ONE, { type: 'client-join', client: 1, group: 'g' });
   bus.run(1000);
-  // Node 3 is given no message any more, and node 2 tells node 1 that all have everything.
+  // Node 3 misses the next message, and node 2 falsely reports to node 1 that all members have it.
   bus.passes = (from, to, frame) => !(to === THREE && from === ONE && frame.length > 300);
   const payload = new Uint8Array(400);
   bus.give(ONE, { type: 'client-multicast', client: 1, messages: [{ group: 'g', payload, guarantee: 'agreed' }] });

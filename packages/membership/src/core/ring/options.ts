@@ -1,26 +1,29 @@
-/** What the membership core is built from. All of it is fixed for one start of the ring process. */
+/** Options of the membership core, set when the ring process starts. */
 import type { Incarnation, NodeId, NodeName } from '@nyx/foundation';
 import type { TimingView } from '../../contract.ts';
 import type { SetVotes } from '../quorum/expected-votes.ts';
 
-/** A node of the cluster's configuration. */
+/** A node in the cluster configuration. */
 export interface ClusterNode {
   readonly id: NodeId;
   readonly name: NodeName;
-  /** Its votes; 1 unless the configuration says otherwise. */
+  /** The node's quorum votes. The default is 1. */
   readonly votes: number;
 }
 
 export interface QuorumOptions {
-  /** One of two nodes has quorum by itself. Only for clusters of exactly two nodes with one vote each. */
+  /** Corosync's `two_node`: one node alone is quorate. Requires exactly two nodes with one vote each. */
   readonly twoNode: boolean;
-  /** No quorum after a boot or an orderly leave until every node was a member at once. */
+  /**
+   * Corosync's `wait_for_all`: after a boot or graceful shutdown, there is no quorum until all nodes have been members
+   * at once.
+   */
   readonly waitForAll: boolean;
-  /** Expected votes where they differ from the sum of the nodes' votes, else `null`. */
+  /** Expected votes, or `null` to use the sum of all nodes' votes. */
   readonly expectedVotes: number | null;
 }
 
-/** The part of the timing that the ring itself uses; the links have the rest. */
+/** The timing settings that the ring layer uses. The others belong to the link layer. */
 export interface RingTiming
   extends Pick<
     TimingView,
@@ -28,52 +31,55 @@ export interface RingTiming
   > {
   /** Added to the token timeout for each member beyond two. */
   readonly tokenCoefficientMs: number;
-  /** How long the representative keeps the token of an idle ring. Less than a third of the token timeout. */
+  /** How long the representative holds the token of an idle ring. Less than a third of the token timeout. */
   readonly tokenHoldMs: number;
-  /** How long a member of a ring of two keeps the token with which it was given a short message: an answer may follow. */
+  /** In a two-node ring, how long a member holds the token after a short message, in case a reply follows. */
   readonly tokenLingerMs: number;
 }
 
 export interface RingLimits {
-  /** The largest frame the ring makes, in bytes. The links cut it into datagrams. */
+  /** Maximum frame size in bytes. The link layer fragments frames into datagrams. */
   readonly frameBytesMax: number;
-  /** Frames and bytes that one member sends in one visit of the token. */
+  /** Maximum frames and bytes that one member sends per token visit. */
   readonly framesPerVisitMax: number;
   readonly bytesPerVisitMax: number;
-  /** Frames that all members together send in one rotation of the token. */
+  /** Maximum frames that all members together send per token rotation. */
   readonly framesPerRotationMax: number;
-  /** Frames that may be sent beyond the last one that every member holds. */
+  /** Maximum frames that may be sent beyond the last one received by all members. */
   readonly framesOutstandingMax: number;
-  /** After so many rotations in a row in which not all have received what one lacks, that member cannot receive and is given up. */
+  /**
+   * A member is marked as failed after it has blocked `aru` for this many token rotations (Corosync's
+   * `fail_recv_const`).
+   */
   readonly stuckRotationsMax: number;
-  /** After so many frames a ring is replaced by a new one, whose frames count from 1 again. */
+  /** After this many frames a new ring is formed, which restarts sequence numbers at 1. */
   readonly ringFramesMax: number;
-  /** The largest message that a client may send. */
+  /** Maximum size of a client message. */
   readonly messageBytesMax: number;
-  /** A client with more than this waiting to be sent is throttled until half of it is gone. */
+  /** A client with a larger send backlog is throttled until the backlog falls to half of this. */
   readonly clientBacklogBytesMax: number;
 }
 
 export interface MembershipOptions {
   readonly self: NodeId;
-  /** This start of the ring process. */
+  /** The incarnation of this ring process. */
   readonly incarnation: Incarnation;
-  /** All nodes of the cluster, this one included, in any order. */
+  /** All cluster nodes, including this one, in any order. */
   readonly nodes: readonly ClusterNode[];
   readonly quorum: QuorumOptions;
   readonly timing: RingTiming;
   readonly limits: RingLimits;
-  /** The last durable ring-sequence reservation, 0 where there never was one. */
+  /** The last ring sequence reservation on disk, or 0 if there is none. */
   readonly reservedRingSeq: number;
-  /** Whether `remember-wait-for-all` was asked for since this host's boot, and `forget-boot` not after it. */
+  /** True if `remember-wait-for-all` was requested since this host booted, with no later `forget-boot`. */
   readonly waitForAllSatisfied: boolean;
-  /** The expected votes that were set while running and are on this node's disk, or `null` where none were. */
+  /** The expected votes that an operator set at runtime, as read from disk, or `null`. */
   readonly setVotes?: SetVotes | null;
-  /** The ring formats this process can speak, lowest and highest. */
+  /** The range of ring protocol versions that this process supports. */
   readonly formats: { readonly min: number; readonly max: number };
 }
 
-/** Limits that suit a ring of a few nodes over a local network. */
+/** Default limits, suitable for a few nodes on a LAN. */
 export const DEFAULT_RING_LIMITS: RingLimits = {
   frameBytesMax: 60_000,
   framesPerVisitMax: 32,
@@ -86,5 +92,5 @@ export const DEFAULT_RING_LIMITS: RingLimits = {
   clientBacklogBytesMax: 4_194_304,
 };
 
-/** The only format there is so far. */
+/** The current ring protocol version, and so far the only one. */
 export const RING_FORMAT = 1;

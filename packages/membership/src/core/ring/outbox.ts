@@ -1,4 +1,4 @@
-/** Collects the effects of one step, in the parts and the order that {@link RingEffects} promises. */
+/** Collects the {@link RingEffects} of one step. */
 import type { NodeId } from '@nyx/foundation';
 import type { FrameToSend } from '../boundary.ts';
 import type { PersistRequest, RingDelivery, RingEffects, RingTrace, TimerChange } from './effects.ts';
@@ -43,12 +43,12 @@ export class Outbox {
     }
   }
 
-  /** The timer has run out by itself. False where it was cancelled meanwhile: its firing means nothing then. */
+  /** Records that a timer fired. Returns false if it was canceled meanwhile and must be ignored. */
   fired(timer: RingTimer): boolean {
     return this.#armed.delete(timer);
   }
 
-  /** All effects since the last call. */
+  /** Returns and clears the effects collected since the last call. */
   take(): RingEffects {
     const effects = {
       persist: this.#persist,

@@ -1,4 +1,4 @@
-/** What the links have told of the peers: who is reached, and in which incarnation. */
+/** Each peer's reachability and incarnation, as reported by the link layer. */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 
 interface Peer {
@@ -6,7 +6,7 @@ interface Peer {
   readonly reachable: boolean;
 }
 
-/** What a peer's coming into reach means. */
+/** Whether a reachable peer was already reachable, has come back, or has a new incarnation. */
 export type ReachOutcome = 'known' | 'returned' | 'restarted';
 
 export class Peers {
@@ -19,7 +19,7 @@ export class Peers {
     return before?.reachable ? 'known' : 'returned';
   }
 
-  /** False where the node was not in reach anyway. */
+  /** Marks the node as unreachable. Returns false if it already was. */
   suspected(node: NodeId): boolean {
     const before = this.#peers.get(node);
     if (!before?.reachable) return false;
@@ -35,7 +35,7 @@ export class Peers {
     return this.#peers.get(node)?.incarnation ?? null;
   }
 
-  /** All nodes in reach, ascending. */
+  /** Returns the reachable nodes, sorted by ID. */
   reachable(): readonly NodeId[] {
     const nodes = [...this.#peers].filter(([, peer]) => peer.reachable).map(([node]) => node);
     return nodes.sort((left, right) => left - right);

@@ -1,9 +1,9 @@
 /**
- * What the members of a forming ring owe each other of the rings they come from.
+ * Computes which old-ring messages each member retransmits during recovery.
  *
- * The full commit token tells everybody what everybody holds, so each computes the same plan (deviation
- * D2): of each old ring, a message that some of its members here lack is sent by the lowest that has it.
- * The plan has a known length, and recovery is over when every member holds that many messages.
+ * The complete commit token lists every member's messages, so all members compute the same plan (deviation D2). A
+ * message that some members of an old ring are missing is sent by the lowest-numbered member that has it. Recovery ends
+ * when every member has received the planned number of messages.
  */
 import type { NodeId } from '@nyx/foundation';
 import type { RingId } from '../../contract.ts';
@@ -11,26 +11,28 @@ import type { CommitMember, OldRingHoldings } from './frames.ts';
 import { ringKey } from './frames.ts';
 
 export interface RecoveryPlan {
-  /** Messages that all members together send in recovery. */
+  /** Total number of messages that all members send during recovery. */
   readonly messageCount: number;
-  /** Messages of this node's old ring that it sends, ascending. */
+  /** Sequence numbers of the old-ring messages that this node sends, in ascending order. */
   readonly own: readonly number[];
-  /** Members that come from this node's old ring, itself included, ascending. */
+  /** The members from this node's old ring, including this node, in ascending order. */
   readonly transitional: readonly NodeId[];
-  /** The highest message of the old ring that one of them knows to be held by all of the old ring's members. */
+  /** The highest old-ring sequence number that any transitional member knows to have reached all old members. */
   readonly safeUpTo: number;
 }
 
-/** Members that come from one ring, with what they hold of it. */
+/** The members that come from the same old ring, and the messages that each has. */
 interface OldRingGroup {
   readonly ring: RingId;
   readonly members: { readonly node: NodeId; readonly holdings: OldRingHoldings }[];
 }
 
-/** The most messages of one old ring that a plan covers; more than any member may have outstanding. */
+/** Maximum number of messages to recover per old ring. It exceeds what flow control allows to be outstanding. */
 const MESSAGES_PER_RING_MAX = 65_536;
 
-/** The plan as `self` sees it, or `null` where the members' claims make no sense. Every member must be filled in. */
+/**
+ * Returns the plan for `self`, or `null` if the members' reports are implausible. The commit token must be complete.
+ */
 export function planRecovery(self: NodeId, members: readonly CommitMember[]): RecoveryPlan | null {
   const groups = groupByOldRing(members);
   let messageCount = 0;

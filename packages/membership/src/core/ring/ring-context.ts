@@ -1,4 +1,7 @@
-/** What the parts of the membership algorithm share: who this node is, its peers, its time and its effects. */
+/**
+ * State shared by the parts of the membership algorithm: this node's identity, its peers, the current time and the
+ * outbox.
+ */
 import type { NodeId } from '@nyx/foundation';
 import { CommittedRings } from './committed-rings.ts';
 import type { FrameDropReason } from './effects.ts';
@@ -18,7 +21,7 @@ export class RingContext {
   readonly drops = new Map<FrameDropReason, number>();
   #configured: ReadonlySet<NodeId> = new Set();
   readonly #formats = new Map<NodeId, FormatRange>();
-  /** The time of the present step. */
+  /** The time of the current step. */
   nowMs = 0;
 
   constructor(options: MembershipOptions, outbox: Outbox) {
@@ -29,25 +32,25 @@ export class RingContext {
     this.reservation = new SequenceReservation(options.reservedRingSeq);
   }
 
-  /** Whether a ring sequence number that a peer names can be one. */
+  /** True if a ring sequence number from a peer is not implausibly far ahead. */
   isPlausible(ringSeq: number): boolean {
     return ringSeq <= this.reservation.reach + RING_SEQ_JUMP_MAX;
   }
 
   /**
-   * A ring stands beside this one whose number is too far away to be followed at once. A member at fault may have
-   * led its members there step by step, so it is followed as they were: one jump with each durable reservation.
+   * Moves toward another ring whose sequence number is too far ahead to accept at once. A faulty member may have pushed
+   * that ring ahead in steps, so this node catches up the same way: one maximum jump per durable reservation.
    */
   followFromAfar(): void {
     this.reservation.foresee(this.reservation.reach + RING_SEQ_JUMP_MAX);
   }
 
-  /** These are the nodes of the cluster from now on. */
+  /** Applies a new node list. */
   configure(nodes: readonly ClusterNode[]): void {
     this.#configured = new Set(nodes.map((node) => node.id));
   }
 
-  /** Whether all these nodes are of the cluster. */
+  /** True if all of `nodes` are in the node list. */
   isConfigured(nodes: readonly NodeId[]): boolean {
     return nodes.every((node) => this.#configured.has(node));
   }
@@ -57,7 +60,7 @@ export class RingContext {
     this.outbox.trace({ type: 'frame-dropped', from, reason });
   }
 
-  /** Whether this node and `node` can speak a common format; remembers what the node has said. */
+  /** Records the protocol versions that `node` supports. Returns true if this node supports one of them. */
   understands(node: NodeId, formats: FormatRange): boolean {
     const known = this.#formats.get(node);
     this.#formats.set(node, formats);
@@ -71,7 +74,7 @@ export class RingContext {
     return false;
   }
 
-  /** The highest format that all of `nodes` know, or `null`. */
+  /** Returns the highest protocol version that all `nodes` support, or `null`. */
   commonFormat(nodes: readonly NodeId[]): number | null {
     let { min, max } = this.options.formats;
     for (const node of nodes) {

@@ -1,4 +1,4 @@
-/** Parts of the membership algorithm, each against the rule it stands for. */
+/** Unit tests for the components of the membership algorithm. */
 import { type Incarnation, incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -299,7 +299,7 @@ describe('peer ledger', () => {
       fc.property(starts, fc.infiniteStream(fc.nat()), (incarnations, order) => {
         const ledger = new PeerLedger(nodes);
         ledger.enter([member(1, 10), member(3, 2000)], 1);
-        // The ring's own numbers are no measure: others may have brought it far ahead.
+        // The local ring's sequence number must not matter, because other nodes may have pushed it far ahead.
         ledger.enter([member(1, 10)], 5000);
         const met = incarnations.map((started, index) => ({
           said: knowledge(started, 100 * (index + 1), 'lost'),

@@ -1,13 +1,12 @@
 /**
- * Keeps the numbers of rings growing across crashes without a write to disk when a ring forms.
+ * Keeps ring sequence numbers increasing across crashes without a disk write for each new ring.
  *
- * A number may be used only once it is covered by a durable reservation. Reservations are made in blocks,
- * long before they are needed, and a node that starts takes all of its last reservation for used. So no
- * write lies between a peer's death and the new ring, and a disk that hangs costs no membership until
- * a whole block is used up (deviation D3).
+ * A number may be used only after it has been reserved on disk. Numbers are reserved in blocks well in advance, and a
+ * restarted node treats its whole last reservation as used. So no write is needed between a peer's failure and the new
+ * ring, and a hung disk does not affect membership until the block is used up (deviation D3).
  */
 
-/** Numbers reserved at once. A ring forms a few times a day; even one a second lasts a quarter of an hour. */
+/** Size of a reservation block. Even at one new ring per second, a block lasts over 15 minutes. */
 export const RESERVATION_BLOCK = 1024;
 
 export class SequenceReservation {
@@ -16,52 +15,52 @@ export class SequenceReservation {
   #durable: number;
   #asked: number;
 
-  /** `durable` is the last durable reservation of earlier starts, all of which may have been used. */
+  /** `durable` is the last reservation of earlier incarnations, which may have been used completely. */
   constructor(durable: number) {
     this.#highest = durable;
     this.#durable = durable;
     this.#asked = durable;
   }
 
-  /** The highest ring number that this node has used or heard of. */
+  /** The highest ring sequence number that this node has used or seen. */
   get highest(): number {
     return this.#highest;
   }
 
-  /** The highest ring number that this node could use now. */
+  /** The highest ring sequence number that this node has seen or reserved. */
   get reach(): number {
     return Math.max(this.#highest, this.#durable);
   }
 
-  /** A ring with this number exists or is proposed somewhere. */
+  /** Records that a ring with this sequence number exists or has been proposed. */
   heard(seq: number): void {
     if (seq > this.#highest) this.#highest = seq;
   }
 
   /**
-   * A ring with this number stands beside this one: to merge with it takes a reservation beyond it. Until that is
-   * durable this node goes on with the numbers it has.
+   * Records another ring's sequence number, so that the next reservation allows merging with it. Until that is durable,
+   * this node keeps using its current numbers.
    */
   foresee(seq: number): void {
     if (seq > this.#foreseen) this.#foreseen = seq;
   }
 
-  /** Whether a ring younger than every ring foreseen may be entered now. */
+  /** True if the reservation allows a ring newer than all other known rings. */
   get coversForeseen(): boolean {
     return this.covers(Math.max(this.#highest, this.#foreseen) + 1);
   }
 
-  /** The reservation up to `upTo` is on the disk. */
+  /** Records that the reservation up to `upTo` is durable. */
   reserved(upTo: number): void {
     if (upTo > this.#durable) this.#durable = upTo;
   }
 
-  /** Whether a ring of this number may be entered now. */
+  /** True if `seq` is reserved on disk, so a ring with that number may be entered. */
   covers(seq: number): boolean {
     return seq <= this.#durable;
   }
 
-  /** The reservation to be asked for now, or `null`. It is asked for once. */
+  /** Returns the next reservation to persist, or `null` if none is due. Each reservation is returned once. */
   due(): number | null {
     const next = Math.max(this.#highest, this.#foreseen);
     if (next + RESERVATION_BLOCK / 2 < this.#asked) return null;

@@ -1,17 +1,17 @@
 /**
- * One supervised process: where it stands, and what that makes due.
+ * State machine for one supervised process.
  *
- * Decides when its silence is too long, how an end is brought about (a warning, then force) and how long to
- * wait before it is started again. What becomes of several is decided by `supervision-core.ts`.
+ * It decides when the process has missed its heartbeats, how to terminate it (SIGTERM, then SIGKILL), and how long to
+ * wait before a restart. `supervision-core.ts` manages the set of processes.
  */
 import type { SupervisedView } from '../../contract.ts';
 import type { SupervisionNews, SupervisionPhase, SupervisionTerms, SupervisionWork } from './terms.ts';
 
-/** A process that is asked to end has at least this long before it is ended by force. */
+/** Minimum time between asking a process to terminate and killing it. */
 const WARNING_MS_MIN = 1000;
-/** A program that was started again must register within this time. */
+/** A restarted program must register within this time. */
 const REGISTRATION_MS = 30_000;
-/** The first restart comes at once; each further one within the memory waits twice as long as the one before. */
+/** Initial restart backoff. The first restart is immediate, and the delay doubles with each further recent restart. */
 const RESTART_PAUSE_MS = 250;
 const RESTART_PAUSE_MS_MAX = 15_000;
 const RESTARTS_REMEMBERED_MS = 60_000;
@@ -34,19 +34,19 @@ export class Supervised {
   processId: number | null;
   instance: number;
   state: Uint8Array | null;
-  /** Why it is not well, or was not the last time. */
+  /** The reason for the current or most recent failure. */
   reason = '';
   readonly #restartsAtMs: number[] = [];
   #sinceMs: number;
   #beatAtMs: number;
   #pingAtMs: number | null = null;
-  /** When the present phase ends by itself. */
+  /** The deadline of the current phase, if it has one. */
   #phaseDueMs: number | null = null;
-  /** Whether the failure was none of the process: the quorum was lost. */
+  /** True if the failure was a loss of quorum and not a fault of the process. */
   #isBlameless = false;
-  /** Whether a stall was excused since the last sign of life. */
+  /** True if the timeout was already restarted for a local stall since the last heartbeat. */
   #isExcused = false;
-  /** Whether it was asked for a sign of life since the last one, or since it was excused. */
+  /** True if the process has been pinged since its last heartbeat or the last local stall. */
   #isAsked = false;
 
   constructor(terms: SupervisionTerms, client: number, processId: number | null, nowMs: number) {
@@ -63,7 +63,7 @@ export class Supervised {
     return IS_WELL[this.phase];
   }
 
-  /** The new instance of a program that was started again has registered. */
+  /** Registers the new instance of a restarted program. */
   resume(terms: SupervisionTerms, client: number, processId: number | null, nowMs: number): void {
     this.terms = terms;
     this.client = client;
@@ -78,7 +78,7 @@ export class Supervised {
     this.#pingAtMs = null;
   }
 
-  /** Begins to check it. */
+  /** Starts health checks. */
   check(nowMs: number): void {
     this.enter('checked', nowMs);
     this.#beatAtMs = nowMs;
@@ -88,7 +88,7 @@ export class Supervised {
     if (this.terms.check === 'ping' && this.terms.intervalMs > 0) this.#pingAtMs = nowMs;
   }
 
-  /** Takes a sign of life. True where it had been missed. */
+  /** Records a heartbeat. Returns true if the process had been reported as failed and has now recovered. */
   beat(nowMs: number): boolean {
     this.#beatAtMs = nowMs;
     this.#isExcused = false;
@@ -103,8 +103,8 @@ export class Supervised {
   }
 
   /**
-   * This node's own loop stood still: the silence begins to count anew. Once in a silence, so that a node that is late time
-   * and again still finds a silent process; but nobody is held to answer who was not asked.
+   * Restarts the heartbeat timeout after a local event loop stall. This happens once per missing heartbeat, so that
+   * repeated stalls cannot hide a hung process. It can happen again if the stalls prevented the ping from being sent.
    */
   excuse(nowMs: number): void {
     const mayKnow = this.terms.check === 'event' || this.#isAsked;
@@ -114,7 +114,7 @@ export class Supervised {
     this.#beatAtMs = nowMs;
   }
 
-  /** It has failed: what follows by its terms. `isBlameless`: the quorum was lost, which is no failure of its own. */
+  /** Handles a failure according to the recovery policy. `isBlameless` is true if the cause is a loss of quorum. */
   fail(reason: string, isBlameless: boolean, nowMs: number): readonly SupervisionWork[] {
     const { name, recovery } = this.terms;
     this.reason = reason;
@@ -129,18 +129,21 @@ export class Supervised {
     return [told, { type: 'end', name, how: 'warn' }];
   }
 
-  /** It is beyond recovery: it stays so until it ends in order or someone starts it anew. */
+  /** Marks the process as permanently failed, until it disconnects cleanly or registers again. */
   giveUp(reason: string, nowMs: number): readonly SupervisionWork[] {
     this.reason = reason;
     this.enter('failed', nowMs);
     return [news({ type: 'failed', name: this.terms.name, reason })];
   }
 
-  /** The process that was ended or started again is no more. `forget` is among the work where nothing is left to be supervised. */
+  /**
+   * Handles the exit of a process that was being terminated or restarted. The work includes `forget` if supervision
+   * ends.
+   */
   ended(processId: number | null, nowMs: number): readonly SupervisionWork[] {
     const { name, recovery, vital } = this.terms;
     if (this.phase !== 'ending' && this.phase !== 'restarting') return [];
-    // The end of a former process, told late, says nothing of the one that runs now or is about to be started.
+    // Ignore a late exit notification for an earlier process.
     if (processId !== null && processId !== this.processId) return [];
     this.client = null;
     this.processId = null;
@@ -149,7 +152,7 @@ export class Supervised {
     return [news({ type: 'withdrawn', name }), { type: 'forget', name }];
   }
 
-  /** When something is due. */
+  /** The time of the next timeout or ping, or `null`. */
   get dueMs(): number | null {
     const silence =
       this.phase === 'checked' && this.terms.intervalMs > 0 ? this.#beatAtMs + this.terms.intervalMs : null;
@@ -157,7 +160,7 @@ export class Supervised {
     return dues.length === 0 ? null : Math.min(...dues);
   }
 
-  /** Does what is due. */
+  /** Handles expired timeouts and due pings. */
   onTimer(nowMs: number): readonly SupervisionWork[] {
     const { name, intervalMs } = this.terms;
     if (this.phase === 'checked' && intervalMs > 0 && this.silentMs(nowMs) >= intervalMs) {
@@ -176,11 +179,11 @@ export class Supervised {
       this.#phaseDueMs = nowMs + REGISTRATION_MS;
       return [{ type: 'restart', name }];
     }
-    // It was started and has not registered: its end starts it once more.
+    // The process was started but did not register. Kill it, which triggers another restart.
     return [{ type: 'end', name, how: 'kill' }];
   }
 
-  /** The program runs again under this process id and has to register. */
+  /** Records the PID of the restarted program, which must now register. */
   runsAs(processId: number): void {
     this.processId = processId;
   }

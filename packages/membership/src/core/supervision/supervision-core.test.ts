@@ -11,7 +11,7 @@ const TERMS: SupervisionTerms = {
   vital: true,
 };
 
-/** A core with a clock of its own, and what it asked for, in words. */
+/** Runs a supervision core on a fake clock and records the names of its work items. */
 class Bed {
   readonly core = new SupervisionCore();
   readonly work: string[] = [];
@@ -29,7 +29,7 @@ class Bed {
     this.#take(this.core.step({ ...event, nowMs: this.nowMs }));
   }
 
-  /** Lets time pass, each timer on time. */
+  /** Advances the clock and fires each timer on time. */
   pass(ms: number): void {
     const endMs = this.nowMs + ms;
     while (this.dueMs !== null && this.dueMs <= endMs) {
@@ -276,7 +276,8 @@ describe('a supervised process', () => {
     bed.give({ type: 'beat', client: 1 });
     bed.register({ name: 'other', intervalMs: 300, recovery: 'report' }, 2);
     bed.give({ type: 'start', client: 2 });
-    // The first is noticed by the other's timer, before the next ping is due; the second goes on past it.
+    // The other process's timer detects the first stall before the next ping is due. The second stall lasts past that
+    // ping.
     for (const nowMs of [442, 1942]) {
       bed.nowMs = nowMs;
       bed.give({ type: 'timer' });

@@ -1,19 +1,18 @@
 /**
- * Supervision of processes: who is checked, who has failed, and what is done about it.
+ * Process supervision: tracks the registered processes, detects failures and decides on recovery.
  *
- * A process registers under a name and on terms of its own. While it is checked, silence beyond its
- * interval, the end of its connection and, where it asked for that, the loss of quorum are failures. By its terms it is then
- * ended, ended and started again with the state that it had stored, or only reported. It does not signal,
- * start or clock anything itself.
+ * A process registers with a name and its own settings. While it is checked, it fails if it misses its heartbeat
+ * interval, disconnects, or (optionally) the partition loses quorum. It is then terminated, restarted with its stored
+ * state, or only reported. The caller sends signals, starts processes and runs timers.
  */
 import { assertNever } from '@nyx/foundation';
 import type { SupervisedView } from '../../contract.ts';
 import { Supervised } from './supervised.ts';
 import type { Registration, SupervisionEffects, SupervisionInput, SupervisionTerms, SupervisionWork } from './terms.ts';
 
-/** A timer that comes later than this was late because this node's own loop stood still. */
+/** A timer that fires later than this indicates a stall of the local event loop. */
 const ORDINARY_LATENESS_MS = 20;
-/** Names are kept after their process has failed: somebody has to see that. There must be an end to them. */
+/** Limit on supervised names. Failed processes stay listed for the operator, so the table needs a bound. */
 const SUPERVISED_MAX = 256;
 
 export class SupervisionCore {
@@ -21,7 +20,7 @@ export class SupervisionCore {
   #quorate = false;
   #work: SupervisionWork[] = [];
 
-  /** Takes one input and returns the work owed for it. Nothing that a client sends makes it throw. */
+  /** Processes one input and returns its effects. Never throws on data from a client. */
   step(input: Exclude<SupervisionInput, { type: 'register' }>): SupervisionEffects {
     const { nowMs } = input;
     switch (input.type) {
@@ -43,7 +42,7 @@ export class SupervisionCore {
     return this.#owed();
   }
 
-  /** Takes a process under supervision; it is not checked before it asks to be. */
+  /** Registers a process. Health checks begin only when the process requests them. */
   register({ client, processId, terms, nowMs }: SupervisionInput & { type: 'register' }): {
     readonly registration: Registration;
     readonly effects: SupervisionEffects;
@@ -57,12 +56,12 @@ export class SupervisionCore {
     return { registration, effects: this.#owed() };
   }
 
-  /** The program of this name was started again and has that process id. */
+  /** Records the PID of the restarted program with this name. */
   runsAs(name: string, processId: number): void {
     this.#byName.get(name)?.runsAs(processId);
   }
 
-  /** Vital processes that are not well, each with the reason: while there is one, the watchdog must not be fed. */
+  /** The vital processes that are unhealthy, with reasons. The watchdog must not be fed while there are any. */
   get troubles(): readonly { readonly name: string; readonly reason: string }[] {
     return [...this.#byName.values()]
       .filter(({ terms, isWell }) => terms.vital && !isWell)
@@ -138,7 +137,8 @@ export class SupervisionCore {
     const { name } = supervised.terms;
     supervised.client = null;
     if (supervised.phase === 'ending') return;
-    // A program that is to be kept running may end in no phase; any other one only while it is checked.
+    // With policy `restart`, an exit is a failure in every phase. With other policies, it is a failure only during
+    // health checks.
     const isUnchecked = supervised.phase === 'registered' || supervised.phase === 'waiting-for-quorum';
     if (withFarewell || (isUnchecked && supervised.terms.recovery !== 'restart')) {
       this.#byName.delete(name);

@@ -1,22 +1,22 @@
-/** The words of supervision: what a process asks for, what happens to it, and what is owed in turn. */
+/** Types for process supervision: settings, inputs and effects. */
 import type { SupervisedView, SupervisionRecovery } from '../../contract.ts';
 
-/** On what terms a process is supervised. */
+/** The supervision settings of one process. */
 export interface SupervisionTerms {
-  /** Unique among the processes that this ring supervises; saved state and restarts are counted by it. */
+  /** Unique name among the processes that this ring supervises. Stored state and restart counts are kept by name. */
   readonly name: string;
-  /** `event`: the process beats by itself. `ping`: the ring asks it twice in an interval. */
+  /** `event`: the process sends heartbeats itself. `ping`: the ring pings it twice per interval. */
   readonly check: 'event' | 'ping';
-  /** Longer silence than this is a failure. 0: silence is none, only the end of the process is. */
+  /** Maximum time between heartbeats. With 0, only the exit of the process counts as a failure. */
   readonly intervalMs: number;
   readonly recovery: SupervisionRecovery;
-  /** Its checking begins when this partition is quorate, and the loss of quorum counts as a failure. */
+  /** If true, health checks start once this partition is quorate, and losing quorum counts as a failure. */
   readonly whileQuorate: boolean;
-  /** Whether the watchdog of this node may be fed only while this process is well. */
+  /** If true, this node's watchdog is fed only while the process is healthy. */
   readonly vital: boolean;
 }
 
-/** What happened, with the process by the number of its connection or by its name. */
+/** An input event. It identifies the process by connection number or by name. */
 export type SupervisionEventIn =
   | {
       readonly type: 'register';
@@ -24,54 +24,54 @@ export type SupervisionEventIn =
       readonly processId: number | null;
       readonly terms: SupervisionTerms;
     }
-  /** The process is ready to be checked. */
+  /** Starts health checks for the process. */
   | { readonly type: 'start'; readonly client: number }
-  /** The process is not to be checked for now. */
+  /** Pauses health checks for the process. */
   | { readonly type: 'stop'; readonly client: number }
-  /** A sign of life: a beat, or the answer to a ping. */
+  /** A heartbeat or a reply to a ping. */
   | { readonly type: 'beat'; readonly client: number }
   | { readonly type: 'store'; readonly client: number; readonly state: Uint8Array }
-  /** The process declares itself beyond recovery. */
+  /** The process declares that it has failed permanently. */
   | { readonly type: 'mark-failed'; readonly client: number; readonly reason: string }
-  /** Its connection has ended. */
+  /** The process's connection closed. */
   | { readonly type: 'gone'; readonly client: number; readonly withFarewell: boolean }
   /**
-   * The process that was to be ended, or was started again, is no more: `null` for whichever it was. It may be told more than
-   * once, and late.
+   * A terminated or restarted process has exited. A `processId` of `null` matches any PID. This event may be duplicated
+   * or late.
    */
   | { readonly type: 'process-ended'; readonly name: string; readonly processId: number | null }
   | { readonly type: 'restart-failed'; readonly name: string; readonly reason: string }
   | { readonly type: 'quorum'; readonly quorate: boolean }
-  /** The moment that {@link SupervisionEffects.dueMs} named has come. Signs of life that wait in sockets are given before it. */
+  /** {@link SupervisionEffects.dueMs} has been reached. The caller must deliver queued heartbeats first. */
   | { readonly type: 'timer' };
 
-/** `nowMs` is a reading of the monotonic clock. */
+/** An input event with its timestamp from the monotonic clock. */
 export type SupervisionInput = SupervisionEventIn & { readonly nowMs: number };
 
-/** One piece of work. */
+/** An action for the caller to perform. */
 export type SupervisionWork =
   | { readonly type: 'ping'; readonly client: number }
-  /** The checking that the process asked for has begun. */
+  /** Notify the client that its health checks have started. */
   | { readonly type: 'started'; readonly client: number }
-  /** Asks the process to end (`warn`), or ends it (`kill`), and tells with `process-ended` when it is no more. */
+  /** Ask the process to terminate (`warn`) or kill it (`kill`). Report its exit with `process-ended`. */
   | { readonly type: 'end'; readonly name: string; readonly how: 'warn' | 'kill' }
-  /** Starts the program of that process again, as it was when it registered. */
+  /** Restart the program the way it was running when it registered. */
   | { readonly type: 'restart'; readonly name: string }
-  /** Nothing of that process needs to be remembered any more. */
+  /** Discard all state for this process. */
   | { readonly type: 'forget'; readonly name: string }
   | { readonly type: 'tell'; readonly event: SupervisionNews };
 
-/** What people and the starter of the ring are told. */
+/** Supervision events, for the log and for the program that started the ring. */
 export type SupervisionNews =
   | {
       readonly type: 'registered';
       readonly name: string;
       readonly processId: number | null;
       readonly intervalMs: number;
-      /** How often it was started again before. */
+      /** Number of times the program has been restarted. */
       readonly instance: number;
     }
-  /** It was silent for too long, its connection ended, it declared itself failed, or it may not go on without quorum. */
+  /** The process missed its heartbeat, disconnected, or required a quorum that was lost. */
   | { readonly type: 'missed'; readonly name: string; readonly reason: string; readonly silentMs: number }
   | { readonly type: 'recovered'; readonly name: string }
   | { readonly type: 'restarting'; readonly name: string; readonly instance: number }
@@ -80,11 +80,13 @@ export type SupervisionNews =
 
 export interface SupervisionEffects {
   readonly work: readonly SupervisionWork[];
-  /** When `timer` is to be given, or `null` for never. */
+  /** When to send the next `timer` input, or `null` if none is needed. */
   readonly dueMs: number | null;
 }
 
-/** How the ring has taken a registration: the counts and the state that the former instances left, or a refusal. */
+/**
+ * The result of a registration: the restart count and stored state from earlier instances, or the reason for rejection.
+ */
 export type Registration =
   | { readonly accepted: true; readonly instance: number; readonly state: Uint8Array | null }
   | { readonly accepted: false; readonly reason: string };
