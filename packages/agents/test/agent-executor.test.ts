@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { OperationResult, RecurringReport } from '../src/index.ts';
 import { AgentBed, isAlive, until } from './agent-bed.ts';
 
-/** The timeout of an agent that must have come to its last line by then, on a busy machine too. */
+/** A timeout long enough for a test agent to reach its last line, even on a busy machine. */
 const TIME_TO_BEGIN_MS = 3000;
 
 let bed: AgentBed;
@@ -130,7 +130,7 @@ test('an agent that heeds SIGTERM gets it when the time that it was told is over
   const { executor } = bed.agents();
   const timers = vi.spyOn(globalThis, 'setTimeout');
   onTestFinished(() => timers.mockRestore());
-  // A tenth of it is added for cleaning up.
+  // The grace period for cleanup is a tenth of the timeout.
   const result = await executor.execute(bed.request('Polite', 'start', { timeoutMs: 8000 }));
   expect(result.status).toBe('timed-out');
   expect(timers.mock.calls.map(([, delayMs]) => delayMs)).toEqual(expect.arrayContaining([8000, 800]));
@@ -317,7 +317,10 @@ test('closing ends what runs and leaves no record and no pipe', async () => {
 
 const CRASHING_MANAGER = new URL('./crashing-manager.ts', import.meta.url).pathname;
 
-/** Runs an agent under another process that is killed while it runs; resolves once that process is gone. */
+/**
+ * Starts an agent under a separate manager process, and kills that manager while the agent runs. Resolves once the
+ * manager has exited.
+ */
 async function crashWhileRunning(agent: string, timeoutMs: number): Promise<void> {
   const request = JSON.stringify(bed.request(agent, 'start', { timeoutMs }));
   const child = spawn(process.execPath, [CRASHING_MANAGER, bed.runDirectory, bed.ocfRoot, bed.controlGroup, request]);

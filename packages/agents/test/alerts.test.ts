@@ -91,7 +91,7 @@ test('mail goes through the mail program of the host, whose refusal is a reason'
   expect(bed.read('arguments').trim().split('\n')).toEqual(['-i', '--', ...recipients]);
   const [head = '', body] = bed.read('mail').split('\n\n');
   expect(head.split('\n')).toContain('To: root, ops@example.org');
-  // The dash is not ASCII, and a header may hold nothing else.
+  // The dash in the text is not ASCII, so the header must be encoded.
   expect(head).toMatch(/^[\x20-\x7e\n]*$/);
   expect(body).toBe(NEWS.text);
   bed.program('sendmail', 'echo "sendmail: fatal: the queue is full" >&2; exit 75');

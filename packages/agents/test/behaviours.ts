@@ -1,20 +1,23 @@
 /**
- * The table of behaviours that an agent's script and what is built in for it have in common: situations, what is asked of the agent there, and the
- * exit codes that both must give. `twins-session.ts` runs it in namespaces of its own.
+ * A table of scenarios in which an OCF script and its built-in version must behave the same: the setup, the actions,
+ * and the expected exit codes. `twins-session.ts` runs the table in private namespaces.
  */
 
 type Action = 'start' | 'stop' | 'monitor';
 
 export type Step =
   | Action
-  /** An action with a short timeout, one that is cancelled once the shell command `cancelIf` succeeds, or one of a second resource. */
+  /**
+   * An action with options: a short timeout, cancellation once the shell command `cancelIf` succeeds, or a second
+   * resource.
+   */
   | {
       readonly action: Action;
       readonly timeoutMs?: number;
       readonly cancelIf?: string;
       readonly otherResource?: Readonly<Record<string, string>>;
     }
-  /** A command for the shell that changes the situation. */
+  /** A shell command that changes the state of the host. */
   | { readonly shell: string }
   | 'restart the manager';
 
@@ -23,15 +26,23 @@ export interface Behaviour {
   readonly agent: 'IPaddr2' | 'Filesystem' | 'nginx';
   readonly parameters: Readonly<Record<string, string>>;
   readonly steps: readonly Step[];
-  /** Of the actions, in their order. */
+  /** The expected exit codes of the actions, in order. */
   readonly exitCodes: readonly number[];
-  /** A command whose output must be the same with both after each action: what is there then. */
+  /**
+   * A command that prints the host's state. After each action, its output must be the same for both implementations.
+   */
   readonly look?: string;
-  /** Each action can be the other one's: what one has started, the other sees and stops. */
+  /**
+   * Also run the actions alternately by the two implementations, to check that each can monitor and stop what the other
+   * started.
+   */
   readonly isShared?: boolean;
-  /** The built-in agent hands an action over to the script. In the other rows it must not: they are the fast path. */
+  /**
+   * True if the built-in agent must fall back to the script. In all other scenarios it must not, because they are the
+   * fast path.
+   */
   readonly handsOver?: boolean;
-  /** The script alone does worse in this state, so it is not compared. */
+  /** True if the script handles this scenario worse, so it is not compared. */
   readonly isBuiltInOnly?: boolean;
 }
 
@@ -179,7 +190,7 @@ const mount = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>)
 const BIND = { device: '$BED/source', directory: '$BED/target', fstype: 'none', options: 'bind' };
 const MEMORY = { device: 'tmpfs', directory: '$BED/target', fstype: 'tmpfs', options: 'size=1m' };
 const SLEEPER = 'sleep 600 >/dev/null 2>&1 &';
-/** Starts a process with a copy of the mount table, in which it runs `command` first. */
+/** Starts a process in a new mount namespace, where it first runs `command`. */
 const inOtherNamespace = (propagation: 'private' | 'slave', command = 'true'): Step =>
   sh(`unshare --mount --propagation ${propagation} sh -ec '${command}; touch $BED/ready; exec sleep 600' >/dev/null 2>&1 &
     until rm $BED/ready; do sleep 0.02; done`);
@@ -264,7 +275,9 @@ const MOUNT_ROWS: readonly Behaviour[] = [
   }),
 ];
 
-/** `$DISK` is a block device with an ext4 that has the label `$LABEL`. Its image is on the file system `$STORE`. */
+/**
+ * `$DISK` is a block device with an ext4 file system labeled `$LABEL`. Its image file is on the file system `$STORE`.
+ */
 const DISK = { device: '$DISK', directory: '$BED/target', fstype: 'ext4' };
 const BIND_ELSEWHERE = sh('mkdir -p $BED/target/export; mount --bind $BED/target/export $BED/source');
 const UNMOUNT_LAZILY = sh(`cd $BED/target; ${SLEEPER} umount --lazy $BED/target`);
@@ -389,7 +402,7 @@ const STALLED_DISK_ROWS: readonly Behaviour[] = [
     parameters: DISK,
     steps: [
       sh('fsfreeze --freeze $STORE'),
-      // The kernel lists the journal just before the mount writes the superblock.
+      // The kernel lists the ext4 journal just before the mount writes the superblock.
       { action: 'start', cancelIf: 'ls /proc/fs/jbd2 | grep "^$(basename $LOOP)-"' },
       'monitor',
       { action: 'stop', timeoutMs: 300 },
@@ -403,10 +416,10 @@ const STALLED_DISK_ROWS: readonly Behaviour[] = [
   }),
 ];
 
-/** Mounts a FUSE file system whose server never answers. */
+/** Mounts a FUSE file system whose server never responds. */
 const hang = (directory: string): Step =>
   sh(`exec 3<>/dev/fuse; mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hung ${directory}; ${SLEEPER}`);
-/** Long enough for the built-in agent to give up waiting and hand over. */
+/** The timeout is long enough for the built-in agent to stop waiting and fall back to the script. */
 const HUNG_MONITOR: Step = { action: 'monitor', timeoutMs: 2500 };
 
 const HUNG_ROWS: readonly Behaviour[] = [
@@ -504,7 +517,10 @@ const SERVER_ROWS: readonly Behaviour[] = [
   }),
 ];
 
-/** Each group runs in namespaces of its own, beside the others. `needs` is a device that only root on the host can use. */
+/**
+ * The scenario groups, which run in parallel, each in its own namespaces. `needs` is a device that requires real root
+ * privileges.
+ */
 export const BEHAVIOURS: Readonly<Record<string, { readonly rows: readonly Behaviour[]; readonly needs?: string }>> = {
   addresses: { rows: ADDRESS_ROWS },
   mounts: { rows: MOUNT_ROWS },

@@ -1,4 +1,4 @@
-/** A process that runs one agent until it is killed: stands for a manager that dies. */
+/** Runs one agent until this process is killed, to simulate a manager crash. */
 import { silentLog } from '@nyx/foundation';
 import { createAgents, type OperationRequest } from '../src/index.ts';
 import { clocks } from './agent-bed.ts';

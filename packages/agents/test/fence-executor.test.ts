@@ -13,7 +13,7 @@ const METADATA = `<resource-agent name="fence_test"><parameters>
   <parameter name="ip" required="1"/></parameters>
   <actions><action name="on"/><action name="off"/><action name="reboot"/><action name="status"/></actions></resource-agent>`;
 
-/** A fence agent that keeps its input in `input-ACTION`, answers `metadata`, and does `body` for the rest. */
+/** Returns a fence agent script that answers `metadata` and, for other actions, saves its input and runs `body`. */
 const script = (body: string, metadata = METADATA): string => `
   input=$(cat /dev/stdin)
   action=$(sed -n 's/^action=//p' <<<"$input")

@@ -9,7 +9,7 @@ beforeEach(() => {
 });
 afterEach(() => bed.close());
 
-/** A script that follows the LSB, whose service is a file. */
+/** Returns an LSB init script whose service counts as running while the file `marker` exists. */
 const script = (marker: string): string => `case $1 in
   start) touch ${marker}; echo "$SYSTEMCTL_SKIP_REDIRECT" > ${marker}.direct;;
   stop) rm -f ${marker};;
@@ -28,7 +28,8 @@ test('an init script starts, is watched, and stops', async () => {
   expect(await run('stop')).toMatchObject({ status: 'done', exitCode: 0 });
   expect(await run('monitor')).toMatchObject({ status: 'done', exitCode: 7 });
   expect(await run('promote')).toMatchObject({ exitCode: 3, exitReason: 'lsb:web has no action promote' });
-  // Else Debian's scripts hand the work over to systemd, which would then end it behind the cluster's back.
+  // Without this variable, Debian's scripts redirect to systemd, which could stop the service without the cluster
+  // knowing.
   expect(bed.read('runs.direct')).toBe('true\n');
 });
 

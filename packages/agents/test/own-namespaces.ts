@@ -1,4 +1,4 @@
-/** Namespaces in which the agents of Debian's packages can be tried without a trace on this host. */
+/** Private namespaces for testing Debian's OCF agents without leaving traces on this host. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ const NEEDED = [
   '/usr/sbin/nginx',
 ];
 
-/** The flags of `unshare` that work here, or why there are none. */
+/** Returns the `unshare` flags that work on this host, or the reason why none do. */
 export function ownNamespaces(): readonly string[] | string {
   const missing = NEEDED.filter((path) => !existsSync(path));
   if (missing.length > 0) return `${missing.join(', ')} are not installed`;
@@ -26,7 +26,10 @@ export function ownNamespaces(): readonly string[] | string {
   return 'this user may make no namespaces';
 }
 
-/** `/sys` shows the interfaces of whoever has mounted it. To be called inside, with a `/run` that is private. */
+/**
+ * Makes `/sys` show the network interfaces of the current namespace. Call this inside the namespaces, with a private
+ * `/run`.
+ */
 export function showOwnInterfaces(): void {
   const script = `mkdir /run/sys && mount -t sysfs sysfs /run/sys
     for each in devices/virtual/net class/net; do mount --bind "/run/sys/$each" "/sys/$each"; done`;
@@ -34,14 +37,17 @@ export function showOwnInterfaces(): void {
 }
 
 export interface Session {
-  /** What it has printed: lines of JSON. */
+  /** The program's output, parsed as JSON lines. */
   readonly lines: readonly unknown[];
   readonly stderr: string;
   readonly status: number | null;
   readonly hasGroups: boolean;
 }
 
-/** Runs the program in namespaces of its own, with a directory and the name of a control group, both of which are gone afterwards. */
+/**
+ * Runs the program in private namespaces, passing it a temporary directory and a cgroup name. Both are removed
+ * afterwards.
+ */
 export async function runSession(
   namespaces: readonly string[],
   program: string,
@@ -50,7 +56,8 @@ export async function runSession(
 ): Promise<Session> {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-real-agents-'));
   const controlGroup = `nyx-test-${basename(directory)}`;
-  // The scripts kill processes by name and by file system, so they must not see those of this host. The shell reaps orphans.
+  // The scripts kill processes by name and by file system, so they must not see the host's processes. The shell reaps
+  // orphans.
   const init = ['--pid', '--kill-child', '--mount-proc', 'sh', '-c', '"$@"; exit $?', 'init'];
   const argv = [...namespaces, ...init, process.execPath, program, directory, controlGroup, ...args];
   const child = spawn('unshare', argv, {

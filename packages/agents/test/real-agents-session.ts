@@ -1,6 +1,6 @@
 /**
- * Runs the agents of Debian's resource-agents package through their lives, inside namespaces of its own, and
- * prints what came of each action as lines of JSON. Started by `real-agents.test.ts` with `unshare`.
+ * Runs agents from Debian's resource-agents package through their lifecycle in private namespaces, and prints the
+ * result of each action as a JSON line. `real-agents.test.ts` starts this program with `unshare`.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { clocks, until } from './agent-bed.ts';
 import { showOwnInterfaces } from './own-namespaces.ts';
 
 const [directory = '', controlGroup = ''] = process.argv.slice(2);
-// The one user of a user namespace is root: there is no other for the workers to become.
+// Root is the only user in a user namespace, so the nginx workers must run as root.
 const NGINX_CONFIGURATION = `
 user root;
 worker_processes 2;
@@ -25,13 +25,13 @@ const MONITOR_INTERVAL_MS = 10_000;
 const run = (file: string, ...args: string[]): string => execFileSync(file, args, { encoding: 'utf8' });
 const print = (name: string, value: unknown): boolean => process.stdout.write(`${JSON.stringify([name, value])}\n`);
 
-// Filesystem looks for modprobe even where it needs no module, and not every host has it.
+// The Filesystem script requires modprobe even if it needs no module, and not every host has it.
 const programs = join(directory, 'programs');
 mkdirSync(programs);
 writeFileSync(join(programs, 'modprobe'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
 process.env.PATH = `${process.env.PATH}:${programs}`;
 
-// The agents' own state goes where it is gone with these namespaces.
+// Put the agents' state on a tmpfs that disappears with the namespaces.
 run('mount', '-t', 'tmpfs', 'tmpfs', '/run');
 showOwnInterfaces();
 run('ip', 'link', 'set', 'lo', 'up');
@@ -81,7 +81,7 @@ async function life(
   for (const action of ['stop', 'stop', 'monitor']) await operate(type, action, parameters);
 }
 
-/** Ends the resource behind the back of its agent, once its recurring monitor has seen it, and prints how that is noticed. */
+/** Kills the resource outside the cluster after its first recurring monitor, and prints how the failure is detected. */
 async function deathOf(
   type: string,
   parameters: Record<string, string>,
@@ -126,7 +126,7 @@ await life('Filesystem', filesystem, async () => {
   await deathOf('Filesystem', filesystem, () => void run('umount', join(directory, 'target')));
 });
 
-/** The master and its workers, once all of them are up. */
+/** Returns the pids of the nginx master and its workers, once all are running. */
 async function nginxProcesses(): Promise<number[]> {
   const master = readFileSync(join(directory, 'nginx.pid'), 'latin1').trim();
   const workers = (): string[] => readFileSync(`/proc/${master}/task/${master}/children`, 'latin1').trim().split(' ');

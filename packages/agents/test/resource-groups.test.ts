@@ -7,7 +7,7 @@ import { verdictOf } from '../src/io/group-verdict.ts';
 import { ResourceGroups } from '../src/io/resource-groups.ts';
 import { AgentBed, clocks, isAlive, until } from './agent-bed.ts';
 
-// So long that within a test only the kernel's notification can make the monitor run a second time.
+// An interval so long that only a kernel event can trigger a second monitor run during a test.
 const NEVER_MS = 3_600_000;
 
 const probe = new AgentBed();
@@ -19,7 +19,7 @@ if (!hasGroups) console.log(`tests of control groups are skipped: ${root.missing
 let bed: AgentBed;
 beforeEach(() => {
   bed = new AgentBed();
-  // By their programs, not by a signal: that also reaches who is dead and was not waited for yet.
+  // The monitor checks /proc/PID/exe and does not send a signal, because a signal also succeeds for a zombie.
   bed.ocfAgent(
     'Daemon',
     `pid=${bed.path('pid')}
@@ -91,7 +91,10 @@ test.runIf(hasGroups)('a stop is no death, and a resource without processes is l
   expect(reports.map(({ request }) => request.resource)).toEqual(['res', 'address']);
 });
 
-/** An agent that knows of its main process alone; `worker` is the command of the other one, which has its name once the start has ended. */
+/**
+ * Installs an agent that tracks only its main process. `worker` is the command of a second process, which is running
+ * when the start returns.
+ */
 function carelessAgent(worker: string): void {
   bed.ocfAgent(
     'Careless',

@@ -1,6 +1,6 @@
 /**
- * Runs the table of behaviours through the agents' scripts and through what is built in for them, inside namespaces of its own, and prints a line of
- * JSON for each row. Started by `twins.test.ts` with `unshare`.
+ * Runs the scenario table with the OCF scripts and with their built-in versions in private namespaces, and prints one
+ * JSON line per scenario. `twins.test.ts` starts this program with `unshare`.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -32,13 +32,13 @@ const shell = (script: string): string =>
   });
 const succeeds = (script: string): boolean => shell(`if (${script}) >/dev/null; then echo yes; fi`) !== '';
 
-// Filesystem looks for modprobe even where it needs no module, and not every host has it.
+// The Filesystem script requires modprobe even if it needs no module, and not every host has it.
 mkdirSync(join(directory, 'programs'));
 writeFileSync(join(directory, 'programs', 'modprobe'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
 process.env.PATH = `${process.env.PATH}:${join(directory, 'programs')}`;
 
 const configuration = (name: string, more = ''): void =>
-  // The one user of a user namespace is root: there is no other for the workers to become.
+  // Root is the only user in a user namespace, so the nginx workers must run as root.
   writeFileSync(
     join(directory, `${name}.conf`),
     `user root;\nworker_processes 1;\npid ${directory}/${name}.pid;\nerror_log ${directory}/error.log;\n${more}
@@ -61,11 +61,11 @@ if (BEHAVIOURS[group]?.needs === LOOP_CONTROL) {
     shell(`set -e; mkdir $STORE; mkfs.ext4 -q /run/store.image 32M >&2; mount -o loop /run/store.image $STORE
     mkfs.ext4 -q -L $LABEL $STORE/image 8M >&2; losetup --find --show $STORE/image`).trim();
   process.on('exit', () => shell('fsfreeze --unfreeze $STORE; losetup --detach $LOOP'));
-  // Under a name of its own: the script takes mounts of /dev/loop10 for mounts of /dev/loop1.
+  // Use a separate device name, because the script mistakes mounts of /dev/loop10 for mounts of /dev/loop1.
   shell('cp -a $LOOP $DISK; ln -s $DISK $DISK.link');
 }
 
-/** A network with two interfaces of this host, and another host on the first. */
+/** Creates two interfaces on this host, with a second host attached to the first interface. */
 async function connect(): Promise<void> {
   shell(`ip link add service0 type veth peer name peer0; ip link add other0 type veth peer name other1`);
   await until('the other host is there', () => succeeds('ip link set peer0 netns $PEER'));
@@ -112,12 +112,12 @@ async function execute(
   return result;
 }
 
-/** Removes the processes, interfaces and mounts of a row. */
+/** Removes the processes, interfaces and mounts of a scenario. */
 const CLEAN_UP = `while pkill -f "^(sleep 60|$NODE -e)"; do sleep 0.02; done
   for each in service0 other0; do ip link delete $each; done
   for each in $(cut -d' ' -f5 /proc/self/mountinfo | grep "^$BED/" | tac); do umount --lazy --no-canonicalize $each; done; true`;
 
-/** Runs a row; `isBuiltIn` says who does the next action. */
+/** Runs a scenario. `isBuiltIn` chooses the implementation for each action. */
 async function run(behaviour: Behaviour, isBuiltIn: (index: number) => boolean): Promise<object> {
   if (behaviour.agent === 'IPaddr2') await connect();
   const [exitCodes, seen, reasons]: [number[], string[], string[]] = [[], [], []];

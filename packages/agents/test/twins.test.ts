@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { BEHAVIOURS } from './behaviours.ts';
 import { ownNamespaces, runSession } from './own-namespaces.ts';
 
-/** What came of the actions of a row, done by one of the two or by both in turns. */
+/** The results of one scenario, run by one implementation or by both alternately. */
 interface Run {
   readonly exitCodes: readonly number[];
   readonly seen: readonly string[];
@@ -17,7 +17,7 @@ const DEADLINE_MS = 900_000;
 const namespaces = ownNamespaces();
 if (typeof namespaces === 'string') console.log(`built-in agents are not compared with their scripts: ${namespaces}`);
 
-/** Interfaces are made anew for each run, with other numbers. */
+/** Strips interface indexes, which differ because the interfaces are recreated for each run. */
 const withoutNumbers = (seen: readonly string[]): readonly string[] =>
   seen.map((text) => text.replaceAll(/^\d+: /gm, ''));
 

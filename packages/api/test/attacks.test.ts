@@ -1,4 +1,6 @@
-/** What the port of the console gives to strangers, and to whoever has stolen a token that may read. */
+/**
+ * Tests what the console's port exposes to unauthenticated clients, and to an attacker with a stolen read-only token.
+ */
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';

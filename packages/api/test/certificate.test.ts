@@ -1,4 +1,4 @@
-/** The certificate of a node: who vouches for it, when it is another one, and that whoever knew the node goes on knowing it. */
+/** Tests a node's certificate: its issuer, when it is replaced, and that pinned clients keep working. */
 import { generateKeyPairSync, webcrypto, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -32,7 +32,7 @@ const start = () =>
 const local = () => createApiClient({ socketPath: bed.socketPath });
 const fileOf = (name: string): string => join(bed.directory, 'lib', name);
 
-/** A connection as of a browser that trusts `authority`; without one it trusts anybody. */
+/** Connects like a browser that trusts the given CA. Without a CA, accepts any certificate. */
 function connectTo(address: string | null, authority: string | null, servername?: string): Promise<TLSSocket> {
   const [host = '', port] = (address ?? '').split(':');
   return new Promise((resolve, reject) => {
@@ -43,7 +43,7 @@ function connectTo(address: string | null, authority: string | null, servername?
   });
 }
 
-/** What somebody who connects now is shown. */
+/** Returns the certificate that the server presents to a new connection. */
 async function shownAt(address: string | null): Promise<X509Certificate> {
   const socket = await connectTo(address, null);
   const certificate = socket.getPeerX509Certificate();
@@ -52,7 +52,7 @@ async function shownAt(address: string | null): Promise<X509Certificate> {
   return certificate;
 }
 
-/** A certificate that nobody vouches for, laid where people put theirs. */
+/** Installs a self-signed certificate as the node's custom certificate. */
 async function layOwnCertificate(validDays: number): Promise<string> {
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
@@ -116,7 +116,9 @@ describe('the authority of a cluster', () => {
   });
 });
 
-/** Listens with a certificate that says it is the authority's, shows the real authority's behind it, and was signed by somebody else. */
+/**
+ * Starts a server with a forged certificate that names the CA as its issuer and is sent with the real CA certificate.
+ */
 async function impostor(authority: string): Promise<Server> {
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
@@ -197,7 +199,7 @@ describe('the certificate of a node', () => {
     bed.service.append('command', 'after');
     expect(await events.next()).toMatchObject({ done: false });
     await events.return?.();
-    // Whoever has pinned the authority sees no difference.
+    // A client that has pinned the CA is unaffected.
     expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
   });
 

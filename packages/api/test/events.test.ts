@@ -1,4 +1,4 @@
-/** The journal as a stream: nothing is lost or told twice, from wherever a reader goes on. */
+/** Tests the event log stream: no entry is lost or duplicated, wherever a client resumes. */
 import { get, type IncomingMessage } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ApiClient, createApiClient, type FollowedEvent } from '../src/client/index.ts';
@@ -20,7 +20,7 @@ afterEach(async () => {
   await bed.remove();
 });
 
-/** The next `count` events of a follower, as their seqs; `missed` where entries were missed. */
+/** Returns the sequence numbers of the next `count` events of a stream, or a `missed` marker for a gap. */
 async function take(following: AsyncIterator<FollowedEvent>, count: number): Promise<(number | string)[]> {
   const taken: (number | string)[] = [];
   while (taken.length < count) {

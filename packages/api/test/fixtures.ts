@@ -1,4 +1,4 @@
-/** What the tests of the API are built from: real clocks, directories of their own, running APIs. */
+/** Fixtures for the API tests: real clocks, temporary directories and running APIs. */
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,25 +16,25 @@ const systemRandom: Random = {
   below: (bound) => randomBytes(6).readUIntBE(0, 6) % bound,
 };
 
-/** The sources of time and chance that a real manager has. */
+/** The real clocks and random source, as a manager uses them. */
 export const systemPorts = {
   clock: { nowMs: () => performance.now() },
   wallClock: { epochMs: () => Date.now() },
   random: systemRandom,
 };
 
-/** What a node's own programs for its threads do. */
+/** The test entry points of the proxy thread and the certificate issuer thread. */
 export const PROXY_PROGRAM = new URL('./proxy-program.ts', import.meta.url);
 export const ISSUER_PROGRAM = new URL('./issuer-program.ts', import.meta.url);
 
-/** What the certificates of the tests' node follow from. */
+/** The inputs for the test node's certificate. */
 export const CERTIFICATE_SOURCE = {
   cluster: 'nyx',
   clusterKey: new Uint8Array(32).fill(7),
   names: ['nyx-primary', 'localhost', '127.0.0.1', '::1'],
 };
 
-/** A directory that is removed by `remove`. */
+/** Creates a temporary directory, which `remove` deletes. */
 export function temporaryDirectory(): { readonly path: string; remove(): void } {
   const path = mkdtempSync(join(tmpdir(), 'nyx-api-'));
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
@@ -42,7 +42,7 @@ export function temporaryDirectory(): { readonly path: string; remove(): void } 
 
 const FINGERPRINT = Array.from({ length: 32 }, () => 'A7').join(':');
 
-/** A store for tests that use no tokens. */
+/** An empty token store, for tests that use no tokens. */
 const emptyTokens = (): TokenStore => ({
   list: () => [],
   stored: () => [],
@@ -51,7 +51,7 @@ const emptyTokens = (): TokenStore => ({
   onChange: () => {},
 });
 
-/** The same for invitations. */
+/** An empty invitation store, for tests that use no invitations. */
 const emptyInvitations = (): InvitationStore => ({
   stored: () => [],
   create: async () => ({ secret: Buffer.alloc(16).toString('base64url'), expires: new Date(0).toISOString() }),
@@ -60,7 +60,7 @@ const emptyInvitations = (): InvitationStore => ({
   onChange: () => {},
 });
 
-/** The routes of the local socket, to be asked by `inject()`. */
+/** Creates the API as served on the local socket, to be called through `inject()`. */
 export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedVolume[] = []) =>
   createApi({
     service,
@@ -85,12 +85,12 @@ export interface ApiBed {
   readonly service: ScriptedCluster;
   readonly directory: string;
   readonly socketPath: string;
-  /** Starts the API anew on the same files. */
+  /** Starts the API. Each call uses the same files. */
   start(change?: Partial<StartApiOptions>): Promise<StartedApi>;
   remove(): Promise<void>;
 }
 
-/** A place where an API can be started for real, with its listeners and files. */
+/** Creates a fixture that starts a real API, with listeners and files. */
 export function apiBed(service = new ScriptedCluster()): ApiBed {
   const directory = temporaryDirectory();
   const socketPath = join(directory.path, 'run', 'api.sock');

@@ -1,6 +1,6 @@
 /**
- * Dashboards and alerts that were made for Pacemaker and Corosync: their queries get the answers that they would get there.
- * The queries are those of the two dashboards that SUSE ships with `ha_cluster_exporter`.
+ * Tests that queries written for Pacemaker and Corosync give the same results with Nyx. The queries come from the two
+ * dashboards that SUSE ships with `ha_cluster_exporter`.
  */
 import type { ReplicatedVolume, StatusView } from '@nyx/crm/contract';
 import { describe, expect, it } from 'vitest';
@@ -37,7 +37,7 @@ const RUNNING = [
 describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}`, () => {
   it('show a cluster that is well as well', async () => {
     await expectAnswers(healthyStatus(), {
-      // How the dashboard finds the node whose metrics it shows.
+      // The query with which the dashboard finds the DC, whose metrics it shows.
       [`label_replace((${NODES}{job='$cluster',status='dc'} == 1), 'ip', '$1', 'instance', '(.*):.*') + on(node, ip) group_left label_replace(label_replace(0 * node_uname_info{job='$cluster'}, 'node', '$1', 'nodename', '(.*)'), 'ip', '$1', 'instance','(.*):.*')`]:
         [[`${SCRAPED},ip="12.0.1.1",node="nyx-primary",status="dc",type="member"`, 1]],
       [`count(${NODES}{${OF_DC}, status="online"} == 1) / count(count(${NODES}{${OF_DC}}) by (node))`]: [['', 1]],
@@ -67,7 +67,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
         [`${SCRAPED},constraint="3",node="nyx-primary",resource="nyx-service",role="started"`, 50],
         [`${SCRAPED},constraint="4",node="nyx-secondary",resource="nyx-data",role="master"`, -1_000_000],
       ],
-      // Of the overview of several clusters.
+      // Queries from the multi-cluster overview dashboard.
       [`count(count(${NODES}{status="online"} == 1) by (job,node)) by (job) / count(count(${NODES}) by (job,node)) by (job)`]:
         [[`job="${JOB}"`, 1]],
       [`count(count(${RESOURCES}{status="active"} == 1) by (resource,node,job)) by (job,node)`]: [
@@ -117,7 +117,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
         ['address="12.0.1.1",number="0"', 0],
       ],
     });
-    // A node that is gone does not make the links faulty.
+    // A lost node does not make the links faulty.
     await expectAnswers(lostUnfencedStatus(), {
       ha_cluster_corosync_ring_errors: [[`__name__="ha_cluster_corosync_ring_errors",${SCRAPED}`, 0]],
     });

@@ -1,4 +1,4 @@
-/** For the tests of the API's clients. */
+/** Fixtures exported for the tests of the API's clients. */
 export { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM } from './fixtures.ts';
 export * as recoveries from './recoveries.ts';
 export { ScriptedCluster } from './scripted-cluster.ts';

@@ -1,4 +1,4 @@
-/** Issues the certificate of an API that a test starts. */
+/** The entry point of the certificate issuer thread in tests. */
 import { serveIssue } from '../src/io/issue-certificate.ts';
 
 await serveIssue();

@@ -1,4 +1,4 @@
-/** Who reaches the API: root over the socket, a token over TLS from a client that pinned the certificate. */
+/** Tests access to the API: root through the socket, and clients with a token and a pinned certificate through TLS. */
 import { once } from 'node:events';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
@@ -21,7 +21,7 @@ afterEach(() => bed.remove());
 
 const local = () => createApiClient({ socketPath: bed.socketPath });
 
-/** A started API with a token of each scope. */
+/** Starts an API and creates one token of each scope. */
 async function remoteBed() {
   const api = await bed.start();
   const { fingerprint, address } = api.certificate();
@@ -286,7 +286,7 @@ describe('a damaged tokens file', () => {
 describe('an invitation', () => {
   const newcomer = { name: 'gamma', addresses: ['10.77.1.3/24'] };
 
-  /** An API that invites, and how a host that was given `invitation` asks. */
+  /** Starts an API, creates an invitation, and returns a client that uses it. */
   async function invitingBed(change: Parameters<ApiBed['start']>[0] = {}) {
     const { address } = (await bed.start(change)).certificate();
     const { invitation } = await local().invite();
@@ -308,7 +308,7 @@ describe('an invitation', () => {
     });
   });
 
-  /** Another document comes into force, as when a node is removed. */
+  /** Simulates a new configuration version, as after the removal of a node. */
   function changeConfiguration(): void {
     const later = bed.service.configurationHistory().map((edition) => ({ ...edition, version: edition.version + 1 }));
     bed.service.configurationHistory = () => later;

@@ -1,4 +1,4 @@
-/** The metrics: every series is there from the start, and what it says is what the status says. */
+/** Tests that every metric series exists from the start and agrees with the status. */
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { localApi } from './fixtures.ts';
@@ -26,10 +26,13 @@ beforeEach(async () => {
 });
 afterEach(() => app.close());
 
-/** Nyx's own series; of the others the labels tell what there is. */
+/**
+ * Returns the names of Nyx's own series. The exporter-compatible series are excluded because their labels vary with the
+ * state.
+ */
 const ownNames = async (): Promise<string[]> => [...(await samples()).keys()].filter((name) => name.startsWith('nyx_'));
 
-/** The samples, as `name{labels}` to value. */
+/** Returns the samples as a map from `name{labels}` to value. */
 async function samples(): Promise<Map<string, string>> {
   const { body } = await app.inject('/metrics');
   const lines = body.split('\n').filter((line) => line !== '' && !line.startsWith('#'));

@@ -1,4 +1,7 @@
-/** What `deploy/monitoring` has for Prometheus and Grafana: each alert fires where it should, and every panel has something to show. */
+/**
+ * Tests the Prometheus and Grafana files in `deploy/monitoring`: each alert fires when it should, and every panel has
+ * data.
+ */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { StatusView } from '@nyx/crm/contract';
@@ -29,7 +32,10 @@ const inquorateStatus = (): StatusView => {
 const irreplaceableStatus = (): StatusView =>
   healthyStatus({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'no device' }] });
 
-/** The certificate of the fixtures ends in 2027, and Prometheus' tests begin in 1970. */
+/**
+ * Overrides the value of a series. This is needed because the fixture certificate expires in 2027, while Prometheus
+ * tests start in 1970.
+ */
 const withSeries = (series: readonly Series[], name: string, value: string): readonly Series[] =>
   series.map((each) => (each.series.startsWith(`${name}{`) ? { ...each, values: `${value}x75` } : each));
 

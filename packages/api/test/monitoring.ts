@@ -1,4 +1,4 @@
-/** What monitoring is told of the clusters in `statuses.ts`, whose configuration is that of the reference deployment. */
+/** The monitoring data for the clusters in `statuses.ts`, which use the reference deployment's configuration. */
 import type { MonitoringView, StatusView } from '@nyx/crm/contract';
 
 const ABSENT = ['lost', 'fencing', 'fenced', 'left', 'never-seen'];

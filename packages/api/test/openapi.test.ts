@@ -1,4 +1,4 @@
-/** What the API answers is what its description, which it serves itself, says. */
+/** Tests that the API's responses match the OpenAPI document that it serves. */
 import { readFileSync } from 'node:fs';
 import { NyxError } from '@nyx/foundation';
 import { Ajv2020 } from 'ajv/dist/2020.js';
@@ -23,7 +23,7 @@ const app = await localApi(new ScriptedCluster());
 const document: OpenApiDocument = (await app.inject('/openapi.json')).json();
 await app.close();
 
-/** The operation of a path as it is asked for: `/nodes/a/standby` is `/nodes/{name}/standby`. */
+/** Finds the OpenAPI operation for a concrete path: `/nodes/a/standby` matches `/nodes/{name}/standby`. */
 function operationAt(method: string, url: string): OpenApiOperation {
   const path = url.split('?', 1)[0] ?? '';
   const matches = Object.keys(document.paths)
@@ -54,7 +54,7 @@ function expectDescribed(
   expect(validate.errors ?? []).toEqual([]);
 }
 
-/** What the proxy says of a user who has signed in. */
+/** The headers that the proxy adds for a signed-in user. */
 const OF_ALICE = { 'nyx-caller': 'alice', 'nyx-scope': 'read', 'nyx-session-expires': '2026-01-01T12:00:00.000Z' };
 
 const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE'; url: string })[] = [
@@ -203,7 +203,7 @@ describe('answers', () => {
 
   it('cover every operation of the document', () => {
     const asked = new Set(GOOD.map(({ method, url }) => operationAt(method, url).operationId));
-    // `followCluster` never ends its answer.
+    // `followCluster` is not called, because its response never ends.
     const all = Object.values(document.paths).flatMap((path) => Object.values(path).map((one) => one.operationId));
     expect([...asked, 'followCluster'].sort()).toEqual([...new Set(all)].sort());
   });

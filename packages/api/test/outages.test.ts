@@ -1,4 +1,4 @@
-/** What happened at night can be read a week later, whatever has filled the journal since. */
+/** Tests that an outage can still be read a week later, even if the event log has overflowed since. */
 import type { JournalEntry } from '@nyx/crm/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';

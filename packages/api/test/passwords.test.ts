@@ -1,4 +1,4 @@
-/** Digests of passwords: their form, and that no number of them at once is too much. */
+/** Tests password hashes: their format, and the limit on concurrent hashing. */
 import { argon2Sync } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { Passwords } from '../src/io/passwords.ts';

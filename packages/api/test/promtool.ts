@@ -1,4 +1,4 @@
-/** Prometheus' own judgement of metrics, queries and rules: `promtool`, of the Debian package `prometheus`. */
+/** Checks metrics, queries and rules with `promtool`, from the Debian package `prometheus`. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,16 +7,16 @@ import { localApi, temporaryDirectory } from './fixtures.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
 export const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
-/** For the names of tests that are skipped without it. */
+/** A suffix for the names of tests that are skipped without promtool. */
 export const NEEDS_PROMTOOL = hasPromtool ? '' : ' (skipped: needs promtool, of the Debian package prometheus)';
 
-/** What it complains of; empty where it is content. */
+/** Runs promtool and returns its error output; empty on success. */
 export function promtool(args: readonly string[], input = ''): string {
   const { status, stdout, stderr } = spawnSync('promtool', args, { input, encoding: 'utf8' });
   return status === 0 ? '' : `status ${status}\n${stdout}${stderr}`;
 }
 
-/** What is answered at `/metrics` where the cluster is so. */
+/** Returns the body of `/metrics` for a cluster with the given status. */
 export async function metricsOf(status: StatusView, volumes: readonly ReplicatedVolume[] = []): Promise<string> {
   const app = await localApi(new ScriptedCluster(status), volumes);
   try {
@@ -31,11 +31,11 @@ export interface Series {
   readonly values: string;
 }
 
-/** Longer than any alert waits. */
+/** Longer than the `for` duration of any alert. */
 const MINUTES = 75;
 const ASKED_AT = '70m';
 
-/** The samples of `metrics` as Prometheus has them if they stay as they are, with the labels that scraping adds. */
+/** Converts `metrics` to constant time series, with the labels that scraping adds. */
 export const seriesOf = (metrics: string, job: string, instance: string): readonly Series[] =>
   metrics
     .split('\n')
@@ -46,10 +46,13 @@ export const seriesOf = (metrics: string, job: string, instance: string): readon
       return { series: `${name}{${all.join(',')}}`, values: Array(MINUTES).fill(value.replace('+', '')).join(' ') };
     });
 
-/** What a query gives: each sample as its labels and its value. */
+/** The result of a query: the labels and value of each sample. */
 export type Answer = readonly (readonly [labels: string, value: number])[];
 
-/** Has the queries evaluated over the series, and the rules of `ruleFiles` before them. Says what came out otherwise than expected. */
+/**
+ * Evaluates the rules in `ruleFiles` and then the queries over the series. Returns the differences from the expected
+ * results; empty if there are none.
+ */
 export function evaluate(
   series: readonly Series[],
   answers: Readonly<Record<string, Answer>>,

@@ -1,4 +1,7 @@
-/** How much memory clients can make the proxy retain. They write HTTP/2 frames by hand (RFC 9113), which no library would send this way. */
+/**
+ * Tests how much memory clients can make the proxy retain. The tests write HTTP/2 frames (RFC 9113) by hand, because no
+ * library would send them this way.
+ */
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
@@ -63,7 +66,10 @@ const fields = (headers: Record<string, string>): Buffer =>
 
 const route = (method: string, path: string) => ({ ':method': method, ':scheme': 'https', ':path': path });
 
-/** An HTTP/2 connection on which the proxy may send no response body, so that no stream ends. */
+/**
+ * Opens an HTTP/2 connection with a zero flow-control window, so that the proxy cannot send response bodies and no
+ * stream ends.
+ */
 async function open(): Promise<TLSSocket> {
   const socket = connect({ host: '127.0.0.1', port, ALPNProtocols: ['h2'], rejectUnauthorized: false });
   clients.push(socket.on('error', () => {}));
@@ -108,7 +114,7 @@ it('responses without a token wait for each other on a connection, and continue 
   other.on('data', (bytes: Buffer) => {
     receivedBytes += bytes.length;
   });
-  // Many round trips on the same connection, in which the second page would arrive whole if it did not wait.
+  // Wait for many round trips. Without queueing, the second page would arrive completely in this time.
   for (let count = 0; count < 50; count++) await new Promise((resolve) => session.ping(resolve));
   expect(receivedBytes).toBeLessThan(MIB / 2);
   const ended = once(other, 'end');
@@ -117,7 +123,10 @@ it('responses without a token wait for each other on a connection, and continue 
   expect(receivedBytes).toBe(MIB);
 });
 
-/** The status of the response, or `null` if the proxy resets the stream. With `isWhole` false the body never ends. */
+/**
+ * Returns the response status, or `null` if the proxy resets the stream. If `isWhole` is false, the request body never
+ * ends.
+ */
 function ask(headers: Record<string, string>, body: string | Buffer, isWhole = true): Promise<number | null> {
   const session = connectHttp2(`https://127.0.0.1:${port}`, { rejectUnauthorized: false, servername: 'localhost' });
   clients.push(session.on('error', () => {}));

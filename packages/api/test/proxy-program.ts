@@ -1,4 +1,4 @@
-/** The proxy of an API that a test starts. */
+/** The entry point of the proxy thread in tests. */
 import { serveProxy } from '../src/proxy/index.ts';
 
 await serveProxy({ nowMs: () => performance.now() }, { epochMs: () => Date.now() });

@@ -1,4 +1,4 @@
-/** The proxy: what of all that comes from elsewhere reaches the thread that decides, and what becomes of it when it ends. */
+/** Tests which remote requests the proxy forwards to the manager, and what happens when the proxy exits. */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts, tempora
 let directory: ReturnType<typeof temporaryDirectory>;
 let tokens: TokenStore;
 let manager: Server;
-/** What the manager was asked, whole. */
+/** The complete requests that the manager received. */
 let heard: unknown[];
 let proxy: Listener | null;
 beforeEach(async () => {
@@ -49,7 +49,7 @@ async function start(program: URL): Promise<Listener> {
   return proxy;
 }
 
-/** All that is answered to `bytes`, by which time the client may have left. */
+/** Sends `bytes` and returns the whole response. With `leave`, the client closes its side right after sending. */
 async function answerTo({ address }: Listener, bytes: string, andThen: 'listen' | 'leave' = 'listen'): Promise<string> {
   const [host = '', port] = address.split(':');
   const socket = connect({ host, port: Number(port), rejectUnauthorized: false });
@@ -95,7 +95,7 @@ describe('the manager', () => {
 
 describe('a proxy that ends', () => {
   it('is started again with the tokens of that moment, and holds up no change of them', async () => {
-    // Ends as soon as it is told anything, and listens on as many tokens as it knows.
+    // This fake proxy exits on its first message, and reports its token count as its address.
     const program = `
       import { parentPort, workerData } from 'node:worker_threads';
       parentPort.once('message', () => process.exit());

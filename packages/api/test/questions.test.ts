@@ -1,4 +1,7 @@
-/** A caller who may only read asks what never ends, too much, or what is not its business, over real sockets. */
+/**
+ * Tests, over real sockets, a read-only caller that sends endless queries, too many queries, or queries about the
+ * host's files.
+ */
 import { Advisor } from '@nyx/crm/advice';
 import type { FileAccess } from '@nyx/crm/contract';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -7,7 +10,7 @@ import { createApiClient } from '../src/client/index.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
-/** On its host, looking at the file `/endless` never ends. */
+/** A query worker for which checking the file `/endless` never returns. */
 const PROGRAM = new URL('../../crm/test/advice/advisor-program.ts', import.meta.url);
 const ENDLESS =
   'cluster: nyx\nkey: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';

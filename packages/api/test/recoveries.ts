@@ -1,4 +1,7 @@
-/** What a node would tell before a person says that others are off, for the screens and the schemas. */
+/**
+ * Recovery reports, which an operator reviews before confirming that absent nodes are off. Used to test screens and
+ * schemas.
+ */
 import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
 
 export const nothingAwaited = (): Recovery => ({
@@ -23,7 +26,7 @@ const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
   ...change,
 });
 
-/** The active node is dead, and its BMC with it. */
+/** The active node has failed together with its BMC. */
 export const deadWithItsBmc = (): Recovery => ({
   ...nothingAwaited(),
   blockedBy:
@@ -41,13 +44,13 @@ export const deadWithItsBmc = (): Recovery => ({
   risk: 'If nyx-primary is not off, nyx-service runs twice, which can destroy its data.',
 });
 
-/** Its heartbeat networks alone are gone. */
+/** The active node has lost only its heartbeat networks. */
 export const stillAnswering = (): Recovery => ({
   ...deadWithItsBmc(),
   absent: [primary({ answers: '192.168.2.235 answers on enp2s0 (ARP, 52:54:00:aa:bb:01)' })],
 });
 
-/** Two of three came back after a power cut, of which neither was in the last majority. */
+/** One node of three is back after a power failure, and it was not in the last majority. */
 export const severalAwaited = (): Recovery => ({
   ...deadWithItsBmc(),
   blockedBy:

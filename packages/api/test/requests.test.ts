@@ -1,4 +1,4 @@
-/** Requests become the right commands, and what is wrong with one is said with a code and a remedy. */
+/** Tests that requests become the right commands, and that invalid requests get an error code and a remedy. */
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import type { FastifyInstance, InjectOptions } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

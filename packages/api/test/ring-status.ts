@@ -1,4 +1,4 @@
-/** What a ring of two nodes says of itself, with one of everything. */
+/** The status of a two-node ring, with an example of each kind of entry. */
 import type { RingOperations } from '@nyx/crm/contract';
 import { incarnation, nodeId, nodeName } from '@nyx/foundation';
 

@@ -1,6 +1,6 @@
 /**
- * A cluster that does what a test tells it to, at the contract `ClusterService`: what lies behind the
- * API is not what these tests are about. The real service is exercised with real nodes elsewhere.
+ * A fake `ClusterService` that tests control, so that they exercise only the API. The real service is tested with real
+ * nodes elsewhere.
  */
 import type {
   ClusterCommand,
@@ -44,7 +44,7 @@ import { healthyStatus } from './statuses.ts';
 const AT = '2026-01-01T12:00:00.000Z';
 
 export class ScriptedCluster implements ClusterService, Doctor {
-  /** What was asked of the ring, in order. */
+  /** The requests made to the ring, in order. */
   readonly askedOfRing: string[] = [];
   readonly ring: RingOperations = {
     status: async () => ringStatus(),
@@ -61,30 +61,30 @@ export class ScriptedCluster implements ClusterService, Doctor {
       return () => this.#userListeners.delete(listener);
     },
   };
-  /** Whether the disks of all members are quick enough. */
+  /** Whether all members store a change of the expected votes in time. */
   durable = true;
-  /** Every command that was given, in order. */
+  /** The submitted commands, in order. */
   readonly commands: ClusterCommand[] = [];
-  /** Who gave each of them, and why. */
+  /** The requester and reason of each command. */
   readonly askers: Requester[] = [];
-  /** What was in force, the latest first. */
+  /** The configuration revisions, newest first. */
   documents: readonly RevisionWithDocument[] = [
     { version: 4, at: AT, by: 'alice', reason: 'less noise', origin: 'nyx.yaml', document: 'cluster: nyx\n' },
     { version: 1, at: AT, by: 'nyx-primary', reason: '', origin: 'the founding file', document: 'cluster: old\n' },
   ];
-  /** Who was taken in, and by whom. */
+  /** The nodes that joined, and the user who invited each. */
   readonly newcomers: { readonly newcomer: JoiningNode; readonly asker: Requester }[] = [];
-  /** Refuses every command with this error, where it is set. */
+  /** If set, every command is rejected with this error. */
   refusal: NyxError | null = null;
   outcome: CommandOutcome = { settled: true, moved: [], restarted: [], blocked: [] };
-  /** What happens when a command is accepted. */
+  /** Called when a command is accepted. */
   onCommand: (command: ClusterCommand) => void = () => {};
   evidence: Recovery = nothingAwaited();
   examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], passed: [] };
   check: ConfigurationCheck = { valid: true, problems: [] };
-  /** What every document would lead to. */
+  /** The effects reported for every planned configuration. */
   consequences: NonNullable<ConfigurationPlan['consequences']> = { changes: [], blocked: [] };
-  /** Entries before this one are no longer kept. */
+  /** The sequence number of the oldest retained event log entry. */
   oldest = 1;
   #status: StatusView;
   readonly #journal: JournalEntry[] = [];
@@ -184,7 +184,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return this.consequences ?? { changes: [], blocked: [] };
   }
 
-  /** Answers for a small cluster of its own: the simulation is real, the cluster is not. */
+  /** Runs the real simulation on a small fixed cluster model. */
   async simulate(request: SimulationRequest): Promise<Simulation> {
     return simulate(smallModel(), request);
   }
@@ -231,7 +231,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
     return { seq, version: 5, summary: `Asked for: ${command.type}.` };
   }
 
-  /** Users are kept as a cluster keeps them: who signs in with them is what these tests are about. */
+  /** Applies user commands as a real cluster does, because the sign-in tests depend on them. */
   #changeUsers(command: ClusterCommand): void {
     const others = (name: string) => this.#users.filter((user) => user.name !== name);
     const { type } = command;

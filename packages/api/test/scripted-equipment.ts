@@ -1,4 +1,7 @@
-/** A host with two agents, a fence device that works and a receiver that does not. The real ones are tried with real nodes. */
+/**
+ * A fake host with two agents, a working fence device and a failing alert recipient. The real ones are tested with real
+ * nodes.
+ */
 import type { Equipment } from '@nyx/crm/contract';
 
 export const scriptedEquipment: Equipment = {

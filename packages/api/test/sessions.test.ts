@@ -1,4 +1,4 @@
-/** Who signs in, what a session may do, where it is known, and when it is over. */
+/** Tests sign-in and sessions: their permissions, their validity across nodes, and when they end. */
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ const clientOf = (api: StartedApi, token: string): ApiClient => {
   return createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
 };
 
-/** An API with the users alice, who may change things, and bob, who may not. */
+/** Starts an API with the users alice (admin) and bob (read-only). */
 async function signInBed(change: Parameters<ApiBed['start']>[0] = {}) {
   const bed = apiBed();
   closing.push(() => bed.remove());
@@ -106,7 +106,7 @@ describe('a session', () => {
       'nyxs_',
       'nyxs_9999999999..alice',
     ];
-    // However often: a page that was left open shows its old token again and again.
+    // Repeat past the rate limit, because a console tab left open keeps sending its old token.
     for (const wrong of [...forged, ...forged, ...forged, ...forged])
       await expect(clientOf(api, wrong).status()).rejects.toMatchObject(OVER);
     expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob' });

@@ -1,4 +1,4 @@
-/** A cluster of two nodes with one resource, for asking the scheduler. */
+/** A model of two nodes and one resource, for scheduler queries. */
 import { type ClusterModel, DEFAULT_OPTIONS, type NodeModel } from '@nyx/scheduler';
 
 const member = (name: string, id: string): NodeModel => ({

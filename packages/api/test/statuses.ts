@@ -1,4 +1,4 @@
-/** Statuses as the reference deployment would show them, for the screens and the schemas. */
+/** Sample statuses of the reference deployment, used to test screens and schemas. */
 import type { LinkStatus, NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
 
 const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
@@ -107,7 +107,7 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
   };
 }
 
-/** The secondary is gone, nobody can isolate it, and it held the service. */
+/** The secondary, which ran the service, is lost and cannot be fenced. */
 export const lostUnfencedStatus = (): StatusView =>
   healthyStatus({
     quorum: {
@@ -204,7 +204,7 @@ export const failedResourceStatus = (): StatusView =>
     ],
   });
 
-/** What the ring alone still knows. */
+/** The manager is down, so the status has only the ring's information. */
 export const managerDownStatus = (): StatusView =>
   healthyStatus({
     manager: { state: 'down', reason: 'The manager was started 3 times in a minute and is held back.' },
@@ -237,7 +237,7 @@ export const unfencedStatus = (): StatusView =>
     ],
   });
 
-/** Two histories of the configuration met; the one that is not in force was kept. */
+/** Two diverged configuration histories were merged, and the superseded configuration was saved. */
 export const divergedStatus = (): StatusView =>
   healthyStatus({
     configuration: { version: 5, digest: '81b03d', author: 'nyx-primary' },
@@ -307,7 +307,7 @@ export const failoverStatus = (): StatusView =>
     takeoverGaps: null,
   });
 
-/** One copy of the replicated disk is brought up to date, and those of another one have parted. */
+/** One replica is resynchronizing, and the replicas of another volume are in split brain. */
 export const copiesDifferStatus = (): StatusView => {
   const copy = (resource: string, node: string, change: object) => ({
     ...{ resource, node, disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 },

@@ -1,4 +1,4 @@
-/** What of tokens outlives a fault of the disk. */
+/** Tests the token store when a disk write fails. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ it('a token that cannot be stored is refused with the reason and not given out, 
   const directory = mkdtempSync(join(tmpdir(), 'nyx-tokens-'));
   const path = join(directory, 'tokens.json');
   const tokens = await openTokenStore(path, systemPorts);
-  // Where the new file should be written there is a directory: it fails for root too, as a full disk does.
+  // A directory at the temporary file's path makes the write fail even for root, as a full disk would.
   mkdirSync(`${path}.new`);
   await expect(tokens.create('alice', 'read')).rejects.toMatchObject({
     code: 'NYX_API_NOT_STORED',
