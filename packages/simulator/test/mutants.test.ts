@@ -1,4 +1,7 @@
-/** Every mutant applies to the current sources, and one of each kind is caught. `pnpm sim --mutants` runs them all. */
+/**
+ * Tests that every mutant applies to the current sources, and that one ring mutant and one cluster mutant are caught.
+ * `pnpm sim --mutants` runs them all.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';

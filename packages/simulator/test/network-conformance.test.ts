@@ -1,6 +1,6 @@
 /**
- * One body for both networks: what a cluster does over real UDP it does over the simulated network, and the other way
- * round. What the simulator shows would be worth little otherwise.
+ * Runs the same tests over real UDP and over the simulated network. Simulation results are meaningful only if the
+ * cluster behaves the same on both.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import type { NetworkedCluster } from './networked-cluster.ts';

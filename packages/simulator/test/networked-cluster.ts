@@ -1,28 +1,31 @@
-/** What the conformance body needs of a cluster, whatever carries its datagrams. */
+/** The cluster interface of the network conformance tests, independent of the transport. */
 
-/** A cluster of nodes with two links between any two, numbered from 0; each running node has one client in one group. */
+/**
+ * A cluster with two links between each pair of nodes. Nodes are numbered from 0, and each running node has one client
+ * in one group.
+ */
 export interface NetworkedCluster {
   start(node: number): Promise<void>;
-  /** Ends a node without a farewell. */
+  /** Crashes a node. */
   kill(node: number): Promise<void>;
-  /** Takes leave in order. */
+  /** Shuts a node down gracefully. */
   leave(node: number): Promise<void>;
-  /** Nothing goes from one node to the other over that link, until healed. */
+  /** Drops all packets from one node to another on that link, until `heal` is called. */
   cut(from: number, to: number, link: number): void;
   heal(from: number, to: number, link: number): void;
-  /** The node's client sends a message of about `bytes`. */
+  /** Sends a message of about `bytes` bytes from the node's client. */
   send(node: number, bytes: number, guarantee: 'agreed' | 'safe'): Promise<void>;
-  /** Whether the node is quorate; all nodes are awaited after a start. */
+  /** True if the node is quorate. The cluster uses `wait-for-all`. */
   isQuorate(node: number): boolean;
-  /** Somebody knows that the node need not wait for all. */
+  /** Ends `wait-for-all` on the node, as an operator would. */
   endWaitForAll(node: number): Promise<void>;
-  /** The nodes of the ring that the node is in, ascending. */
+  /** Returns the members of the node's ring in ascending order. */
   members(node: number): readonly number[];
-  /** What the node knows of one that is no member. */
+  /** Returns the state that the node reports for a non-member, such as `lost` or `left`. */
   absent(node: number, other: number): string | undefined;
-  /** What the node's client was given since the node's start, in its order, named by sender and number. */
+  /** Returns the messages delivered to the node's client since the node started, in order, as `sender.number`. */
   delivered(node: number): readonly string[];
-  /** Lets time pass until `isReached`, and fails where that takes too long. */
+  /** Waits until `isReached` returns true, and fails after a timeout. */
   until(words: string, isReached: () => boolean): Promise<void>;
   close(): Promise<void>;
 }

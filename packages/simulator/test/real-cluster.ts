@@ -1,4 +1,4 @@
-/** The cluster of the conformance body over real UDP: sockets on loopback addresses, in real time. */
+/** The conformance test cluster over real UDP, with loopback sockets in real time. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import type { NetworkedCluster } from './networked-cluster.ts';
 const DEADLINE_MS = 60_000;
 const POLL_MS = 5;
 const LINKS = [0, 1];
-/** Bears a machine on which many tests run at once. */
+/** Long timeouts that tolerate a machine busy with other tests. */
 const TIMING = { ...TIMING_PROFILES.default, suspicionTimeoutMs: 1500, tokenTimeoutMs: 3000, consensusTimeoutMs: 3600 };
 
 interface Running {
@@ -31,7 +31,7 @@ async function keepDeliveries({ events }: GroupHandle, delivered: string[]): Pro
       delivered.push(text.slice(0, text.indexOf('|')));
     }
   } catch {
-    // The ring is gone, and with it the group.
+    // The event stream fails when the ring daemon stops.
   }
 }
 

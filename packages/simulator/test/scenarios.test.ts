@@ -1,6 +1,7 @@
 /**
- * Scenario scripts: for the cases of the published protocol and for every exit of every state, commands and the
- * whole trace that they lead to. A changed trace is a changed protocol; `vitest -u` writes it down.
+ * Runs the ring scripts in `scenarios/`, which cover the cases of the published protocol and every state transition.
+ * Each file holds commands and their expected trace. A changed trace means a changed protocol; `vitest -u` updates the
+ * files.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,14 +1,14 @@
 /**
- * The same seeds at every run: no property is violated in any of their worlds, every property was put to
- * the test, and a seed gives the same world each time.
+ * Runs a fixed set of seeds. Checks that no property is violated, that every property is evaluated, and that a seed is
+ * deterministic.
  */
 import { expect, test } from 'vitest';
 import { runSeed } from '../src/index.ts';
 
 const SEED_COUNT = 25;
-/** Seeds that have found a fault in the cores, or in a checker. */
+/** Seeds that once exposed a bug in the state machines or in a checker. */
 const FINDERS = [181, 845, 40129, 40193, 71308, 1798203052];
-/** For a machine that has much else to do: nothing here waits for time to pass. */
+/** A generous timeout for busy machines. The tests use only virtual time. */
 const DEADLINE_MS = 600_000;
 
 test(

@@ -1,4 +1,4 @@
-/** What the checker of self-fencing takes for a sign of life: the heartbeats that a member has heard, and nothing else. */
+/** Tests that the self-fencing checker counts only accepted heartbeats as signs of life. */
 import { incarnation, nodeId } from '@nyx/foundation';
 import { encodeLinkMessage, type LinkMessage } from '@nyx/membership/core/links/link-codec';
 import { ENVELOPE_BYTES, HEADER_BYTES } from '@nyx/membership/core/protection/datagram-header';
@@ -11,7 +11,7 @@ import { SeededRandom } from '../src/world/seeded-random.ts';
 
 const WATCHDOG_MS = 400;
 const CAP_MS = 200;
-/** The cap, six timeouts of the watchdog, and the least margin. */
+/** The maximum suspicion timeout, six watchdog timeouts and the minimum margin. */
 const WAIT_MS = CAP_MS + 6 * WATCHDOG_MS + 1000;
 const MEMBER = { node: nodeId(1), incarnation: incarnation(11), name: '1/11' };
 const LOST = { node: nodeId(2), incarnation: incarnation(22) };
@@ -60,7 +60,7 @@ function arrives(message: LinkMessage, sentMs: number, isTurnedAway = false): vo
   checker.onPacketHandled(MEMBER, packet);
 }
 
-/** At that moment the waiting of the member is over, and it counts the lost node as reset. */
+/** Makes the member end its wait and consider the lost node reset at `atMs`. */
 function fences(atMs: number): void {
   nowMs = atMs;
   checker.onTrace(MEMBER, { type: 'reset-awaited', ...LOST });

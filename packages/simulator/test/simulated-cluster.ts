@@ -1,4 +1,4 @@
-/** The cluster of the conformance body over the simulated network, in virtual time. */
+/** The conformance test cluster over the simulated network, in virtual time. */
 import { type NodeId, nodeId } from '@nyx/foundation';
 import type { Checker, SimulatedProcess, WorkloadMessage } from '../src/checkers/checker.ts';
 import { areOneRing, runFor } from '../src/scenario/convergence.ts';
@@ -9,7 +9,7 @@ import type { NetworkedCluster } from './networked-cluster.ts';
 
 const DEADLINE_MS = 5000;
 
-/** Keeps what each process was given. */
+/** Records the messages that each process has delivered. */
 class Deliveries implements Checker {
   readonly property = 'deliveries are kept';
   evaluations = 0;
@@ -53,7 +53,7 @@ export function simulatedCluster(nodeCount: number): NetworkedCluster {
     cut: (from, to, link) => world.network.cut(idOf(from), idOf(to), link),
     heal: (from, to, link) => world.network.heal(idOf(from), idOf(to), link),
     send: async (node, bytes, guarantee) => {
-      // As the client library does it: it waits while the ring holds senders back.
+      // Wait while the ring throttles senders, as the client library does.
       while (world.clients.isHeldBack(at(node))) runFor(world, 1);
       world.clients.multicast(at(node), bytes, guarantee === 'safe');
     },

@@ -1,4 +1,4 @@
-/** What runs in several instances: how many, where, and what others wait for. */
+/** Tests clones: the number of instances, their placement, and ordering with other resources. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';

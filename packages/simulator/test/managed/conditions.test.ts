@@ -1,4 +1,7 @@
-/** Constraints that ask something of nodes, of the time, or of a ticket hold as soon as it is so, and no longer. */
+/**
+ * Tests that constraints that depend on node attributes, the time or a ticket apply exactly while their condition
+ * holds.
+ */
 import type { TicketState } from '@nyx/crm/contract';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
@@ -11,7 +14,7 @@ const connected = (node: string, value: string) =>
   ({ scope: 'transient', owner: node, name: 'pingd', value, delayMs: null }) as const;
 
 const LATER_MS = 600_000;
-/** That much after the start of a scene, by its clocks, as a condition names it. */
+/** Returns the timestamp `LATER_MS` after a test cluster has started, in the format used in conditions. */
 function later(): string {
   const clock = Scene.started().core('node-1').state.journal.at(-1)?.at ?? '';
   return new Date(Date.parse(clock) + LATER_MS).toISOString().replace(/\.\d+Z/, 'Z');

@@ -1,4 +1,4 @@
-/** A changed configuration is one for all, or it is not in force. */
+/** Tests that a configuration change is applied on all members or on none. */
 import { editions } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
@@ -79,7 +79,7 @@ describe('the configuration', () => {
     cluster.cut('node-1');
     cluster.runFor(3000);
     const other = document('defaults: { stickiness: 8 }\n');
-    // Both people are wrong.
+    // Both operators wrongly confirm that the other node is off.
     cluster.ask('node-1', { type: 'recover', confirm: ['node-2'] });
     cluster.ask('node-2', { type: 'recover', confirm: ['node-1'] });
     cluster.ask('node-1', configure);

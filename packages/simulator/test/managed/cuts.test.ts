@@ -1,4 +1,4 @@
-/** Two nodes that do not reach each other, or do not trust each other. */
+/** Tests two nodes that are partitioned, or that reject each other's connections. */
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
@@ -79,7 +79,7 @@ describe('a cut between two nodes', () => {
     const cluster = Scene.started();
     cluster.cut('node-1');
     cluster.runFor(1000);
-    // Joins are lost: both hear each other, and are in no ring together.
+    // Drop join messages, so that the nodes hear each other but cannot form a ring.
     cluster.cluster.ring.losesFrame = ({ type }) => type === 'join' || type === 'announcement';
     cluster.heal();
     cluster.runFor(1000);

@@ -1,13 +1,16 @@
-/** What is found out about fence devices while nobody is to be isolated. */
+/** Tests the routine checks of fence devices that run while no node needs fencing. */
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
-/** Every device has been checked by then, and asked twice. */
+/** The time within which every device has been checked and queried twice. */
 const ROUND_MS = 80_000;
 const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
 const FAILS = ['NYX_CLUSTER_FENCING_FAILS'];
 
-/** The device of node-1 has said *off* for a round, and goes on saying `device.says`. */
+/**
+ * Returns a cluster in which node-1's device has reported "off" for one round of checks. `device.says` controls its
+ * further replies.
+ */
 function calledOff(nodeCount = 2) {
   const device: { says: 'off' | null } = { says: 'off' };
   const deviceSays = (target: string) => (target === 'node-1' ? device.says : null);
@@ -83,7 +86,7 @@ describe('a device that tells the truth', () => {
         return null;
       },
     });
-    // The scene's checkers refuse every disproof.
+    // The scene's checkers fail the test if any device is marked as unreliable.
     for (const round of [1, 2, 3]) {
       scene.runUntil(() => count === round);
       scene.runFor(15_000);

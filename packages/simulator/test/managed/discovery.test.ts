@@ -1,4 +1,4 @@
-/** Nothing waits for a probe that nobody makes. */
+/** Tests that no action waits for a probe that resource discovery has disabled. */
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';

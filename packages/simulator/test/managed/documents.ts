@@ -1,9 +1,9 @@
-/** The documents of the tests' clusters: two or three nodes, a fence device for each, and a group of three. */
+/** Configurations for test clusters: a fence device for each node and a group of three resources. */
 import { documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 
 export const GROUP = SERVICE_MEMBERS;
 
-/** A document with `extra` at its end, where its resources are. */
+/** Returns a configuration with `extra` appended directly after the resources. */
 export const document = (extra = '', nodeCount = 2): string => {
   const whole = documentOf({
     nodes: Array.from({ length: nodeCount }, (_, index) => index + 1),

@@ -1,4 +1,4 @@
-/** What failed counts as often as it happened, and as long as it says something. */
+/** Tests that each resource failure is counted once, and forgotten when it is no longer relevant. */
 import { assert } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';

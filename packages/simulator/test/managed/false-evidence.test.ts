@@ -1,11 +1,17 @@
-/** Evidence that is not true. Nothing can be promised then; what shows it is reported, and nobody trusts its source a second time. */
+/**
+ * Tests fence devices and disks that report false information. Safety cannot be guaranteed then, but the problem must
+ * be reported and its source no longer trusted.
+ */
 import { describe, expect, it } from 'vitest';
 import { StateDisk } from '../../src/managed/world/state-disk.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
-/** node-1 was cut off while it ran the service, and its device says that it is off. It is not; now it is back. */
+/**
+ * Returns a cluster in which node-1 was partitioned while running the service, was falsely reported as off by its fence
+ * device, and has rejoined.
+ */
 function backFromTheDead(): Scene {
   const scene = Scene.started({ isUnjudged: true, nodeCount: 3, deviceLies: true });
   scene.cut('node-1');

@@ -1,4 +1,4 @@
-/** A lost node is isolated before anything of it starts elsewhere, whatever happens meanwhile. */
+/** Tests that a lost node is always fenced before its resources start elsewhere. */
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';

@@ -1,4 +1,7 @@
-/** What follows what has succeeded begins with the word of that, and nothing follows that somebody has decided against meanwhile. */
+/**
+ * Tests that a plan's next action starts as soon as the previous result arrives, unless an operator has cancelled it in
+ * the meantime.
+ */
 import type { ClusterCommand, Effects, InputBody } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import type { ManagedChecker } from '../../src/managed/checkers/checker.ts';
@@ -6,7 +9,7 @@ import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 import { GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
-/** Notes by which input each start and stop was begun. */
+/** Records which input triggered each start and stop. */
 class Reasons implements ManagedChecker {
   readonly property = 'nothing: it writes down';
   evaluations = 0;
@@ -88,7 +91,10 @@ describe('a change of mind', () => {
     ['to have nothing run there', { type: 'standby', nodes: ['node-2'], stopServices: true }],
     ['to have it left alone', { type: 'maintenance', begins: true, nodes: [], resources: [] }],
   ];
-  /** The word of the person comes at any time while the member before is being started, and just then ends that. */
+  /**
+   * Start durations for the preceding group member, chosen so that the start ends just before, at or just after the
+   * operator's command.
+   */
   const momentsMs = Array.from({ length: 8 }, (_, index) => 28 + 2 * index);
 
   it.each(commands)('%s holds from the moment on at which it is accepted', (_, command) => {

@@ -1,4 +1,7 @@
-/** What managers make of a quorum apart from theirs. The simulated rings keep their node lists, so the test says what a ring has found. */
+/**
+ * Tests how managers react to a conflicting peer that has its own quorum. Simulated rings never change their node
+ * lists, so the tests inject the ring's reports.
+ */
 import { assert, nodeId } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { DETECTION_SKEW_MS } from '../../src/managed/scenario/ring-scenario.ts';
@@ -16,7 +19,7 @@ function find(scene: Scene, name: string, ...estrangedPeers: readonly (typeof FO
   manager.take({ type: 'links', ...links });
 }
 
-/** Four nodes that have taken a fifth one out. */
+/** Returns a four-node cluster from which a fifth node has been removed. */
 function afterRemoval(): Scene {
   const scene = Scene.started({ nodeCount: 5 });
   scene.lose('node-5');

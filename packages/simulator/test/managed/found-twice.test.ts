@@ -1,11 +1,14 @@
-/** What must run once and is found on several nodes: people hear of it, and no copy goes on that has run beside another. */
+/**
+ * Tests multiple-active handling: when an exclusive resource is found on several nodes, an alert is sent and the
+ * configured policy applies.
+ */
 import { expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 
 const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
 
-/** Somebody has started `single` on each of three nodes. */
+/** Returns a three-node cluster in which `single` was started manually on every node. */
 function everywhere(settings: string, agent: SceneOptions['agent'] = () => null): Scene {
   const text = document(`  single: { agent: "ocf:heartbeat:Dummy", ${settings} }\n`, 3);
   const cluster = Scene.started({ nodeCount: 3, document: text, agent, isUnjudged: true });

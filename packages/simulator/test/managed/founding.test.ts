@@ -1,4 +1,4 @@
-/** How a cluster is founded, and what keeps it from being. */
+/** Tests cluster bootstrap and the conditions that prevent it. */
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';

@@ -1,4 +1,4 @@
-/** What people want to be left alone, kept stopped, or restarted. */
+/** Tests operator overrides: maintenance mode, stop and restart. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
@@ -12,7 +12,7 @@ const maintenance = (begins: boolean, scope: { nodes?: string[]; resources?: str
   ...scope,
 });
 
-/** What agents did since `before` lines of the diary, other than looking. */
+/** Returns the agent operations, other than monitors, after the first `before` lines of the log. */
 const doneSince = (cluster: Scene, before: number): readonly string[] => cluster.log.slice(before);
 
 const statusOf = (cluster: Scene, id: string) =>

@@ -1,4 +1,7 @@
-/** What moves without a stop runs at one end at any time, whatever becomes of either. */
+/**
+ * Tests that a live-migrating resource runs on at most one node at any time, whatever happens to the source or the
+ * target.
+ */
 import { ManagerCore, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { document } from './documents.ts';
@@ -13,7 +16,7 @@ const withGuest = (options: SceneOptions = {}): Scene =>
 const nodeOf = (cluster: Scene): string => cluster.placeOf('guest') ?? 'nowhere';
 const otherThan = (node: string): string => (node === 'node-1' ? 'node-2' : 'node-1');
 
-/** Asks for a move; answers from where to where. */
+/** Requests a move and returns its source and target. */
 function move(cluster: Scene): { readonly source: string; readonly target: string } {
   const source = nodeOf(cluster);
   const target = otherThan(source);
@@ -179,7 +182,10 @@ describe('a migration that arrives after its target was seen without the resourc
 });
 
 describe('a migration that takes long', () => {
-  /** The agent of the target takes what is half received for running, as that of libvirt does. */
+  /**
+   * Starts a migration. With `isFound`, the target's agent reports a partly received resource as running, as the
+   * libvirt agent does.
+   */
   function migrating(durationMs: number, isFound = true): readonly [Scene, ReturnType<typeof move>] {
     let receiving: string | null = null;
     const cluster: Scene = withGuest({
@@ -270,7 +276,7 @@ describe('a migration that takes long', () => {
       cluster.runFor(30_000);
       expect(cluster.log.filter((line) => line === `stop guest ${ends.target}`).length).toBeLessThan(10);
       expect(nodeOf(cluster)).toBe('nowhere');
-      // It may arrive yet, for all that the target knows: its watchdog must not spare it.
+      // The target must assume that the resource can still arrive, so its watchdog must stay in effect.
       expect(cluster.core(ends.target).mayRunSomething()).toBe(true);
     },
   );

@@ -1,4 +1,7 @@
-/** While a document says `maintenance`, everything is left alone; afterwards it is looked at anew, and put right. */
+/**
+ * Tests the `maintenance` setting: no resource is touched while it is set, and afterward resources are probed again and
+ * recovered.
+ */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';

@@ -1,4 +1,4 @@
-/** What people are told of the service and of its redundancy, by whoever is in charge. */
+/** Tests the alerts that the DC sends about service availability and redundancy. */
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';

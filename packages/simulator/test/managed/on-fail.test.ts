@@ -1,4 +1,7 @@
-/** What `on-fail` asks for beyond a recovery lasts until a person has seen to it, whatever becomes of managers meanwhile. */
+/**
+ * Tests that the `on-fail` policies block, stop and standby stay in effect until a cleanup, even across manager
+ * restarts.
+ */
 import { describe, expect, it } from 'vitest';
 import { WhatIsBlockedIsLeftAlone } from '../../src/managed/checkers/blocked.ts';
 import { DATA, documentOf } from '../../src/managed/world/documents.ts';
@@ -7,7 +10,7 @@ import { Scene } from './scene.ts';
 
 const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
 
-/** A cluster of three in which an operation of `single` has failed once, and the node on which. */
+/** Returns a three-node cluster in which an operation of `single` has failed once, and the node where it failed. */
 function failed(operation: string, policy: string): { readonly cluster: Scene; readonly node: string } {
   const own = operation === 'monitor' ? `, on-fail: ${policy} }` : ` }, ${operation}: { on-fail: ${policy} }`;
   const single = `  single: { agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 10s${own} } }\n`;

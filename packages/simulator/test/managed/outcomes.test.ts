@@ -1,4 +1,4 @@
-/** What a command says that it did is what happened to the resources, whichever command it was. */
+/** Tests that the reported outcome of any command matches what happened to the resources. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
@@ -7,7 +7,7 @@ import { Scene } from './scene.ts';
 const DUMMY = '{ agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 10s } } }';
 const CACHE = `cache: { clone: {}, primitive: ${DUMMY} }`;
 
-/** A service where data is promoted, and what is written besides. */
+/** Returns a configuration with a service on promoted data, plus extra resources and constraints. */
 const withMore = (resources: readonly string[] = [], constraints: readonly string[] = []): string =>
   documentOf({
     nodes: [1, 2],
@@ -26,7 +26,7 @@ const configure = (document: string): ClusterCommand => ({ type: 'configure', do
 const CLEANUP: ClusterCommand = { type: 'cleanup', resource: null, node: null };
 const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
 
-/** What node-2 says of a command once nothing is left to do. */
+/** Runs a command on node-2 and returns its outcome once the cluster has settled. */
 function outcomeOf(cluster: Scene, command: ClusterCommand) {
   const { acceptance, refusal } = cluster.ask('node-2', command);
   expect(refusal).toBeUndefined();

@@ -1,11 +1,14 @@
-/** Which resources a node starts while a peer is unreachable. `pnpm sim --systematic` runs all cases; these are the most telling ones. */
+/**
+ * Tests which resources a node starts while a peer is unreachable. These are the most important of the cases that
+ * `pnpm sim --systematic` runs.
+ */
 import { describe, expect, it } from 'vitest';
 import { carriesMessages } from '../../src/managed/systematic/boundaries.ts';
 import { caseOfSeed, runCase, systematicCases } from '../../src/managed/systematic/run-case.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
-/** For a busy machine: nothing here waits for real time. */
+/** A generous timeout for busy machines. The tests use only virtual time. */
 const DEADLINE_MS = 600_000;
 
 describe('a node that misses the messages of the DC and is then partitioned', () => {
@@ -49,7 +52,7 @@ it('a peer that returns before it was recorded as lost is probed before its reso
         cluster.queue.after(5, () => scene.submit(dc, { type: 'cleanup', resource: 'backup', node: dc }));
       }
       if (phase !== 'losing' || operation !== 'start' || name !== dc) return;
-      // With more messages of its own than the DC has, the state of the peer wins when the two meet again.
+      // Give the peer more messages of its own than the DC has, so that the peer's state wins when the two merge.
       for (const afterMs of [1, 1, 1])
         cluster.queue.after(afterMs, () => scene.submit(peer, { type: 'cleanup', resource: 'queue', node: peer }));
       cluster.queue.after(40, () => {

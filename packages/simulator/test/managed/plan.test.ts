@@ -1,4 +1,4 @@
-/** What a change is said to lead to is what it leads to. */
+/** Tests that a dry run predicts what a change really does. */
 import { type ClusterCommand, rehearse, rememberingEnvironment } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
@@ -26,7 +26,7 @@ function rehearsed(cluster: Scene, command: ClusterCommand) {
   return rehearse(basis, rememberingEnvironment(), command, { by: 'alice', reason: '' });
 }
 
-/** What is said, and what is done once it is asked for, as `stop mail`. */
+/** Returns the predicted changes of a command and the operations that it really causes, such as `stop mail`. */
 function saidAndDone(cluster: Scene, command: ClusterCommand) {
   const changes = rehearsed(cluster, command).consequences?.changes ?? [];
   const before = cluster.log.length;

@@ -1,4 +1,4 @@
-/** What runs on several nodes and is promoted on one: where that is, in which order things happen, and what the instances are told. */
+/** Tests promotable clones: where the promoted instance runs, the order of operations, and clone notifications. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
@@ -30,7 +30,7 @@ const started = (options: SceneOptions = {}): Scene =>
 const nodesWith = (cluster: Scene, set: 'active' | 'promoted'): readonly string[] =>
   cluster.cluster.hosts.filter(({ agents }) => agents?.[set].has(DATA)).map(({ name }) => name);
 
-/** What was done since, without what instances were told. */
+/** Returns the operations from log line `from` on, without notifications. */
 const workSince = (cluster: Scene, from: number): readonly string[] =>
   cluster.log.slice(from).filter((line) => !line.startsWith('notify'));
 
@@ -241,7 +241,7 @@ describe('a promotable resource', () => {
 });
 
 describe('instances', () => {
-  /** The notifications that agents are run with, in order: `node-1 pre promote`. */
+  /** The notifications sent to agents, in order, such as `node-1 pre promote`. */
   const told: string[] = [];
   const listening: SceneOptions = {
     agent(operation: OperationInFlight, node: string) {

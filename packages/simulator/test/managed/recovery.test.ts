@@ -1,4 +1,7 @@
-/** A person says that absent nodes are off: what is told before, what is refused, and what follows. */
+/**
+ * Tests `nyxctl recover`, with which an operator confirms that absent nodes are off: its warnings, its rejections and
+ * its effect.
+ */
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
@@ -12,7 +15,7 @@ const remedies = (cluster: Scene, node: string): string =>
     .warnings.map(({ remedy }) => remedy)
     .join('\n');
 
-/** The active one of two nodes is dead, and nothing can isolate it. */
+/** Returns a two-node cluster whose active node is dead and cannot be fenced. */
 function deadWithItsDevice(): Scene {
   const cluster = Scene.started({ deviceWorks: () => false });
   cluster.kill('node-1');
@@ -25,7 +28,10 @@ function deadWithItsDevice(): Scene {
   return cluster;
 }
 
-/** Both lost their power after one had gone on without the other, and the other is back. */
+/**
+ * Returns a two-node cluster in which node-1 ran alone and then lost power, and only the outdated node-2 has booted
+ * again.
+ */
 function backAlone(): Scene {
   const cluster = Scene.started();
   cluster.kill('node-2');

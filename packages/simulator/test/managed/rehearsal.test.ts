@@ -1,4 +1,7 @@
-/** A failover on request: the node comes back by itself, and nothing is risked for it. */
+/**
+ * Tests the failover test command: the node comes back automatically, and the test is refused if it would endanger a
+ * service.
+ */
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -79,7 +82,7 @@ describe('a rehearsal', () => {
 });
 
 describe('a device that passes its checks and does not switch', () => {
-  /** What the device of node-1 counts as after a good check. */
+  /** Reports a successful check of node-1's device and returns the device's resulting state. */
   function afterCheck(cluster: Scene): string | undefined {
     cluster
       .host('node-2')

@@ -1,4 +1,6 @@
-/** What people ask of a cluster: what an answer is worth, what is told where something cannot be done, and how a leave ends. */
+/**
+ * Tests operator commands: the durability of acknowledgments, the explanations for rejections, and graceful shutdown.
+ */
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';

@@ -1,4 +1,4 @@
-/** Where resources run, and in which order they start and stop. */
+/** Tests resource placement and the order of starts and stops. */
 import type { JournalEntry } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';

@@ -1,4 +1,4 @@
-/** A node that says beforehand that it restarts. */
+/** Tests a node that announces its restart in advance. */
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';

@@ -1,4 +1,4 @@
-/** How long one of two nodes holds back for what its peer might do. */
+/** Tests how long a node of a two-node cluster delays fencing to let its peer win the fence race. */
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A cluster of the simulator in the hands of a test: it lets time pass until something holds, asks as people do, and keeps a short diary of what
- * agents and devices did. What all worlds are checked for holds at each step here too.
+ * A simulated cluster controlled by a test. The test can advance time until a condition holds, send operator commands,
+ * and read a log of agent and fencing operations. The checkers of the random simulations apply at every step.
  */
 import {
   type AlertEffect,
@@ -28,7 +28,7 @@ import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document, GROUP } from './documents.ts';
 
-/** What somebody was told who asked. */
+/** The reply to an operator command. */
 export interface Answer {
   readonly acceptance?: Extract<Reply, { acceptance: unknown }>['acceptance'];
   readonly refusal?: Extract<Reply, { refusal: unknown }>['refusal'];
@@ -37,45 +37,48 @@ export interface Answer {
 export interface SceneOptions {
   readonly nodeCount?: number;
   readonly document?: string;
-  /** The file of one host, where it differs from that of the others. */
+  /** By host: its configuration file, if that differs from `document`. */
   readonly documents?: Readonly<Record<string, string>>;
-  /** How a run of an agent goes instead of well. */
+  /** Overrides the timing or outcome of an agent run. Returns `null` for a normal run. */
   readonly agent?: (operation: OperationInFlight, node: string) => Partial<AgentRun> | null;
-  /** Whether a device isolates its node now. */
+  /** Returns whether the target's fence device currently works. */
   readonly deviceWorks?: (target: string) => boolean;
   readonly deviceMs?: number;
-  /** Devices tell whether their nodes have power; else they isolate them and no more. */
+  /** If false, fence devices can fence a node but cannot report its power state. */
   readonly devicesTell?: boolean;
-  /** Devices say that their nodes are off and do nothing. */
+  /** If true, fence devices report success without cutting the power. */
   readonly deviceLies?: boolean;
-  /** What a device says now of the power of its node, whatever is so; `null`: the truth. */
+  /**
+   * Returns the power state that the target's device reports regardless of the real state, or `null` for the real
+   * state.
+   */
   readonly deviceSays?: (target: string) => 'on' | 'off' | null;
-  /** After so long without a sign of life, a node has been reset by its own watchdog. */
+  /** The timeout of each node's watchdog. Without it, the nodes have no watchdog. */
   readonly watchdogTimeoutMs?: number;
-  /** For stories in which people say what is not so: then nothing can be promised. */
+  /** Disables the checkers, for tests in which an operator or a device breaks the assumptions behind the guarantees. */
   readonly isUnjudged?: boolean;
 }
 
 const STEP_MS = 5;
-/** A message has been delivered and a plan has been made by then. */
+/** The time for a message to be delivered and a plan to be made. */
 const PLANNING_MS = 10;
 const AGENT_MS = 30;
 const DEVICE_MS = 100;
 const PATIENCE_MS = 120_000;
 
-/** What agents did to resources, and which devices took whose power, one line each. */
+/** Records resource operations and fencing, one line each. */
 class Diary implements ManagedChecker {
   readonly property = 'nothing: it writes down';
   evaluations = 0;
   readonly lines: string[] = [];
   readonly diverged: Extract<Write, { type: 'diverged' }>[] = [];
-  /** What became of attributes that agents wrote, by the names of the writes. */
+  /** The results of attribute writes, by write ID. */
   readonly attributesWritten = new Map<string, Effects['attributesWritten'][number]>();
-  /** The chat. */
+  /** The texts of the delivered alerts. */
   readonly told: string[] = [];
-  /** How often a host's manager has written its whole state to the disk. */
+  /** By host: how many times its manager has written the full state to disk. */
   readonly stateWrites = new Map<string, number>();
-  /** How often any manager has taken a turn to plan. */
+  /** The total number of planning steps across all managers. */
   plans = 0;
 
   onOperation({ name }: ManagedHost, { operation, resource }: OperationInFlight): void {
@@ -135,7 +138,7 @@ export class Scene {
     cluster.addChecker(this.#diary);
   }
 
-  /** A cluster that has come to rest; node-1 runs the service. */
+  /** Returns a booted and settled cluster. By default, node-1 runs the service. */
   static started(options: SceneOptions = {}): Scene {
     const scene = new Scene(options);
     scene.boot();
@@ -162,9 +165,9 @@ export class Scene {
     }
   }
 
-  /** Until every manager takes part and nobody has anything left to do. */
+  /** Runs until every manager is a member and no work is pending. */
   settle(): void {
-    // Until it has planned, the DC does not know that what has just happened leaves something to do.
+    // Let the DC plan first. Until then, it does not know that the last event requires any work.
     this.runFor(PLANNING_MS);
     this.runUntil(() => conditionOf(this.cluster, null, 'settled') === null, PATIENCE_MS, 'a settled cluster');
   }
@@ -181,7 +184,7 @@ export class Scene {
     return manager.core;
   }
 
-  /** Switches hosts on: all, where none is named. */
+  /** Powers on the named hosts, or all hosts if none is named. */
   boot(...names: readonly string[]): void {
     for (const host of this.cluster.hosts) {
       if (names.length === 0 || names.includes(host.name)) this.cluster.boot(host);
@@ -192,30 +195,32 @@ export class Scene {
     for (const name of names) this.cluster.cutPower(this.host(name), 'the test wants it');
   }
 
-  /** A person writes the configuration file of a node; `digest` is of what it says then. */
+  /** Reports that a node's configuration file was rewritten. `digest` is the digest of the new content. */
   writeFile(name: string, digest: string): void {
     this.host(name).manager?.take({ type: 'file-written', digest });
   }
 
-  /** The manager ends, and its ring starts another. */
+  /** Crashes the manager. The ring daemon starts a new one. */
   restartManager(name: string, restMs?: number): void {
     this.cluster.crashManager(this.host(name), restMs);
   }
 
-  /** The ring ends without a farewell, its manager with it, and both are started again; what runs on the host goes on. */
+  /**
+   * Crashes the ring daemon and the manager, and starts both again after `restMs`. The host's resources keep running.
+   */
   restartRing(name: string, restMs: number): void {
     const host = this.host(name);
     this.cluster.crashRing(host);
     this.cluster.queue.after(restMs, () => this.cluster.startRing(host));
   }
 
-  /** The node's kernel shows that its own networks are broken, or with `null` that they are not any more. */
+  /** Reports a local network failure on the node, or its end if `reason` is `null`. */
   impair(name: string, reason: string | null): void {
     const trouble = reason === null ? null : { reason, affectsClients: true };
     this.host(name).manager?.take({ type: 'impairment', trouble });
   }
 
-  /** Nobody of `names` reaches anybody else. */
+  /** Partitions the named nodes from all other nodes. */
   cut(...names: readonly string[]): void {
     const { hosts, ring } = this.cluster;
     for (const left of hosts) {
@@ -229,17 +234,17 @@ export class Scene {
     this.cluster.ring.network.healAll();
   }
 
-  /** A resource ends by itself. */
+  /** Crashes a resource wherever it runs. */
   crash(resource: string): void {
     for (const { agents } of this.cluster.hosts) agents?.crashResource(resource);
   }
 
-  /** What the disk of a host's manager has. */
+  /** Returns the cluster state stored on a host's disk. */
   onDisk(name: string): ClusterState | null {
     return this.host(name).disk.read();
   }
 
-  /** Cuts the power of one of two nodes and waits until it is isolated and all is done that follows. */
+  /** Cuts a node's power, then waits until the node is fenced and the cluster has settled. */
   lose(name: string): void {
     this.kill(name);
     const isFenced = ({ manager }: ManagedHost): boolean =>
@@ -248,16 +253,16 @@ export class Scene {
     this.settle();
   }
 
-  // People.
+  // Operators.
 
-  /** Gives a command and returns where its answer will be. */
+  /** Sends a command and returns an object whose `answer` is set when the reply arrives. */
   submit(name: string, command: ClusterCommand): { readonly answer: Reply | null } {
     const request = this.cluster.ask(this.host(name), command);
     assert(request, `${name} runs no manager`);
     return request;
   }
 
-  /** Gives a command and waits for its answer. */
+  /** Sends a command and waits for the reply. */
   ask(name: string, command: ClusterCommand): Answer {
     const request = this.submit(name, command);
     this.runUntil(() => request.answer !== null, 30_000, `an answer to ${command.type}`);
@@ -266,7 +271,10 @@ export class Scene {
 
   // Agents.
 
-  /** An agent on a host writes attributes, and waits until it can read them: also while members come together. */
+  /**
+   * Writes attributes as an agent on the host would, and waits for the acknowledgment. Retries while the cluster is not
+   * ready.
+   */
   write(name: string, ...changes: readonly AttributeChange[]): void {
     this.#writes += 1;
     const writeId = `write-${this.#writes}`;
@@ -278,29 +286,29 @@ export class Scene {
     this.write(name, ...changes);
   }
 
-  /** What an agent on a host reads. */
+  /** Returns an attribute's value as an agent on the host would read it. */
   read(name: string, attribute: Pick<AttributeChange, 'scope' | 'owner' | 'name'>): string | null {
     return findAttribute(this.core(name).state.agentAttributes, attribute)?.value ?? null;
   }
 
-  /** How often any manager has taken a turn to plan. */
+  /** The total number of planning steps across all managers. */
   get plans(): number {
     return this.#diary.plans;
   }
 
-  /** How often a host's manager has written its whole state to the disk. */
+  /** Returns how many times a host's manager has written the full state to disk. */
   stateWrites(name: string): number {
     return this.#diary.stateWrites.get(name) ?? 0;
   }
 
-  // What is so.
+  // Observations.
 
-  /** Where a resource really runs. */
+  /** Returns the host on which a resource really runs, or `null`. */
   placeOf(resource: string): string | null {
     return this.cluster.hosts.find(({ agents }) => agents?.active.has(resource))?.name ?? null;
   }
 
-  /** What agents and devices did: `start web node-1`, `fenced node-1 by node-2`. */
+  /** The log of agent and fencing operations, such as `start web node-1` and `fenced node-1 by node-2`. */
   get log(): readonly string[] {
     return this.#diary.lines;
   }
@@ -309,29 +317,29 @@ export class Scene {
     return this.log.filter((line) => line.startsWith('fenced'));
   }
 
-  /** What people have read in the chat. */
+  /** The texts of the delivered alerts. */
   get told(): readonly string[] {
     return this.#diary.told;
   }
 
-  /** Second histories that members set aside. */
+  /** The diverged histories that members have saved. */
   get diverged(): readonly { readonly document: string }[] {
     return this.#diary.diverged;
   }
 
-  /** The codes of what a manager warns of. */
+  /** Returns the codes of a manager's current warnings. */
   warnings(name: string): readonly string[] {
     return this.core(name)
       .status()
       .warnings.map(({ code }) => code);
   }
 
-  /** All that has happened, for a failing test. */
+  /** Returns the full trace, for the message of a failing test. */
   story(): string {
     return this.#story.join('\n');
   }
 
-  /** The whole service really runs on `node`. */
+  /** Asserts that every member of the service really runs on `node`. */
   expectService(node: string): void {
     for (const resource of GROUP) expect(this.placeOf(resource), this.story()).toBe(node);
   }

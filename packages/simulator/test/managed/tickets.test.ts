@@ -1,4 +1,4 @@
-/** A ticket that was taken away stays away, whoever has taken it and whatever comes between: another site may have it by now. */
+/** Tests that a revoked ticket stays revoked under any failure, because another site may have acquired it since. */
 import { type TicketState, ticketChanges } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { TicketsAreHeeded } from '../../src/managed/checkers/tickets.ts';
@@ -9,7 +9,7 @@ import { Scene, type SceneOptions } from './scene.ts';
 const NEED = { ticket: 'site', allows: 'service', resources: GROUP, isForPromotion: false, onLoss: 'stop' } as const;
 const REVOKE = { type: 'ticket', ticket: 'site', state: 'revoked' } as const;
 
-/** A cluster whose service runs on node-1, by a ticket that is on all disks. */
+/** Returns a cluster whose service runs on node-1 under a ticket that is stored on all disks. */
 function granted({ nodeCount = 2, ...options }: SceneOptions = {}): Scene {
   const text = document(`constraints:\n  - ${ticketConstraint(NEED)}\n`, nodeCount);
   const cluster = new Scene({ ...options, nodeCount, document: text });
@@ -22,7 +22,7 @@ function granted({ nodeCount = 2, ...options }: SceneOptions = {}): Scene {
   return cluster;
 }
 
-/** Calls `then` at the very step in which a manager answers a command or a write, with the code of its refusal. */
+/** Calls `then` right after a manager answers a command or an attribute write, with the error code or `null`. */
 function onAnswer(cluster: Scene, then: (refusal: string | null) => void): void {
   cluster.cluster.addChecker({
     property: 'nothing: it hears answers',
@@ -75,7 +75,7 @@ describe('what booth says of a ticket', () => {
 describe('a revocation of which a node has not heard', () => {
   it('is not acknowledged by one of two, whom the other may isolate', () => {
     const cluster = granted({ deviceWorks: (target) => target === 'node-1' });
-    // The token of an idle ring rests at node-1, which so hears its own message before anybody else.
+    // The token of an idle ring rests at node-1, so node-1 delivers its own message before any other node does.
     cluster.runFor(2000);
     cluster.cut('node-2');
     const request = cluster.submit('node-1', REVOKE);

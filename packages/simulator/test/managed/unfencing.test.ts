@@ -1,4 +1,7 @@
-/** A device that cuts nodes off from a disk and leaves them running: who is let in again, when, and what has ended there before. */
+/**
+ * Tests fabric fencing, which revokes a node's disk access but leaves it running: when a node is unfenced, and which
+ * resources must stop first.
+ */
 import { expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -6,7 +9,7 @@ import { Scene, type SceneOptions } from './scene.ts';
 const DISK =
   'reservation: { agent: fence_disk, targets: [node-1, node-2], parameters: { devices: /dev/sdc }, unfence: true }';
 
-/** Two nodes with one disk, and no device that could switch them off. */
+/** A configuration of two nodes with a shared disk and no power fence device. */
 const sharedDisk = document().replace(/fencing:(\n {2}.*)+/, `fencing:\n  ${DISK}`);
 const started = (options: SceneOptions = {}): Scene => Scene.started({ document: sharedDisk, ...options });
 
@@ -80,7 +83,7 @@ it('copies that run on where a node was cut off end there alone', () => {
   const cluster = started({ nodeCount: 3, document: threeNodes() });
   cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
   cluster.settle();
-  // Its ring is frozen out, and whatever it runs goes on.
+  // Stall the manager, so that the node's resources keep running after it is partitioned.
   cluster.host('node-3').manager?.stall(60_000);
   cluster.cut('node-3');
   cluster.runUntil(() => GROUP.every((each) => runsOn(cluster, each, 'node-1')), 30_000, 'the service on node-1');
