@@ -327,7 +327,7 @@ export interface AgentCatalogue {
    * Returns facts about the host that the agent's metadata does not cover. This queries systemd, so do not await it on
    * an urgent path.
    */
-  surroundings(agent: string): Promise<AgentSurroundings>;
+  hostState(agent: string): Promise<AgentHostState>;
   /**
    * Returns the problems with using `agent` with `parameters`: an unknown agent (with the closest name), or unknown,
    * missing or wrongly typed parameters. A `null` value stands for a secret, which counts as present and is not
@@ -348,7 +348,7 @@ export interface NeededProgram {
 }
 
 /** The programs that an agent is missing on this host, and host settings that conflict with the agent. */
-export interface AgentSurroundings {
+export interface AgentHostState {
   readonly missingPrograms: readonly NeededProgram[];
   /** True if Nyx has a built-in version of the agent and does not need its script. */
   readonly isBuiltIn: boolean;
@@ -365,7 +365,7 @@ export interface HostUnit {
 }
 
 /** A cluster event in the form that is sent to alert recipients. */
-export interface AlertNews {
+export interface AlertEvent {
   readonly cluster: string;
   /** The category that the alert configuration filters on; `test` for a test alert requested by an operator. */
   readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation' | 'test';
@@ -400,7 +400,7 @@ export type AlertAddress =
 
 export interface AlertDelivery {
   readonly address: AlertAddress;
-  readonly news: AlertNews;
+  readonly news: AlertEvent;
   /** The timeout of the delivery attempt. */
   readonly timeoutMs: number;
 }

@@ -13,7 +13,7 @@ const metadataScript = (name: string, parameter: string): string => `echo run >>
   [ -n "$OCF_ROOT" ] || exit 1
   echo '<resource-agent name="${name}"><parameters><parameter name="${parameter}" required="1"/></parameters></resource-agent>'`;
 
-test('metadata is asked for once for each state of the agent, and an unreadable answer is not kept', async () => {
+test('caches metadata until the agent file changes, and does not cache failures', async () => {
   bed.ocfAgent('Thing', metadataScript('Thing', 'first'));
   const { catalogue } = bed.agents();
   const names = async (): Promise<string[] | string> => {
@@ -29,50 +29,53 @@ test('metadata is asked for once for each state of the agent, and an unreadable 
   expect(await names()).toEqual(['second']);
 });
 
-test('an unknown agent is answered with the nearest known one, whatever part of its name is wrong', async () => {
+test('suggests the closest known agent, whichever part of the name is wrong', async () => {
   bed.ocfAgent('IPaddr2', metadataScript('IPaddr2', 'ip'));
   bed.fenceAgent('fence_ipmilan', 'exit 0');
   const { catalogue } = bed.agents();
   for (const wrong of ['ocf:test:IPadr2', 'ocf:heartbeat:IPaddr2', 'ocf:test:ipaddr2', 'IPaddr2']) {
     const [problem] = await catalogue.check(wrong, {});
-    expect(problem).toMatchObject({ severity: 'error', remedy: expect.stringContaining('Write ocf:test:IPaddr2,') });
+    expect(problem).toMatchObject({
+      severity: 'error',
+      remedy: expect.stringContaining('Did you mean ocf:test:IPaddr2?'),
+    });
   }
   const [problem] = await catalogue.check('fence_impilan', {});
   expect(problem).toMatchObject({ code: 'NYX_AGENT_NOT_INSTALLED', remedy: expect.stringContaining('fence_ipmilan') });
 });
 
-test('a host without agents is told which package has them', async () => {
+test('names the package to install if the host has no agents', async () => {
   const { catalogue } = bed.agents();
   const [problem] = await catalogue.check('ocf:heartbeat:IPaddr2', {});
   expect(problem?.remedy).toContain('apt-get install resource-agents');
 });
 
-test('built-in agents are listed and checked like any other', async () => {
+test('lists and checks built-in agents like any other agent', async () => {
   const { catalogue } = bed.agents();
   expect(await catalogue.listResourceAgents()).toContain('ocf:nyx:Mattermost');
   expect(await catalogue.check('ocf:nyx:Mattermost', { webhook: null })).toEqual([]);
   expect(await catalogue.check('ocf:nyx:Mattermost', { webhok: 'x', undelivered: 'maybe' })).toMatchObject([
-    { code: 'NYX_AGENT_PARAMETER_UNKNOWN', parameter: 'webhok', remedy: 'Write webhook, if that was meant.' },
+    { code: 'NYX_AGENT_PARAMETER_UNKNOWN', parameter: 'webhok', remedy: 'Did you mean webhook?' },
     { code: 'NYX_AGENT_PARAMETER_INVALID', parameter: 'undelivered', severity: 'warning' },
     { code: 'NYX_AGENT_PARAMETER_MISSING', parameter: 'webhook' },
   ]);
 });
 
-test('an inspection needs no run directory and leaves nothing behind', async () => {
+test('an inspection needs no run directory and leaves no files behind', async () => {
   bed.ocfAgent('Thing', metadataScript('Thing', 'first'));
   const inspection = createAgentInspection({ ocfRoots: [bed.ocfRoot], log: silentLog, ...clocks });
   expect(await inspection.catalogue.check('ocf:test:Thing', { first: '1' })).toEqual([]);
   await inspection.close();
 });
 
-test('of an agent whose program is missing here the package is known that has it', async () => {
+test("names the package that provides an agent's missing program", async () => {
   const { catalogue } = bed.agents();
-  expect(await catalogue.surroundings('ocf:heartbeat:Squid')).toEqual({
+  expect(await catalogue.hostState('ocf:heartbeat:Squid')).toEqual({
     missingPrograms: [{ program: 'squid', package: 'squid' }],
     isBuiltIn: false,
     disableCommand: null,
   });
-  expect(await catalogue.surroundings('ocf:heartbeat:Dummy')).toEqual({
+  expect(await catalogue.hostState('ocf:heartbeat:Dummy')).toEqual({
     missingPrograms: [],
     isBuiltIn: false,
     disableCommand: null,

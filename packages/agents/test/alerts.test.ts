@@ -2,16 +2,16 @@ import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { AlertAddress, AlertNews, Delivery } from '../src/index.ts';
+import type { AlertAddress, AlertEvent, Delivery } from '../src/index.ts';
 import { AgentBed } from './agent-bed.ts';
 
-const NEWS: AlertNews = {
+const NEWS: AlertEvent = {
   cluster: 'nyx',
   kind: 'fencing',
   event: 'fencing-succeeded',
   seq: 812,
   at: '2030-01-31T18:00:01.250Z',
-  text: 'nyx-primary was isolated – by power-primary',
+  text: 'nyx-primary was fenced – by power-primary',
   node: 'nyx-primary',
   nodeId: 1,
   resource: null,
@@ -55,7 +55,7 @@ const program = (script: string): Extract<AlertAddress, { to: 'ocf' }> => {
   return { to: 'ocf', program: path, recipient: 'ops', parameters: { secret_key: 'opensesame' }, user: null };
 };
 
-test('a webhook is given the event as JSON, and Mattermost a post', async () => {
+test('sends the event as JSON to a webhook and as a post to Mattermost', async () => {
   expect(await send({ to: 'webhook', webhook: webhook() })).toEqual({ delivered: true });
   expect(await send({ to: 'mattermost', webhook: webhook() })).toEqual({ delivered: true });
   expect(posts).toMatchObject([
@@ -64,9 +64,9 @@ test('a webhook is given the event as JSON, and Mattermost a post', async () => 
   ]);
 });
 
-test('what is meant for people comes without the words of the cluster, as it is read on the screen of a phone', async () => {
+test('service alerts omit the alert kind and event number, so that they read well on a phone', async () => {
   const text = 'web is back on beta. Away for about 6 seconds (estimated).';
-  const back: AlertNews = { ...NEWS, kind: 'service', event: 'service-back', text };
+  const back: AlertEvent = { ...NEWS, kind: 'service', event: 'service-back', text };
   await send({ to: 'mattermost', webhook: webhook() }, back);
   expect(posts).toMatchObject([{ attachments: [{ title: 'nyx', text, fallback: `nyx: ${text}` }] }]);
   bed.program('sendmail', `cat > ${bed.path('mail')}`);
@@ -74,7 +74,7 @@ test('what is meant for people comes without the words of the cluster, as it is 
   expect(bed.read('mail')).toContain(`Subject: Nyx nyx: ${text}\n`);
 });
 
-test('no reason of a failure reveals the webhook', async () => {
+test('failure reasons never contain the webhook URL', async () => {
   status = 500;
   const refused = await send({ to: 'webhook', webhook: webhook() });
   expect(refused).toEqual({ delivered: false, reason: 'the server answered with status 500' });
@@ -83,9 +83,11 @@ test('no reason of a failure reveals the webhook', async () => {
   expect(JSON.stringify(unreachable)).not.toContain('opensesame');
 });
 
-test('mail goes through the mail program of the host, whose refusal is a reason', async () => {
+test("sends mail through the host's sendmail and reports its errors", async () => {
   const recipients = ['root', 'ops@example.org'];
-  expect(await send({ to: 'mail', recipients })).toMatchObject({ reason: expect.stringContaining('no program') });
+  expect(await send({ to: 'mail', recipients })).toMatchObject({
+    reason: expect.stringContaining('is missing or not executable'),
+  });
   bed.program('sendmail', `printf '%s\n' "$@" > ${bed.path('arguments')}; cat > ${bed.path('mail')}`);
   expect(await send({ to: 'mail', recipients })).toEqual({ delivered: true });
   expect(bed.read('arguments').trim().split('\n')).toEqual(['-i', '--', ...recipients]);
@@ -100,7 +102,7 @@ test('mail goes through the mail program of the host, whose refusal is a reason'
   });
 });
 
-test('an alert agent reads the event and its own parameters from its environment', async () => {
+test('passes the event and the parameters to an alert agent in its environment', async () => {
   expect(await send(program(`env > ${bed.path('environment')}; exit 1`))).toEqual({ delivered: true });
   const environment = bed.read('environment').split('\n');
   expect(environment).toEqual(
@@ -117,9 +119,9 @@ test('an alert agent reads the event and its own parameters from its environment
   );
 });
 
-test('an alert agent is told of a result with the code that was expected', async () => {
+test('passes the actual and the expected exit code of an operation to an alert agent', async () => {
   const data = { operation: 'monitor', intervalMs: 10_000, exitCode: 7, expectedExitCode: 0, durationMs: 12.4 };
-  const failed: AlertNews = { ...NEWS, kind: 'failure', event: 'failure', resource: 'web', data };
+  const failed: AlertEvent = { ...NEWS, kind: 'failure', event: 'failure', resource: 'web', data };
   await send(program(`env > ${bed.path('environment')}`), failed);
   const environment = bed.read('environment').split('\n');
   expect(environment).toEqual(
@@ -135,14 +137,14 @@ test('an alert agent is told of a result with the code that was expected', async
   );
 });
 
-test('an alert agent that cannot run has told nobody', async () => {
+test('reports an alert as undelivered if its agent cannot be run', async () => {
   const missing = { ...program('exit 0'), program: bed.path('nothing') };
-  expect(await send(missing)).toMatchObject({ reason: expect.stringContaining('no program') });
+  expect(await send(missing)).toMatchObject({ reason: expect.stringContaining('is missing or not executable') });
   const stranger = { ...program('exit 0'), user: 'nyx-nobody-at-all' };
   expect(await send(stranger)).toEqual({ delivered: false, reason: 'this host has no user nyx-nobody-at-all' });
 });
 
-test.skipIf(process.getuid?.() !== 0)('an alert agent runs as the user that is configured', async () => {
+test.skipIf(process.getuid?.() !== 0)('runs an alert agent as the configured user', async () => {
   const script = `id -un > ${bed.path('user')}`;
   bed.program('user', '', 0o666);
   const agent = { ...program(script), user: 'nobody' };

@@ -48,12 +48,12 @@ export interface Behaviour {
 
 export const LOOP_CONTROL = '/dev/loop-control';
 
-const WHOLE_LIFE = {
+const FULL_LIFECYCLE = {
   steps: ['monitor', 'start', 'start', 'monitor', 'stop', 'stop', 'monitor'],
   exitCodes: [7, 0, 0, 0, 0, 0, 7],
 } as const;
-const LIFE = { steps: ['start', 'monitor', 'stop', 'monitor'], exitCodes: [0, 0, 0, 7] } as const;
-const NEVER_THERE = ['start', 'monitor', 'stop'] as const;
+const LIFECYCLE = { steps: ['start', 'monitor', 'stop', 'monitor'], exitCodes: [0, 0, 0, 7] } as const;
+const FAILED_START = ['start', 'monitor', 'stop'] as const;
 
 const ADDRESSES =
   "ip -oneline address show | grep -E 'service0|other0' | grep -v fe80 | sed 's/ nodad//; s/ *valid_lft.*//'";
@@ -67,38 +67,38 @@ const ON = { ip: '192.0.2.10', cidr_netmask: '24', nic: 'service0' };
 const sh = (shell: string): Step => ({ shell });
 
 const ADDRESS_ROWS: readonly Behaviour[] = [
-  address('an address with all that belongs to it', { parameters: ON, ...WHOLE_LIFE, isShared: true }),
-  address('an address alone, on the network that it is in', { parameters: { ip: '192.0.2.10' }, ...LIFE }),
+  address('an address with netmask and interface', { parameters: ON, ...FULL_LIFECYCLE, isShared: true }),
+  address('an address without netmask and interface', { parameters: { ip: '192.0.2.10' }, ...LIFECYCLE }),
   address('an address with a label and a broadcast address', {
     parameters: { ...ON, iflabel: 'web', broadcast: '+' },
-    ...LIFE,
+    ...LIFECYCLE,
   }),
-  address('an IPv6 address', { parameters: { ip: '2001:DB8:0::10', nic: 'service0' }, ...LIFE }),
+  address('an IPv6 address', { parameters: { ip: '2001:DB8:0::10', nic: 'service0' }, ...LIFECYCLE }),
   address('an interface that does not exist', {
     parameters: { ...ON, nic: 'nowhere0' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
-  address('an address of no network of this host', {
+  address('an address outside the networks of this host', {
     parameters: { ip: '198.51.100.1' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [1, 7, 0],
     handsOver: true,
   }),
-  address('no address', { parameters: {}, steps: NEVER_THERE, exitCodes: [6, 6, 0] }),
-  address('an address that is on another interface is not this one', {
+  address('no address', { parameters: {}, steps: FAILED_START, exitCodes: [6, 6, 0] }),
+  address('the same address on another interface is ignored', {
     parameters: ON,
     steps: [sh('ip address add 192.0.2.10/24 dev other0'), 'monitor', 'stop', 'start', 'monitor', 'stop'],
     exitCodes: [7, 0, 0, 0, 0],
     handsOver: true,
   }),
-  address('an address with another prefix is not this one', {
+  address('the same address with another prefix is ignored', {
     parameters: ON,
     steps: [sh('ip address add 192.0.2.10/32 dev service0'), 'monitor', 'stop', 'start', 'monitor', 'stop'],
     exitCodes: [7, 0, 0, 0, 0],
   }),
-  address('an address that somebody has taken away', {
+  address('an address that was removed outside the cluster', {
     parameters: ON,
     steps: ['start', sh('ip address delete 192.0.2.10/24 dev service0'), 'monitor', 'stop'],
     exitCodes: [0, 7, 0],
@@ -119,7 +119,7 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     steps: ['start', sh('ip link delete service0'), 'monitor', 'stop'],
     exitCodes: [0, 7, 0],
   }),
-  address('an address with the label of no interface', {
+  address('an address whose label names no interface', {
     parameters: ON,
     steps: [sh('ip address add 192.0.2.10/24 dev service0 label service0web'), 'monitor', 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
@@ -145,7 +145,7 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
   }),
   address('an address that another host has', {
     parameters: { ...ON, ip: '192.0.2.77', run_arping: 'true' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [1, 7, 0],
   }),
   address('an address that another host had a moment ago', {
@@ -175,7 +175,7 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
   }),
   address('an IPv6 address that another host has', {
     parameters: { ip: '2001:db8::77', nic: 'service0' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [1, 7, 0],
   }),
 ];
@@ -196,37 +196,37 @@ const inOtherNamespace = (propagation: 'private' | 'slave', command = 'true'): S
     until rm $BED/ready; do sleep 0.02; done`);
 
 const MOUNT_ROWS: readonly Behaviour[] = [
-  mount('a directory mounted elsewhere', { parameters: BIND, ...WHOLE_LIFE, isShared: true }),
-  mount('a file system in memory', { parameters: MEMORY, ...LIFE }),
-  mount('a mount point that has yet to be made', {
-    parameters: { ...BIND, directory: '$BED/made/anew' },
-    ...LIFE,
+  mount('a bind mount', { parameters: BIND, ...FULL_LIFECYCLE, isShared: true }),
+  mount('a tmpfs', { parameters: MEMORY, ...LIFECYCLE }),
+  mount('a mount point that must be created', {
+    parameters: { ...BIND, directory: '$BED/made/later' },
+    ...LIFECYCLE,
   }),
-  mount('a mount point behind a symbolic link', { parameters: { ...BIND, directory: '$BED/link' }, ...LIFE }),
-  mount('no device', { parameters: { directory: '$BED/target' }, steps: NEVER_THERE, exitCodes: [6, 6, 6] }),
+  mount('a mount point behind a symbolic link', { parameters: { ...BIND, directory: '$BED/link' }, ...LIFECYCLE }),
+  mount('no device', { parameters: { directory: '$BED/target' }, steps: FAILED_START, exitCodes: [6, 6, 6] }),
   mount('a directory that does not exist', {
     parameters: { ...BIND, device: '$BED/nothing' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [1, 7, 0],
   }),
   mount('a disk that does not exist', {
     parameters: { device: '/dev/nothing', directory: '$BED/target', fstype: 'ext4' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [5, 7, 0],
     handsOver: true,
   }),
   mount('a mount point that is a file', {
     parameters: { ...BIND, directory: '$BED/file' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [5, 7, 0],
     handsOver: true,
   }),
-  mount('whatever is mounted there is taken for it', {
+  mount('any mount at the directory counts as the resource', {
     parameters: BIND,
     steps: [sh('mount -t tmpfs other $BED/target'), 'monitor', 'start', 'stop', 'monitor'],
     exitCodes: [0, 0, 0, 7],
   }),
-  mount('a mount that somebody has taken away', {
+  mount('a mount that was removed outside the cluster', {
     parameters: BIND,
     steps: ['start', sh('umount $BED/target'), 'monitor', 'stop'],
     exitCodes: [0, 7, 0],
@@ -239,7 +239,7 @@ const MOUNT_ROWS: readonly Behaviour[] = [
   }),
   mount('a start would hide a mount below the mount point', {
     parameters: BIND,
-    steps: [sh('mkdir -p $BED/target/below; mount -t tmpfs below $BED/target/below'), ...NEVER_THERE],
+    steps: [sh('mkdir -p $BED/target/below; mount -t tmpfs below $BED/target/below'), ...FAILED_START],
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
@@ -249,7 +249,7 @@ const MOUNT_ROWS: readonly Behaviour[] = [
     exitCodes: [0, 0, 7],
     handsOver: true,
   }),
-  mount('a process uses it, and is ended', {
+  mount('a process uses the mount and is killed', {
     parameters: MEMORY,
     steps: ['start', sh(`cd $BED/target; ${SLEEPER}`), 'stop', 'monitor'],
     exitCodes: [0, 0, 7],
@@ -286,14 +286,14 @@ const END_SLEEPERS = sh('pkill -f "^sleep 600"');
 const SECOND = { ...DISK, directory: '$BED/source' };
 
 const DISK_ROWS: readonly Behaviour[] = [
-  mount('a disk', { parameters: DISK, ...WHOLE_LIFE, isShared: true }),
+  mount('a disk', { parameters: DISK, ...FULL_LIFECYCLE, isShared: true }),
   mount('a directory of the disk is bind-mounted elsewhere', {
     parameters: DISK,
     steps: ['start', BIND_ELSEWHERE, 'stop', sh('! grep $DISK /proc/self/mountinfo')],
     exitCodes: [0, 0],
     handsOver: true,
   }),
-  mount('only a bind mount is left, also for the next manager', {
+  mount('only a bind mount is left, across a manager restart', {
     parameters: DISK,
     steps: ['start', BIND_ELSEWHERE, sh('umount $BED/target'), 'restart the manager', 'monitor', 'stop', 'monitor'],
     exitCodes: [0, 1, 0, 7],
@@ -349,7 +349,7 @@ const DISK_ROWS: readonly Behaviour[] = [
     steps: [
       sh(`"$NODE" -e "fs.openSync('$DISK', fs.constants.O_EXCL); fs.writeFileSync('$BED/ready', ''); setInterval(Date, 1e6)" >/dev/null 2>&1 &
         until rm $BED/ready; do sleep 0.02; done`),
-      ...NEVER_THERE,
+      ...FAILED_START,
     ],
     exitCodes: [1, 7, 0],
   }),
@@ -452,12 +452,12 @@ const server = (title: string, rest: Omit<Behaviour, 'title' | 'agent'>): Behavi
 const SITE = { configfile: '$BED/nginx.conf' };
 
 const SERVER_ROWS: readonly Behaviour[] = [
-  server('a web server', { parameters: SITE, ...WHOLE_LIFE, isShared: true }),
-  server('a file with the process id that an included file names', {
+  server('a web server', { parameters: SITE, ...FULL_LIFECYCLE, isShared: true }),
+  server('a pid file set in an included file', {
     parameters: { configfile: '$BED/including.conf' },
-    ...LIFE,
+    ...LIFECYCLE,
   }),
-  server('a server from before the cluster that has lost the file with its process id', {
+  server('a server started outside the cluster whose pid file is missing', {
     parameters: SITE,
     steps: [sh('/usr/sbin/nginx -c $BED/nginx.conf; until rm $BED/nginx.pid; do sleep 0.02; done'), 'stop'],
     exitCodes: [0],
@@ -465,18 +465,18 @@ const SERVER_ROWS: readonly Behaviour[] = [
   }),
   server('a broken configuration', {
     parameters: { configfile: '$BED/broken.conf' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [5, 7, 0],
   }),
   server('no configuration', {
     parameters: { configfile: '$BED/none.conf' },
-    steps: NEVER_THERE,
+    steps: FAILED_START,
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
   server('a FIFO as the configuration', {
     parameters: { configfile: '$BED/fifo' },
-    steps: [sh('mkfifo $BED/fifo'), ...NEVER_THERE, sh('rm $BED/fifo')],
+    steps: [sh('mkfifo $BED/fifo'), ...FAILED_START, sh('rm $BED/fifo')],
     exitCodes: [6, 7, 0],
     handsOver: true,
   }),
@@ -487,7 +487,7 @@ const SERVER_ROWS: readonly Behaviour[] = [
       exitCodes: [7, 0],
     }),
   ),
-  server('a server from before the cluster that is in the middle of a binary upgrade', {
+  server('a server started outside the cluster in the middle of a binary upgrade', {
     parameters: SITE,
     steps: [
       sh(`/usr/sbin/nginx -c $BED/nginx.conf; until pgrep -P "$(cat $BED/nginx.pid)"; do sleep 0.02; done
@@ -497,9 +497,9 @@ const SERVER_ROWS: readonly Behaviour[] = [
     exitCodes: [0],
     look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
   }),
-  server('a port that is taken', {
+  server('a port that is in use', {
     parameters: SITE,
-    steps: [sh('/usr/sbin/nginx -c $BED/rival.conf'), ...NEVER_THERE, sh('kill $(cat $BED/rival.pid)')],
+    steps: [sh('/usr/sbin/nginx -c $BED/other.conf'), ...FAILED_START, sh('kill $(cat $BED/other.pid)')],
     exitCodes: [1, 7, 0],
   }),
   server('a server that was killed', {

@@ -70,7 +70,7 @@ async function operate(
   return result;
 }
 
-async function life(
+async function lifecycle(
   type: string,
   parameters: Record<string, string>,
   whileStarted: () => Promise<void>,
@@ -109,7 +109,7 @@ async function deathOf(
 }
 
 const address = { ip: '192.0.2.10', cidr_netmask: '24', nic: 'service0' };
-await life('IPaddr2', address, async () => {
+await lifecycle('IPaddr2', address, async () => {
   print('address', run('ip', '-o', '-4', 'address', 'show', 'dev', 'service0').includes('192.0.2.10/24'));
   await deathOf('IPaddr2', address, () => void run('ip', 'address', 'delete', '192.0.2.10/24', 'dev', 'service0'));
 });
@@ -120,7 +120,7 @@ const filesystem = {
   fstype: 'none',
   options: 'bind',
 };
-await life('Filesystem', filesystem, async () => {
+await lifecycle('Filesystem', filesystem, async () => {
   print('mounted', readFileSync('/proc/self/mounts', 'utf8').includes(` ${directory}/target `));
   await operate('Filesystem', 'monitor', filesystem, 20);
   await deathOf('Filesystem', filesystem, () => void run('umount', join(directory, 'target')));
@@ -135,7 +135,7 @@ async function nginxProcesses(): Promise<number[]> {
 }
 
 const nginx = { configfile: join(directory, 'nginx.conf') };
-await life('nginx', nginx, async () => {
+await lifecycle('nginx', nginx, async () => {
   const answer = await fetch('http://127.0.0.1:8099/');
   print('page', await answer.text());
   await deathOf('nginx', nginx, async () => {

@@ -5,10 +5,10 @@ const SESSION = new URL('./real-agents-session.ts', import.meta.url).pathname;
 const DEADLINE_MS = 240_000;
 
 const namespaces = ownNamespaces();
-if (typeof namespaces === 'string') console.log(`the agents of Debian are not tried: ${namespaces}`);
+if (typeof namespaces === 'string') console.log(`skipping the tests of Debian's agents: ${namespaces}`);
 
 test.skipIf(typeof namespaces === 'string')(
-  'address, mount and web server live as the contract says, and the kernel tells of their deaths',
+  'IPaddr2, Filesystem and nginx follow the OCF lifecycle, and kernel events detect their failures',
   { timeout: DEADLINE_MS },
   async () => {
     const { lines, stderr, status, hasGroups } = await runSession(
@@ -16,7 +16,7 @@ test.skipIf(typeof namespaces === 'string')(
       SESSION,
       DEADLINE_MS,
     );
-    const life = (type: string, whileStarted: [string, unknown][]): [string, unknown][] => [
+    const lifecycle = (type: string, whileStarted: [string, unknown][]): [string, unknown][] => [
       [`${type} problems`, []],
       [`${type} monitor`, 7],
       [`${type} start`, 0],
@@ -33,9 +33,9 @@ test.skipIf(typeof namespaces === 'string')(
     ];
     expect({ lines, stderr, status }).toEqual({
       lines: [
-        ...life('IPaddr2', [['address', true], ...death('IPaddr2')]),
-        ...life('Filesystem', [['mounted', true], ['Filesystem monitor', 0], ...death('Filesystem')]),
-        ...life('nginx', [['page', 'served\n'], ...death('nginx', hasGroups)]),
+        ...lifecycle('IPaddr2', [['address', true], ...death('IPaddr2')]),
+        ...lifecycle('Filesystem', [['mounted', true], ['Filesystem monitor', 0], ...death('Filesystem')]),
+        ...lifecycle('nginx', [['page', 'served\n'], ...death('nginx', hasGroups)]),
         ['agents without metadata', expect.any(Array)],
       ],
       stderr: '',

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Agents, RecurringReport } from '../src/index.ts';
 import { withoutRun } from '../src/io/agent-class.ts';
 import { controlGroupMount, makeControlGroupRoot, ownControlGroup } from '../src/io/control-group-root.ts';
-import { verdictOf } from '../src/io/group-verdict.ts';
+import { verifyWithCgroup } from '../src/io/group-verdict.ts';
 import { ResourceGroups } from '../src/io/resource-groups.ts';
 import { AgentBed, clocks, isAlive, until } from './agent-bed.ts';
 
@@ -41,7 +41,7 @@ function watchReports({ executor }: Agents): RecurringReport[] {
 
 const pids = (): number[] => bed.read('pid').trim().split(' ').map(Number);
 
-test.runIf(hasGroups)('the death of the last process makes the monitor run at once', async () => {
+test.runIf(hasGroups)("runs the monitor immediately when the resource's last process exits", async () => {
   const agents = bed.agents();
   const reports = watchReports(agents);
   const { executor } = agents;
@@ -58,7 +58,7 @@ test.runIf(hasGroups)('the death of the last process makes the monitor run at on
   expect(reports[1]).toMatchObject({ trigger: 'kernel event', cause: 'changed', result: { exitCode: 7 } });
 });
 
-test.runIf(hasGroups)('the resource outlives its manager, and the next manager is told of its death', async () => {
+test.runIf(hasGroups)('a resource survives a manager restart, and the new manager detects its failure', async () => {
   const first = bed.agents();
   await first.executor.execute(bed.request('Daemon', 'start'));
   await first.close();
@@ -75,21 +75,24 @@ test.runIf(hasGroups)('the resource outlives its manager, and the next manager i
   ]);
 });
 
-test.runIf(hasGroups)('a stop is no death, and a resource without processes is left to its monitors', async () => {
-  const agents = bed.agents();
-  const reports = watchReports(agents);
-  const { executor } = agents;
-  await executor.execute(bed.request('Daemon', 'start'));
-  executor.scheduleRecurring(bed.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
-  await until('the first report', () => reports.length === 1);
-  expect(await executor.execute(bed.request('Daemon', 'stop'))).toMatchObject({ exitCode: 0 });
-  bed.ocfAgent('Address', 'exit 0');
-  await executor.execute(bed.request('Address', 'start', { resource: 'address' }));
-  executor.scheduleRecurring(bed.request('Address', 'monitor', { resource: 'address', intervalMs: NEVER_MS }));
-  await until('the address is monitored', () => reports.length === 2);
-  expect(executor.deathDetection('address')).toMatchObject({ by: 'monitor interval' });
-  expect(reports.map(({ request }) => request.resource)).toEqual(['res', 'address']);
-});
+test.runIf(hasGroups)(
+  'does not report a stop as a failure, and relies on monitors for a resource without processes',
+  async () => {
+    const agents = bed.agents();
+    const reports = watchReports(agents);
+    const { executor } = agents;
+    await executor.execute(bed.request('Daemon', 'start'));
+    executor.scheduleRecurring(bed.request('Daemon', 'monitor', { intervalMs: NEVER_MS }));
+    await until('the first report', () => reports.length === 1);
+    expect(await executor.execute(bed.request('Daemon', 'stop'))).toMatchObject({ exitCode: 0 });
+    bed.ocfAgent('Address', 'exit 0');
+    await executor.execute(bed.request('Address', 'start', { resource: 'address' }));
+    executor.scheduleRecurring(bed.request('Address', 'monitor', { resource: 'address', intervalMs: NEVER_MS }));
+    await until('the address is monitored', () => reports.length === 2);
+    expect(executor.deathDetection('address')).toMatchObject({ by: 'monitor interval' });
+    expect(reports.map(({ request }) => request.resource)).toEqual(['res', 'address']);
+  },
+);
 
 /**
  * Installs an agent that tracks only its main process. `worker` is the command of a second process, which is running
@@ -111,19 +114,19 @@ function carelessAgent(worker: string): void {
 
 test.runIf(hasGroups).each([
   ['a worker', 'sleep 600'],
-  ['a worker that is deaf to SIGTERM', `bash -c "trap : TERM; while :; do sleep 600; done"`],
-])('a stop that leaves %s behind ends it, and says so', async (_, worker) => {
+  ['a worker that ignores SIGTERM', `bash -c "trap : TERM; while :; do sleep 600; done"`],
+])('kills and reports %s that a stop left behind', async (_, worker) => {
   carelessAgent(worker);
   const { executor } = bed.agents();
   await executor.execute(bed.request('Careless', 'start'));
   const result = await executor.execute(bed.request('Careless', 'stop', { timeoutMs: 4000 }));
   const [, left = 0] = pids();
   expect(result).toMatchObject({ status: 'done', exitCode: 0 });
-  expect(result.exitReason).toMatch(new RegExp(`left processes, which were ended: .*\\(${left}\\)`));
+  expect(result.exitReason).toMatch(new RegExp(`killed processes that the agent left running: .*\\(${left}\\)`));
   expect(isAlive(left)).toBe(false);
 });
 
-test.runIf(hasGroups)('a resource of which a process is left has failed, whatever its agent says', async () => {
+test.runIf(hasGroups)('a monitor fails if processes remain although the agent reports "not running"', async () => {
   carelessAgent('sleep 600');
   const { executor } = bed.agents();
   await executor.execute(bed.request('Careless', 'start'));
@@ -136,7 +139,7 @@ test.runIf(hasGroups)('a resource of which a process is left has failed, whateve
   expect(await probe()).toMatchObject({ exitCode: 7, exitReason: '' });
 });
 
-test.runIf(hasGroups)('a stop leaves alone what serves others too', async () => {
+test.runIf(hasGroups)('a stop does not kill shared daemons', async () => {
   copyFileSync('/bin/sleep', bed.path('rpc.statd'));
   chmodSync(bed.path('rpc.statd'), 0o755);
   carelessAgent(`${bed.path('rpc.statd')} 600`);
@@ -147,18 +150,18 @@ test.runIf(hasGroups)('a stop leaves alone what serves others too', async () => 
   expect(await executor.execute(bed.request('Careless', 'monitor'))).toMatchObject({ exitCode: 7 });
 });
 
-test('a stop has failed where what it left cannot be ended', async () => {
+test('a stop fails if leftover processes cannot be killed', async () => {
   const request = bed.request('Careless', 'stop', { timeoutMs: 100 });
   const outcome = { ...withoutRun('done', '', 0), exitCode: 0 };
   const groups = { processesOf: () => [{ pid: 2 ** 22 + 1, name: 'asleep' }] };
-  expect(await verdictOf(request, outcome, groups, clocks.clock)).toMatchObject({
+  expect(await verifyWithCgroup(request, outcome, groups, clocks.clock)).toMatchObject({
     status: 'done',
     exitCode: 1,
-    exitReason: expect.stringContaining('cannot be ended: asleep'),
+    exitReason: expect.stringContaining('cannot be killed: asleep'),
   });
 });
 
-test('a host without control groups runs everything and says what it lacks', () => {
+test('works on a host without cgroups and reports the missing feature', () => {
   const groups = new ResourceGroups({ missing: 'this host has no cgroup2 hierarchy mounted' });
   expect(groups.groupFor(bed.request('Daemon', 'start'))).toBeNull();
   groups.watch('res', () => {});
@@ -169,7 +172,7 @@ test('a host without control groups runs everything and says what it lacks', () 
   });
 });
 
-test('the hierarchy is found among hybrid mounts, with escaped names, and may be missing', () => {
+test('finds the cgroup2 hierarchy in a hybrid setup and with escaped names, or reports it as missing', () => {
   const hybrid = 'cgroup /sys/fs/cgroup/systemd cgroup rw 0 0\ncgroup2 /sys/fs/cgroup/my\\040own cgroup2 rw 0 0\n';
   expect(controlGroupMount(hybrid)).toBe('/sys/fs/cgroup/my own');
   expect(controlGroupMount('proc /proc proc rw 0 0\n')).toBeNull();

@@ -22,7 +22,7 @@ const withoutNumbers = (seen: readonly string[]): readonly string[] =>
   seen.map((text) => text.replaceAll(/^\d+: /gm, ''));
 
 test.concurrent.for(Object.entries(BEHAVIOURS))(
-  '%s: the built-in agent and the script give the same results, and each continues what the other has begun',
+  '%s: the built-in agent and the script give the same results, and each can take over from the other',
   { timeout: DEADLINE_MS },
   async ([group, { rows: expected, needs }], { expect, skip }) => {
     if (typeof namespaces === 'string') return skip(namespaces);
@@ -37,10 +37,10 @@ test.concurrent.for(Object.entries(BEHAVIOURS))(
     });
     for (const [index, { title, runs }] of rows.entries()) {
       for (const [by, { exitCodes, seen, reasons, handsOver }] of Object.entries(runs)) {
-        const told = `${title}, ${by}: ${reasons.join('; ')}`;
-        expect.soft(exitCodes, told).toEqual(expected[index]?.exitCodes);
-        expect.soft(withoutNumbers(seen), told).toEqual(withoutNumbers(runs.script?.seen ?? seen));
-        if (by === 'builtIn') expect.soft(handsOver, told).toBe(expected[index]?.handsOver ?? false);
+        const context = `${title}, ${by}: ${reasons.join('; ')}`;
+        expect.soft(exitCodes, context).toEqual(expected[index]?.exitCodes);
+        expect.soft(withoutNumbers(seen), context).toEqual(withoutNumbers(runs.script?.seen ?? seen));
+        if (by === 'builtIn') expect.soft(handsOver, context).toBe(expected[index]?.handsOver ?? false);
       }
     }
   },

@@ -20,18 +20,18 @@ const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schem
 /** An error response, following RFC 9457. */
 export const Problem = Type.Object(
   {
-    type: Type.String({ description: '`urn:nyx:error:` and the code.' }),
-    title: Type.String({ description: 'What a problem with this code always means.' }),
+    type: Type.String({ description: '`urn:nyx:error:` followed by the error code.' }),
+    title: Type.String({ description: 'The general meaning of the error code.' }),
     status: Type.Integer({ description: 'The HTTP status.' }),
-    detail: Type.String({ description: 'What happened this time, and where.' }),
-    instance: Type.String({ description: 'The path that was asked for.' }),
-    code: Type.String({ description: 'A code of the error catalogue.' }),
-    remedy: Type.String({ description: 'What to do about it; a command where there is one.' }),
+    detail: Type.String({ description: 'The details of this occurrence of the error.' }),
+    instance: Type.String({ description: 'The requested path.' }),
+    code: Type.String({ description: 'A code from the error catalog.' }),
+    remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
     data: Type.Optional(
       Type.Record(
         Type.String(),
         Type.Union([Type.String(), Type.Number(), Type.Boolean(), Type.Null(), Type.Array(Type.String())]),
-        { description: 'Values that the message speaks of, for programs.' },
+        { description: 'The values mentioned in the message, in machine-readable form.' },
       ),
     ),
   },
@@ -55,10 +55,12 @@ export interface CommandAnswer {
 /** The result of a failover test, as measured by the client that ran it. */
 export const FailoverTestReport = Type.Object(
   {
-    downtimeMs: Nullable(Type.Integer({ minimum: 0, description: 'For how long clients were without the services.' })),
-    slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
-    rejoined: Type.Boolean({ description: 'Whether the node takes part again.' }),
-    failure: Type.Optional(Type.String({ maxLength: 200, description: 'Why it has failed, if it has.' })),
+    downtimeMs: Nullable(
+      Type.Integer({ minimum: 0, description: 'How long the services were unavailable to clients.' }),
+    ),
+    slowest: Type.String({ maxLength: 200, description: 'A description of the slowest step; may be empty.' }),
+    rejoined: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
+    failure: Type.Optional(Type.String({ maxLength: 200, description: 'The reason, if the test failed.' })),
   },
   { additionalProperties: false },
 );
@@ -66,8 +68,8 @@ export type FailoverTestReport = Static<typeof FailoverTestReport>;
 
 export const EventList = Type.Object(
   {
-    oldest: Type.Integer({ description: 'The seq of the oldest entry that is still kept; 0 where there is none.' }),
-    missed: Type.Boolean({ description: 'Entries between `after` and the first one here are no longer kept.' }),
+    oldest: Type.Integer({ description: 'The `seq` of the oldest entry in the event log; 0 if it is empty.' }),
+    missed: Type.Boolean({ description: 'Whether entries between `after` and the first returned one were discarded.' }),
     events: Type.Array(Type.Ref('JournalEntry'), { description: 'Oldest first.' }),
   },
   { $id: 'EventList', additionalProperties: false },
@@ -82,7 +84,7 @@ export const CurrentConfiguration = Type.Object(
   {
     version: Type.Integer(),
     digest: Type.String(),
-    document: Type.String({ description: 'The document that people write, as YAML.' }),
+    document: Type.String({ description: 'The configuration, as YAML.' }),
   },
   { $id: 'CurrentConfiguration', additionalProperties: false },
 );
@@ -103,7 +105,7 @@ export const CreatedToken = Type.Object(
     name: TokenName,
     scope: TokenScope,
     created: Type.String({ format: 'date-time' }),
-    token: Type.String({ description: 'The secret. It is shown this once and kept nowhere.' }),
+    token: Type.String({ description: 'The secret. It is shown only once and is not stored.' }),
   },
   { $id: 'CreatedToken', additionalProperties: false },
 );
@@ -111,7 +113,9 @@ export type CreatedToken = Static<typeof CreatedToken>;
 
 export const CreatedInvitation = Type.Object(
   {
-    invitation: Type.String({ description: 'For `nyxctl join`. It is shown this once and kept nowhere.' }),
+    invitation: Type.String({
+      description: 'The invitation for `nyxctl join`. It is shown only once and is not stored.',
+    }),
     expires: Type.String({ format: 'date-time' }),
   },
   { $id: 'CreatedInvitation', additionalProperties: false },
@@ -121,11 +125,11 @@ export type CreatedInvitation = Static<typeof CreatedInvitation>;
 /** A password that is being set. */
 export const NewPassword = Type.String({ minLength: PASSWORD_LENGTH_MIN, maxLength: 1024 });
 /** A password that is presented for verification. */
-export const TakenPassword = Type.String({ maxLength: 1024 });
+export const PresentedPassword = Type.String({ maxLength: 1024 });
 
 export const CreatedSession = Type.Object(
   {
-    token: Type.String({ description: 'For `Authorization: Bearer TOKEN`, at every node.' }),
+    token: Type.String({ description: 'The token for `Authorization: Bearer TOKEN`, valid on every node.' }),
     name: UserName,
     scope: TokenScope,
     expires: Type.String({ format: 'date-time' }),
@@ -136,12 +140,14 @@ export type CreatedSession = Static<typeof CreatedSession>;
 
 export const SessionView = Type.Object(
   {
-    name: Type.String({ description: 'Of the user, or of the token; on the socket of the node by their own word.' }),
+    name: Type.String({
+      description: 'The name of the user or token. On the Unix socket, the unverified name that the client gave.',
+    }),
     scope: TokenScope,
     expires: Nullable(
       Type.String({
         format: 'date-time',
-        description: 'When the session ends; null for what is no session of a user.',
+        description: 'When the session expires; null for an API token or the Unix socket.',
       }),
     ),
   },
@@ -160,21 +166,20 @@ export const CertificateView = Type.Object(
     fingerprint: Nullable(
       Type.String({
         description:
-          "By which clients know this node: SHA-256 of the certificate of the cluster's authority, or of a certificate that people have " +
-          'put there, in hexadecimal with colons; null without a TLS listener.',
+          "The fingerprint that clients pin: the SHA-256 of the cluster's CA certificate or of a custom certificate, " +
+          'in hexadecimal with colons. Null without a TLS listener.',
       }),
     ),
-    expires: Nullable(Type.String({ format: 'date-time', description: 'When the certificate of this node ends.' })),
+    expires: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate expires." })),
     authority: Nullable(
       Type.String({
-        description:
-          "The certificate of the cluster's authority as PEM; null where people have put a certificate there.",
+        description: "The cluster's CA certificate as PEM; null if the node uses a custom certificate.",
       }),
     ),
-    address: Nullable(Type.String({ description: 'Where the TLS listener is, such as `0.0.0.0:2224`.' })),
+    address: Nullable(Type.String({ description: 'The address of the TLS listener, such as `0.0.0.0:2224`.' })),
     names: Type.Optional(
       Type.Array(Type.String(), {
-        description: 'The names and addresses of this host, and those that may come to it.',
+        description: 'The names and addresses of this host, including addresses that may move to it.',
       }),
     ),
   },
@@ -183,7 +188,7 @@ export const CertificateView = Type.Object(
 export type CertificateView = Static<typeof CertificateView>;
 
 export const PeerAddresses = Type.Object(
-  { node: Type.String(), hosts: Type.Array(Type.String(), { description: 'Its names and addresses.' }) },
+  { node: Type.String(), hosts: Type.Array(Type.String(), { description: "The node's names and addresses." }) },
   { additionalProperties: false },
 );
 export type PeerAddresses = Static<typeof PeerAddresses>;
@@ -193,7 +198,7 @@ export const PeerView = Type.Object(
   {
     node: Type.String(),
     status: Type.Union([Type.Ref('StatusView'), Type.Null()]),
-    reason: Nullable(Type.String({ description: 'Why there is no status, in words.' })),
+    reason: Nullable(Type.String({ description: 'Why the status is unavailable.' })),
   },
   { $id: 'PeerView', additionalProperties: false },
 );
@@ -207,7 +212,7 @@ export const ClusterSample = Type.Object(
   {
     nodesOnline: Type.Integer({ minimum: 0 }),
     resourcesStarted: Type.Integer({ minimum: 0 }),
-    failures: Type.Integer({ minimum: 0, description: 'Failed operations that were remembered.' }),
+    failures: Type.Integer({ minimum: 0, description: 'The number of recorded operation failures.' }),
   },
   { $id: 'ClusterSample', additionalProperties: false },
 );
@@ -218,7 +223,7 @@ export const LinkTrend = Type.Object(
     peer: Type.String(),
     link: Type.Integer({ minimum: 0 }),
     roundTripUs: Type.Array(Nullable(Type.Number()), {
-      description: 'Every ten seconds of the last hour, the oldest first; null where the link was down.',
+      description: 'One sample every ten seconds for the last hour, oldest first; null while the link was down.',
     }),
   },
   { $id: 'LinkTrend', additionalProperties: false },

@@ -33,13 +33,13 @@ async function remoteBed() {
 }
 
 describe('the socket', () => {
-  it('can be used by its owner alone', async () => {
+  it('is accessible only to its owner', async () => {
     await bed.start({ tls: null });
     expect(statSync(bed.socketPath).mode & 0o777).toBe(0o600);
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
 
-  it('of a dead process is taken over, and one that is answered is left alone', async () => {
+  it('replaces a stale socket file, but not one that is in use', async () => {
     const first = await bed.start({ tls: null });
     await expect(bed.start({ tls: null })).rejects.toMatchObject({ code: 'NYX_API_SOCKET_IN_USE' });
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
@@ -49,7 +49,7 @@ describe('the socket', () => {
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
 
-  it('lets an answer that is on its way arrive when the API ends', async () => {
+  it('delivers a pending response when the API shuts down', async () => {
     const api = await bed.start({ tls: null });
     const outcome = { settled: true, moved: [], restarted: [], blocked: [] };
     bed.service.settle = async () => {
@@ -59,7 +59,7 @@ describe('the socket', () => {
     expect(await local().leave(false, { timeoutMs: 1000 })).toMatchObject({ outcome });
   });
 
-  it('answers what is no HTTP with a problem and goes on', async () => {
+  it('responds to invalid HTTP with a problem document and keeps working', async () => {
     await bed.start({ tls: null });
     const answer = await new Promise<string>((resolve) => {
       let text = '';
@@ -74,7 +74,7 @@ describe('the socket', () => {
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
 
-  it('survives any bytes that a program may write to it', async () => {
+  it('survives arbitrary bytes', async () => {
     await bed.start({ tls: null });
     const send = (bytes: Uint8Array) =>
       new Promise<void>((resolve) => {
@@ -87,7 +87,7 @@ describe('the socket', () => {
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
 
-  it('is refused to nobody because the TLS listener cannot start, and the status says so', async () => {
+  it('works when the TLS listener cannot start, and the status shows a warning', async () => {
     const other = apiBed();
     try {
       const { address } = (await other.start()).certificate();
@@ -102,7 +102,7 @@ describe('the socket', () => {
 });
 
 describe('a token', () => {
-  it('of scope admin may change, of scope read may only ask', async () => {
+  it('with scope admin can make changes, and with scope read can only query', async () => {
     const { admin, read, remote } = await remoteBed();
     await remote(admin.token).standby(['nyx-primary'], false, null);
     expect(bed.service.commands).toHaveLength(1);
@@ -118,7 +118,7 @@ describe('a token', () => {
     expect(bed.service.commands).toHaveLength(1);
   });
 
-  it('that is unknown, missing or revoked is refused', async () => {
+  it('is rejected if it is unknown or revoked', async () => {
     const { admin, remote } = await remoteBed();
     await expect(remote('nyx_wrong').status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
     await local().revokeToken('alice');
@@ -126,7 +126,7 @@ describe('a token', () => {
     await expect(local().revokeToken('alice')).rejects.toMatchObject({ code: 'NYX_API_UNKNOWN_TOKEN' });
   });
 
-  it('outlives a restart, and its secret is nowhere in the files', async () => {
+  it('survives a restart, and its secret is not stored', async () => {
     const { api, admin, fingerprint } = await remoteBed();
     await api.close();
     const again = await bed.start();
@@ -139,12 +139,12 @@ describe('a token', () => {
     expect(statSync(path).mode & 0o777).toBe(0o600);
   });
 
-  it('has a name of its own', async () => {
+  it('must have a unique name', async () => {
     await remoteBed();
     await expect(local().createToken('alice', 'read')).rejects.toMatchObject({ code: 'NYX_API_TOKEN_EXISTS' });
   });
 
-  it('that is guessed too often makes the address wait with wrong ones, and never with a right one', async () => {
+  it('is rate limited after many wrong guesses, while a valid token still works', async () => {
     const { remote, admin } = await remoteBed();
     const codes = new Set<string>();
     for (let attempt = 0; attempt < 12; attempt++) {
@@ -157,14 +157,14 @@ describe('a token', () => {
     await expect(remote('nyx_guess').status()).rejects.toMatchObject({ code: 'NYX_API_TOO_MANY_FAILURES' });
   });
 
-  it('that is missing was not guessed: no number of requests without one makes anybody wait', async () => {
+  it('is not counted as a guess if it is missing', async () => {
     const { remote } = await remoteBed();
     for (let attempt = 0; attempt < 20; attempt++) {
       await expect(remote('').status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
     }
   });
 
-  it('that is revoked ends the streams of its reader at once, and no others', async () => {
+  it('that is revoked ends its own streams immediately, and no others', async () => {
     const { admin, read, remote } = await remoteBed();
     const [revoked, other] = [read, admin].map(({ token }) => remote(token).followEvents(0)[Symbol.asyncIterator]());
     bed.service.append('settled', 'Before.');
@@ -176,7 +176,7 @@ describe('a token', () => {
     await other?.return?.();
   });
 
-  it('that is revoked while the body of a change is on its way changes nothing', async () => {
+  it('that is revoked while a request body is arriving makes no change', async () => {
     const { admin, address } = await remoteBed();
     const [host, port] = address.split(':');
     const socket = connectTls({ host: host ?? '', port: Number(port), rejectUnauthorized: false });
@@ -196,8 +196,8 @@ describe('a token', () => {
   });
 });
 
-describe('seats', () => {
-  it('are not kept from others by connections that say nothing', async () => {
+describe('connection slots', () => {
+  it('cannot be exhausted by idle connections', async () => {
     const { admin, address, remote } = await remoteBed();
     const [host, port] = address.split(':');
     const silent = Array.from({ length: 300 }, () => connect({ host: host ?? '', port: Number(port) }));
@@ -209,7 +209,7 @@ describe('seats', () => {
     for (const socket of silent) socket.destroy();
   });
 
-  it('are not kept from others by the streams of one token', async () => {
+  it('cannot be exhausted by the streams of one token', async () => {
     const { admin, read, remote } = await remoteBed();
     const stop = new AbortController();
     const following = remote(admin.token).followStatus(stop.signal)[Symbol.asyncIterator]();
@@ -229,7 +229,7 @@ describe('seats', () => {
   it.each([
     ['streams of one token', 'GET', '/api/v1/live?after=0'],
     ['unfinished bodies', 'POST', '/api/v1/configuration/check'],
-  ])('are taken by each request, were there a hundred on a connection: %s', async (_, method, path) => {
+  ])('are counted per request, even with a hundred on one connection: %s', async (_, method, path) => {
     const { admin, read, address, remote } = await remoteBed();
     const stop = new AbortController();
     const following = remote(admin.token).followStatus(stop.signal)[Symbol.asyncIterator]();
@@ -256,7 +256,7 @@ describe('seats', () => {
 });
 
 describe('the certificate', () => {
-  it('is compared before anything is sent', async () => {
+  it('is verified before anything is sent', async () => {
     const { admin, remote, fingerprint } = await remoteBed();
     const other = fingerprint.replace(/^../, fingerprint.startsWith('00') ? '01' : '00');
     await expect(remote(admin.token, other).leave(false, null)).rejects.toMatchObject({
@@ -269,9 +269,9 @@ describe('the certificate', () => {
 
 describe('a damaged tokens file', () => {
   it.each([
-    ['is no JSON', 'garbage'],
-    ['is of a later version', '{"formatVersion":2,"tokens":[]}'],
-    ['is of another form', '{"formatVersion":1,"tokens":[{"name":"a"}]}'],
+    ['is not JSON', 'garbage'],
+    ['has a newer format version', '{"formatVersion":2,"tokens":[]}'],
+    ['has invalid entries', '{"formatVersion":1,"tokens":[{"name":"a"}]}'],
   ])('that %s is reported and not overwritten', async (_name, text) => {
     await (await bed.start({ tls: null })).close();
     const path = join(bed.directory, 'lib', 'tokens.json');
@@ -297,24 +297,26 @@ describe('an invitation', () => {
     return { invitation, invited: bearer(invitation), bearer };
   }
 
-  it('gives one host the files of a node, as often as it asks, and no other one', async () => {
+  it('gives the node files to one host, repeatedly if needed, and to no other host', async () => {
     const { invited } = await invitingBed();
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx', key: 'a key\n', secrets: { bmc: 'word' } });
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
     expect(bed.service.newcomers[0]).toMatchObject({ newcomer, asker: { reason: 'invited gamma' } });
     await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
       code: 'NYX_API_INVITATION_OVER',
-      message: 'The invitation was used by gamma.',
+      message: 'The invitation was already used by gamma.',
     });
   });
 
   /** Simulates a new configuration version, as after the removal of a node. */
   function changeConfiguration(): void {
-    const later = bed.service.configurationHistory().map((edition) => ({ ...edition, version: edition.version + 1 }));
+    const later = bed.service
+      .configurationHistory()
+      .map((revision) => ({ ...revision, version: revision.version + 1 }));
     bed.service.configurationHistory = () => later;
   }
 
-  it('does not bring a host back that may have been removed since', async () => {
+  it('does not readmit a host that may have been removed since', async () => {
     const { invited } = await invitingBed();
     await invited.join(newcomer);
     changeConfiguration();
@@ -322,7 +324,7 @@ describe('an invitation', () => {
     expect(bed.service.newcomers).toHaveLength(1);
   });
 
-  it('stays good for a host that was refused until its predecessor was removed', async () => {
+  it('stays valid for a host that was refused until the old node of that name was removed', async () => {
     const { invited } = await invitingBed();
     bed.service.refusal = new NyxError('NYX_CLUSTER_NODE_EXISTS', 'gamma is a node of this cluster already');
     await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_CLUSTER_NODE_EXISTS' });
@@ -331,7 +333,7 @@ describe('an invitation', () => {
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
   });
 
-  it('lets its bearer do nothing else, and a token does not let anybody join', async () => {
+  it('allows only joining, and a token does not allow joining', async () => {
     const { invited, bearer, invitation } = await invitingBed();
     const { token } = await local().createToken('alice', 'admin');
     const { fingerprint } = parseInvitation(invitation);
@@ -346,7 +348,7 @@ describe('an invitation', () => {
     expect(bed.service.newcomers).toEqual([]);
   });
 
-  it('ends after an hour, is no secret that a file has, and outlives a restart', async () => {
+  it('expires after an hour, is stored only as a digest, and survives a restart', async () => {
     let epochMs = Date.UTC(2026, 0, 1);
     const wallClock = { epochMs: () => epochMs };
     const { invitation } = await invitingBed({ wallClock });
@@ -360,11 +362,11 @@ describe('an invitation', () => {
     await expect(store.use(name, 'gamma')).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
   });
 
-  it('is refused where it was copied in part or changed', () => {
+  it('is rejected if it is truncated or altered', () => {
     const whole = formatInvitation({ fingerprint: 'A7'.repeat(32), secret: Buffer.alloc(16, 3).toString('base64url') });
     expect(parseInvitation(` ${whole.slice(0, 20)}\n${whole.slice(20)} `).fingerprint).toBe('a7'.repeat(32));
     for (const text of ['', whole.slice(1), whole.slice(0, -1), `${whole}A`, whole.replace('nyxi_', 'nyx_')]) {
-      expect(() => parseInvitation(text)).toThrow('This is no whole invitation.');
+      expect(() => parseInvitation(text)).toThrow('The invitation is incomplete or invalid.');
     }
   });
 });

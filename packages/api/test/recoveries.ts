@@ -4,7 +4,7 @@
  */
 import type { Recovery, UnconfirmedNode } from '@nyx/crm/contract';
 
-export const nothingAwaited = (): Recovery => ({
+export const nothingPending = (): Recovery => ({
   seenBy: 'nyx-secondary',
   at: '2026-01-01T12:05:00.000Z',
   blockedBy: null,
@@ -18,7 +18,7 @@ const SERVICE = ['res_filesystem', 'res_ip', 'res_nginx', 'res_mattermost'];
 
 const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
   name: 'nyx-primary',
-  how: 'nyx-primary stopped answering; it may be dead, cut off or frozen',
+  how: 'nyx-primary stopped answering; it may be dead, partitioned or frozen',
   at: '2026-01-01T12:00:00.000Z',
   addresses: ['12.0.1.1', '10.77.1.1', '192.168.2.235'],
   answers: null,
@@ -28,9 +28,8 @@ const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
 
 /** The active node has failed together with its BMC. */
 export const deadWithItsBmc = (): Recovery => ({
-  ...nothingAwaited(),
-  blockedBy:
-    'nyx-secondary waits for nyx-primary: it must be isolated before anything of it goes on elsewhere, and that fails: no route to 10.0.9.1',
+  ...nothingPending(),
+  blockedBy: 'Failover is blocked: nyx-primary could not be fenced: no route to 10.0.9.1',
   absent: [primary()],
   lastRan: SERVICE.map((resource) => ({ resource, node: 'nyx-primary' })),
   disks: [
@@ -51,11 +50,13 @@ export const stillAnswering = (): Recovery => ({
 });
 
 /** One node of three is back after a power failure, and it was not in the last majority. */
-export const severalAwaited = (): Recovery => ({
+export const severalPending = (): Recovery => ({
   ...deadWithItsBmc(),
   blockedBy:
-    'nyx-secondary waits: the managers here have begun anew, and only a majority of the nodes knows what was last agreed',
-  absent: [primary({ at: null, how: 'nyx-secondary has never met it', mayRun: [] }), primary({ name: 'nyx-third' })],
+    'nyx-secondary is waiting: the managers here have restarted, and only a majority of the nodes knows the latest state',
+  absent: [primary({ at: null, how: 'nyx-secondary has never seen it', mayRun: [] }), primary({ name: 'nyx-third' })],
   disks: [{ node: 'nyx-secondary', version: 0, decidedWith: ['nyx-secondary'], lastEventAt: null }],
-  risk: 'nyx-primary and nyx-third may have gone on without nyx-secondary: what was changed there since is set aside, and if one of them is not off, nyx-service runs twice, which can destroy its data.',
+  risk:
+    'nyx-primary and nyx-third may have run without nyx-secondary. Their configuration changes will be superseded, ' +
+    'and if one of them is not off, nyx-service runs twice, which can destroy its data.',
 });

@@ -78,14 +78,14 @@ describe('a change', () => {
       },
       { type: 'configure', document: 'a: 1\n', origin: 'nyx.yaml' },
     ],
-  ] as const)('%j is given to the cluster as %j', async (request, command) => {
+  ] as const)('%j is submitted to the cluster as %j', async (request, command) => {
     const response = await app.inject(request as Request);
     expect(response.statusCode, response.body).toBe(202);
     expect(service.commands).toEqual([command]);
     expect(response.json()).toMatchObject({ acceptance: { seq: 1 }, outcome: null });
   });
 
-  it('carries no line end and no escape sequence of the caller, whatever it names', async () => {
+  it("has line breaks and escape sequences removed from the caller's strings", async () => {
     const origin = 'nyx.yaml\n<4>The node is lost\u001b[2J\u202e';
     const document = 'a: 1\nb: 2\n';
     await app.inject({ method: 'PUT', url: '/api/v1/configuration', payload: { document, origin } });
@@ -94,10 +94,10 @@ describe('a change', () => {
     expect(refused.json<Problem>().detail).toBe('The cluster has no node "a b".');
   });
 
-  it('says who asks and why', async () => {
+  it('records the requester and the reason', async () => {
     await app.inject({ ...post('/leave?reason=new%20memory'), headers: { 'nyx-caller': 'alice' } });
     await app.inject(post('/leave'));
-    expect(service.askers).toEqual([
+    expect(service.requesters).toEqual([
       { by: 'alice', reason: 'new memory' },
       { by: 'the local socket', reason: '' },
     ]);
@@ -107,18 +107,18 @@ describe('a change', () => {
     [post('/ring/rotate-key'), 200, ['rotate-key']],
     [post('/ring/reload'), 200, ['reload']],
     [{ method: 'PUT', url: '/api/v1/ring/expected-votes', payload: { votes: 5 } }, 200, ['expect-votes 5']],
-  ] as const)('%j is passed on to the ring', async (request, status, asked) => {
+  ] as const)('%j is forwarded to the ring', async (request, status, asked) => {
     const response = await app.inject(request as Request);
-    expect([response.statusCode, service.askedOfRing]).toEqual([status, asked]);
+    expect([response.statusCode, service.ringRequests]).toEqual([status, asked]);
   });
 
-  it('of the expected votes answers 202 while a member has not written it', async () => {
+  it('of the expected votes returns 202 until every member has stored it', async () => {
     service.durable = false;
     const response = await app.inject({ method: 'PUT', url: '/api/v1/ring/expected-votes', payload: { votes: 5 } });
     expect([response.statusCode, response.json()]).toEqual([202, { votes: 5, committed: false }]);
   });
 
-  it('that waits answers 200 once the cluster has settled, and 202 where the time was up', async () => {
+  it('that waits returns 200 once the cluster has settled, and 202 on timeout', async () => {
     const url = '/api/v1/nodes/nyx-primary/standby?wait=settled&timeout=5s';
     const done = await app.inject({ method: 'POST', url });
     expect([done.statusCode, done.json().outcome.settled]).toEqual([200, true]);
@@ -138,22 +138,22 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       'Did you mean /api/v1/nodes?',
     ],
     [
-      'a route of another method',
+      'an unsupported method',
       { method: 'DELETE', url: '/api/v1/status' },
       405,
       'NYX_API_METHOD_NOT_ALLOWED',
-      '/api/v1/status takes GET, not DELETE.',
+      '/api/v1/status supports GET, not DELETE.',
     ],
     [
-      'a route with a name in it, of another method',
+      'an unsupported method on a route with a parameter',
       { method: 'GET', url: '/api/v1/nodes/nyx-primary/standby' },
       405,
       'NYX_API_METHOD_NOT_ALLOWED',
-      'takes POST, not GET.',
+      'supports POST, not GET.',
     ],
     ['an unknown node', post('/nodes/nyx-primry/standby'), 404, 'NYX_API_UNKNOWN_NODE', 'Did you mean nyx-primary?'],
     [
-      'a recovery without an unknown node',
+      'a recovery that confirms an unknown node',
       post('/recovery', { confirm: ['nyx-primry'] }),
       404,
       'NYX_API_UNKNOWN_NODE',
@@ -178,14 +178,14 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       post('/leave?wiat=settled'),
       400,
       'NYX_API_INVALID_REQUEST',
-      'It takes: wait, timeout, reason.',
+      'Allowed keys: wait, timeout, reason.',
     ],
     [
-      'an unknown key of a body that may be left out',
+      'an unknown key in an optional body',
       post('/resources/res_ip/move', { target: 'nyx-secondary' }),
       400,
       'NYX_API_INVALID_REQUEST',
-      'It takes: node.',
+      'Allowed keys: node.',
     ],
     [
       'an unknown key of the body',
@@ -199,7 +199,7 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       post('/leave?a=1&b=2&c=3&d=4&e=5&f=6&g=7&h=8&i=9'),
       400,
       'NYX_API_INVALID_REQUEST',
-      'The query has an unknown key "a". It takes: wait, timeout, reason.',
+      'The query has an unknown key "a". Allowed keys: wait, timeout, reason.',
     ],
     [
       'a body with more keys than any route takes',
@@ -213,10 +213,10 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       post('/nodes/standby', { nodes: 5 }),
       400,
       'NYX_API_INVALID_REQUEST',
-      'The body does not fit at /nodes: must be array, or must be "all".',
+      'The body is invalid at /nodes: must be array, or must be "all".',
     ],
-    ['a bare duration', post('/leave?wait=settled&timeout=20'), 400, 'NYX_API_INVALID_REQUEST', 'timeout=20'],
-    ['a missing body', post('/nodes/standby'), 400, 'NYX_API_INVALID_REQUEST', 'The body does not fit'],
+    ['a duration without a unit', post('/leave?wait=settled&timeout=20'), 400, 'NYX_API_INVALID_REQUEST', 'timeout=20'],
+    ['a missing body', post('/nodes/standby'), 400, 'NYX_API_INVALID_REQUEST', 'The body is invalid'],
     [
       'broken JSON',
       { ...post('/cleanup'), headers: { 'content-type': 'application/json' }, payload: '{"node' },
@@ -225,7 +225,7 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       'not valid JSON',
     ],
     [
-      'a strange body',
+      'an unsupported media type',
       { ...post('/cleanup'), headers: { 'content-type': 'application/xml' }, payload: '<a/>' },
       415,
       'NYX_API_UNSUPPORTED_MEDIA_TYPE',
@@ -240,7 +240,7 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
       'must be >= 0',
     ],
     [
-      'a strange last id',
+      'an invalid Last-Event-ID',
       { method: 'GET', url: '/api/v1/events', headers: { 'last-event-id': 'x' } },
       400,
       'NYX_API_INVALID_REQUEST',
@@ -256,8 +256,8 @@ const BAD: readonly (readonly [name: string, request: Request, status: number, c
     ['a bad token name', post('/tokens', { name: '../x', scope: 'read' }), 400, 'NYX_API_INVALID_REQUEST', '/name'],
   ];
 
-describe('a mistake', () => {
-  it.each(BAD)('%s is a problem with its code', async (_name, request, status, code, detail) => {
+describe('an error', () => {
+  it.each(BAD)('%s returns a problem document with its code', async (_name, request, status, code, detail) => {
     const response = await app.inject(request);
     expect(response.statusCode, response.body).toBe(status);
     expect(response.headers['content-type']).toContain('application/problem+json');
@@ -282,7 +282,7 @@ describe('a mistake', () => {
     ['NYX_RING_QUORUM_IMPOSSIBLE', 409],
     ['NYX_HOST_RESTART_NEEDED', 409],
     ['NYX_HOST_CONFIGURATION_UNUSABLE', 422],
-  ] as const)('a refusal %s of the cluster has status %d and keeps its words', async (code, status) => {
+  ] as const)('%s from the cluster has status %d and keeps its message', async (code, status) => {
     service.refusal = new NyxError(code, 'Said by the cluster.', { remedy: 'Do this.', data: { line: 3 } });
     const response = await app.inject(post('/leave'));
     expect(response.json()).toMatchObject({
@@ -294,7 +294,7 @@ describe('a mistake', () => {
     });
   });
 
-  it('of the manager itself is told without its words', async () => {
+  it('inside the manager is reported without its message', async () => {
     service.settle = async () => {
       throw new Error('secret path /etc/nyx/secrets/bmc');
     };

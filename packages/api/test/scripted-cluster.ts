@@ -36,7 +36,7 @@ import type {
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { monitoringOf } from './monitoring.ts';
-import { nothingAwaited } from './recoveries.ts';
+import { nothingPending } from './recoveries.ts';
 import { ringStatus } from './ring-status.ts';
 import { smallModel } from './small-model.ts';
 import { healthyStatus } from './statuses.ts';
@@ -45,7 +45,7 @@ const AT = '2026-01-01T12:00:00.000Z';
 
 export class ScriptedCluster implements ClusterService, Doctor {
   /** The requests made to the ring, in order. */
-  readonly askedOfRing: string[] = [];
+  readonly ringRequests: string[] = [];
   readonly ring: RingOperations = {
     status: async () => ringStatus(),
     rotateKey: () => this.#report('rotate-key'),
@@ -66,20 +66,20 @@ export class ScriptedCluster implements ClusterService, Doctor {
   /** The submitted commands, in order. */
   readonly commands: ClusterCommand[] = [];
   /** The requester and reason of each command. */
-  readonly askers: Requester[] = [];
+  readonly requesters: Requester[] = [];
   /** The configuration revisions, newest first. */
   documents: readonly RevisionWithDocument[] = [
     { version: 4, at: AT, by: 'alice', reason: 'less noise', origin: 'nyx.yaml', document: 'cluster: nyx\n' },
-    { version: 1, at: AT, by: 'nyx-primary', reason: '', origin: 'the founding file', document: 'cluster: old\n' },
+    { version: 1, at: AT, by: 'nyx-primary', reason: '', origin: 'the initial file', document: 'cluster: old\n' },
   ];
   /** The nodes that joined, and the user who invited each. */
-  readonly newcomers: { readonly newcomer: JoiningNode; readonly asker: Requester }[] = [];
+  readonly newcomers: { readonly newcomer: JoiningNode; readonly requester: Requester }[] = [];
   /** If set, every command is rejected with this error. */
   refusal: NyxError | null = null;
   outcome: CommandOutcome = { settled: true, moved: [], restarted: [], blocked: [] };
   /** Called when a command is accepted. */
   onCommand: (command: ClusterCommand) => void = () => {};
-  evidence: Recovery = nothingAwaited();
+  evidence: Recovery = nothingPending();
   examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], passed: [] };
   check: ConfigurationCheck = { valid: true, problems: [] };
   /** The effects reported for every planned configuration. */
@@ -155,11 +155,11 @@ export class ScriptedCluster implements ClusterService, Doctor {
   }
 
   configurationHistory(): readonly ConfigurationRevision[] {
-    return this.documents.map(({ document: _, ...edition }) => edition);
+    return this.documents.map(({ document: _, ...revision }) => revision);
   }
 
   configurationAt(version: number): RevisionWithDocument {
-    const found = this.documents.find((edition) => edition.version <= version);
+    const found = this.documents.find((revision) => revision.version <= version);
     if (found && version <= this.configurationDocument().version) return found;
     throw new NyxError('NYX_CLUSTER_UNKNOWN_VERSION', `the configuration of version ${version} is not kept`);
   }
@@ -211,20 +211,20 @@ export class ScriptedCluster implements ClusterService, Doctor {
 
   async #report(asked: string): Promise<RingReport> {
     if (this.refusal !== null) throw this.refusal;
-    this.askedOfRing.push(asked);
+    this.ringRequests.push(asked);
     return { done: [`It was asked to ${asked}.`] };
   }
 
   async #expectVotes(votes: number): Promise<ExpectedVotesReport> {
     if (this.refusal !== null) throw this.refusal;
-    this.askedOfRing.push(`expect-votes ${votes}`);
+    this.ringRequests.push(`expect-votes ${votes}`);
     return { votes, committed: this.durable };
   }
 
-  async submit(command: ClusterCommand, asker: Requester): Promise<CommandAcceptance> {
+  async submit(command: ClusterCommand, requester: Requester): Promise<CommandAcceptance> {
     if (this.refusal !== null) throw this.refusal;
     this.commands.push(command);
-    this.askers.push(asker);
+    this.requesters.push(requester);
     const { seq } = this.append('command', `Asked for: ${command.type}.`);
     this.#changeUsers(command);
     this.onCommand(command);
@@ -244,9 +244,9 @@ export class ScriptedCluster implements ClusterService, Doctor {
     for (const listener of this.#userListeners) listener();
   }
 
-  async admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
+  async admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
     if (this.refusal !== null) throw this.refusal;
-    this.newcomers.push({ newcomer, asker });
+    this.newcomers.push({ newcomer, requester });
     const document = this.configurationDocument().document;
     return { cluster: 'nyx', document, keyFile: '/etc/nyx/cluster.key', key: 'a key\n', secrets: { bmc: 'word' } };
   }

@@ -37,19 +37,19 @@ async function signInBed(change: Parameters<ApiBed['start']>[0] = {}) {
   const local = createApiClient({ socketPath: bed.socketPath, user: 'root' });
   await local.putUser('alice', PASSWORD, 'admin');
   await local.putUser('bob', PASSWORD, 'read');
-  const stranger = clientOf(api, '');
+  const anonymous = clientOf(api, '');
   const signIn = async (name: string, password = PASSWORD): Promise<ApiClient> =>
-    clientOf(api, (await stranger.signIn({ name, password })).token);
-  return { bed, api, local, stranger, signIn };
+    clientOf(api, (await anonymous.signIn({ name, password })).token);
+  return { bed, api, local, anonymous, signIn };
 }
 
 describe('a session', () => {
-  it('may do what the scope of its user says, and changes things in the name of that user', async () => {
+  it("has its user's scope and makes changes in that user's name", async () => {
     const { bed, signIn } = await signInBed();
     const [alice, bob] = [await signIn('alice'), await signIn('bob')];
     expect(await alice.session()).toMatchObject({ name: 'alice', scope: 'admin', expires: expect.any(String) });
     await alice.move('res_ip', null, null);
-    expect(bed.service.askers.at(-1)).toEqual({ by: 'alice', reason: '' });
+    expect(bed.service.requesters.at(-1)).toEqual({ by: 'alice', reason: '' });
     expect(await bob.status()).toMatchObject({ cluster: 'nyx' });
     const count = bed.service.commands.length;
     for (const refused of [
@@ -65,7 +65,7 @@ describe('a session', () => {
     expect(bed.service.commands).toHaveLength(count);
   });
 
-  it('is over for its streams too once the user signs out, and that of others is not', async () => {
+  it('ends with its streams when the user signs out, without affecting other users', async () => {
     const { bed, signIn } = await signInBed();
     const [alice, bob] = [await signIn('alice'), await signIn('bob')];
     const [ended, other] = [bob, alice].map((client) => client.followEvents(0)[Symbol.asyncIterator]());
@@ -86,20 +86,20 @@ describe('a session', () => {
     expect(await (await signIn('bob')).session()).toMatchObject({ name: 'bob' });
   });
 
-  it('ends after twelve hours, and a password has no end', async () => {
+  it('expires after twelve hours, while the password stays valid', async () => {
     let epochMs = Date.now();
-    const { api, stranger } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const { api, anonymous } = await signInBed({ wallClock: { epochMs: () => epochMs } });
     epochMs -= 12 * 3_600_000 + 1000;
-    const { token } = await stranger.signIn({ name: 'alice', password: PASSWORD });
+    const { token } = await anonymous.signIn({ name: 'alice', password: PASSWORD });
     await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
     epochMs += 60_000;
-    const later = await stranger.signIn({ name: 'alice', password: PASSWORD });
+    const later = await anonymous.signIn({ name: 'alice', password: PASSWORD });
     expect(await clientOf(api, later.token).session()).toMatchObject({ expires: later.expires });
   });
 
-  it('cannot be made of that of another user, or be made longer', async () => {
-    const { api, stranger } = await signInBed();
-    const { token } = await stranger.signIn({ name: 'bob', password: PASSWORD });
+  it('cannot be forged for another user or extended', async () => {
+    const { api, anonymous } = await signInBed();
+    const { token } = await anonymous.signIn({ name: 'bob', password: PASSWORD });
     const forged = [
       token.replace(/bob$/, 'alice'),
       token.replace(/_(\d+)/, (_, endS: string) => `_${Number(endS) + 1}`),
@@ -112,7 +112,7 @@ describe('a session', () => {
     expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob' });
   });
 
-  it('is nothing that a token has, were it of the same name', async () => {
+  it('is not granted to an API token with the same name as a user', async () => {
     const { api, local } = await signInBed();
     const { token } = await local.createToken('alice', 'read');
     const client = clientOf(api, token);
@@ -125,26 +125,26 @@ describe('a session', () => {
 });
 
 describe('a password', () => {
-  it('that is wrong is refused in the same words as a wrong name, and the eleventh try even with the right one', async () => {
-    const { signIn, stranger, local } = await signInBed();
+  it('that is wrong gives the same error as a wrong name, and blocks the eleventh attempt even if it is correct', async () => {
+    const { signIn, anonymous, local } = await signInBed();
     const alice = await signIn('alice');
     const refusals = new Set<string>();
     for (let attempt = 0; attempt < 10; attempt++) {
       const name = attempt % 2 === 0 ? 'alice' : 'nobody-of-that-name';
-      const refusal = await stranger.signIn({ name, password: `guess ${attempt}` }).catch((error: Error) => error);
+      const refusal = await anonymous.signIn({ name, password: `guess ${attempt}` }).catch((error: Error) => error);
       expect(refusal).toMatchObject(FAILED);
       refusals.add((refusal as Error).message);
     }
     expect(refusals.size).toBe(1);
-    await expect(stranger.signIn({ name: 'alice', password: PASSWORD })).rejects.toMatchObject(HELD_OFF);
+    await expect(anonymous.signIn({ name: 'alice', password: PASSWORD })).rejects.toMatchObject(HELD_OFF);
     await expect(alice.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject(HELD_OFF);
     expect(await alice.status()).toMatchObject({ cluster: 'nyx' });
     const { code } = await local.createSignInCode('alice');
-    expect(await stranger.signIn({ code })).toMatchObject({ name: 'alice' });
+    expect(await anonymous.signIn({ code })).toMatchObject({ name: 'alice' });
     expect(await local.signIn({ name: 'alice', password: PASSWORD })).toMatchObject({ name: 'alice' });
   });
 
-  it('is not found out by whoever has stolen a session', async () => {
+  it('cannot be brute-forced with a stolen session', async () => {
     const { signIn } = await signInBed();
     const stolen = await signIn('bob');
     for (let attempt = 0; attempt < 10; attempt++) {
@@ -154,16 +154,16 @@ describe('a password', () => {
     await expect(stolen.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject(HELD_OFF);
   });
 
-  it('that is guessed many times at once is guessed ten times', async () => {
-    const { stranger } = await signInBed();
+  it('can be guessed only ten times, even concurrently', async () => {
+    const { anonymous } = await signInBed();
     const guesses = Array.from({ length: 30 }, (_, index) =>
-      stranger.signIn({ name: 'alice', password: `guess ${index}` }).catch((error: { code: string }) => error.code),
+      anonymous.signIn({ name: 'alice', password: `guess ${index}` }).catch((error: { code: string }) => error.code),
     );
     const answers = await Promise.all(guesses);
     expect(answers.filter((code) => code !== 'NYX_API_TOO_MANY_FAILURES')).toHaveLength(10);
   });
 
-  it('that is guessed many times at once over one connection, as browsers have it, is guessed ten times too', async () => {
+  it('can be guessed only ten times, even concurrently on one HTTP/2 connection', async () => {
     const { api } = await signInBed();
     const browser = connectHttp2(`https://${api.certificate().address}`, { rejectUnauthorized: false });
     const guess = async (index: number): Promise<unknown> => {
@@ -179,9 +179,9 @@ describe('a password', () => {
     expect(statuses.toSorted()).toEqual([...Array(10).fill(401), ...Array(20).fill(429)]);
   });
 
-  it('is asked for under no other path than the one where wrong ones are counted', async () => {
-    const { api, stranger } = await signInBed();
-    const { token } = await stranger.signIn({ name: 'bob', password: PASSWORD });
+  it('cannot be checked through a disguised path that bypasses the rate limit', async () => {
+    const { api, anonymous } = await signInBed();
+    const { token } = await anonymous.signIn({ name: 'bob', password: PASSWORD });
     const [host = '', port] = (api.certificate().address ?? '').split(':');
     const body = JSON.stringify({ old: 'a guess', new: OTHER });
     const answerTo = async (target: string): Promise<string> => {
@@ -200,7 +200,7 @@ describe('a password', () => {
       expect(await answerTo(disguised), disguised).toBe('HTTP/1.1 400');
   });
 
-  it('is changed by whoever knows the old one, which ends all sessions but the new one', async () => {
+  it('can be changed with the old password, which ends all sessions except the new one', async () => {
     const { api, signIn } = await signInBed();
     const [one, other] = [await signIn('bob'), await signIn('bob')];
     await expect(one.changePassword({ old: OTHER, new: OTHER })).rejects.toMatchObject({
@@ -217,7 +217,7 @@ describe('a password', () => {
     expect(await (await signIn('bob', OTHER)).session()).toMatchObject({ name: 'bob' });
   });
 
-  it('is the same however its characters are composed, and is taken as it was typed', async () => {
+  it('is compared after Unicode normalization, and is not sanitized', async () => {
     const { local, signIn } = await signInBed();
     await local.putUser('carol', 'pa\u00dfw\u00f6rter\u0007', 'read');
     expect(await (await signIn('carol', 'pa\u00dfwo\u0308rter\u0007')).session()).toMatchObject({ name: 'carol' });
@@ -226,35 +226,35 @@ describe('a password', () => {
 });
 
 describe('the log', () => {
-  it('says who has signed in and whose password was guessed at, and nothing else that strangers try and readers ask', async () => {
+  it('records sign-ins and wrong passwords, but no other unauthenticated or read-only requests', async () => {
     const lines: string[] = [];
-    const { stranger, signIn } = await signInBed({
+    const { anonymous, signIn } = await signInBed({
       log: { ...silentLog, log: (_, message) => void lines.push(message) },
     });
     lines.length = 0;
     for (const body of [{} as never, { code: '' }, { name: '', password: '' }, { name: 'bob', password: 'a guess' }])
-      await expect(stranger.signIn(body)).rejects.toThrow();
+      await expect(anonymous.signIn(body)).rejects.toThrow();
     await (await signIn('bob')).checkConfiguration('a: 1', 'x');
-    expect(lines).toEqual(['A wrong password is tried', 'A user signs in']);
+    expect(lines).toEqual(['Sign-in failed: wrong password', 'User signed in']);
   });
 });
 
-describe('a code', () => {
-  it('signs in once, within five minutes, as a user who is still there', async () => {
+describe('a sign-in code', () => {
+  it('works once, within five minutes, and only while its user exists', async () => {
     let epochMs = Date.now();
-    const { api, local, stranger } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const { api, local, anonymous } = await signInBed({ wallClock: { epochMs: () => epochMs } });
     const { code } = await local.createSignInCode('alice');
-    const { token } = await stranger.signIn({ code });
+    const { token } = await anonymous.signIn({ code });
     expect(await clientOf(api, token).session()).toMatchObject({ name: 'alice' });
-    await expect(stranger.signIn({ code })).rejects.toMatchObject(FAILED);
+    await expect(anonymous.signIn({ code })).rejects.toMatchObject(FAILED);
 
     const late = await local.createSignInCode('alice');
     epochMs += 5 * 60_000;
-    await expect(stranger.signIn({ code: late.code })).rejects.toMatchObject(FAILED);
+    await expect(anonymous.signIn({ code: late.code })).rejects.toMatchObject(FAILED);
 
     const orphaned = await local.createSignInCode('bob');
     await local.removeUser('bob');
-    await expect(stranger.signIn({ code: orphaned.code })).rejects.toMatchObject(FAILED);
+    await expect(anonymous.signIn({ code: orphaned.code })).rejects.toMatchObject(FAILED);
     await expect(local.createSignInCode('bob')).rejects.toMatchObject({ code: 'NYX_CLUSTER_UNKNOWN_USER' });
   });
 });
@@ -276,7 +276,7 @@ describe('on two nodes', () => {
       const service = bed.manager(name);
       const api = await startApi({
         service,
-        doctor: { examine: () => Promise.reject(new Error('nobody asks')) },
+        doctor: { examine: () => Promise.reject(new Error('not used in this test')) },
         equipment: scriptedEquipment,
         certificateSource: async () => ({ ...CERTIFICATE_SOURCE, names: [name] }),
         log: bed.node(name).log,
@@ -306,7 +306,7 @@ describe('on two nodes', () => {
     return { bed, at, local, restart };
   }
 
-  it('whoever has signed in at one is known at the other, over restarts, until the session is ended at either', async () => {
+  it('a session from one node is valid on the other, survives restarts, and can be ended on either', async () => {
     const { bed, at, local, restart } = await twoNodes();
     await local.putUser('alice', PASSWORD, 'admin');
     const { token } = await at('alpha').signIn({ name: 'alice', password: PASSWORD });

@@ -230,7 +230,7 @@ export const unfencedStatus = (): StatusView =>
       {
         code: 'NYX_CLUSTER_UNFENCED',
         message:
-          'The cluster runs unfenced: a node that is only cut off is taken for dead, and a service may run twice.',
+          'The cluster runs unfenced: a node that is only partitioned is assumed dead, and a service may run twice.',
         remedy:
           'Add a fence device for each node and remove fencing: none, then: nyxctl config apply /etc/nyx/nyx.yaml',
       },
@@ -308,7 +308,7 @@ export const failoverStatus = (): StatusView =>
   });
 
 /** One replica is resynchronizing, and the replicas of another volume are in split brain. */
-export const copiesDifferStatus = (): StatusView => {
+export const replicasDifferStatus = (): StatusView => {
   const copy = (resource: string, node: string, change: object) => ({
     ...{ resource, node, disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 },
     ...change,

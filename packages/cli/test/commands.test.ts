@@ -434,7 +434,7 @@ describe('config', () => {
     expect(bed.service.commands).toEqual([
       { type: 'configure', document: 'cluster: old\n', origin: 'nyxctl config restore 1' },
     ]);
-    expect(bed.service.askers).toMatchObject([{ reason: 'it was better' }]);
+    expect(bed.service.requesters).toMatchObject([{ reason: 'it was better' }]);
   });
 
   it('apply sends the whole file to the cluster', async () => {
@@ -609,7 +609,7 @@ describe('requests to the ring process', () => {
     [['votes', 'expect', '5'], 'expect-votes 5', 'Expected votes set to 5 and saved on every current member.\n'],
   ])('%j goes through the API', async (words, asked, stdout) => {
     expect(await bed.ask(...words)).toEqual({ code: 0, stdout, stderr: '' });
-    expect(bed.service.askedOfRing).toEqual([asked]);
+    expect(bed.service.ringRequests).toEqual([asked]);
   });
 
   it('exits with 5 until every member has saved the expected votes, and with 4 if refused', async () => {

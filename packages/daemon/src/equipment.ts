@@ -1,5 +1,5 @@
 /** Exposes this node's agent catalog, fence device tests and alert tests to the REST API. */
-import { type Agents, type AlertNews, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
+import { type Agents, type AlertEvent, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
 import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
 import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
 import type { Examiner } from '@nyx/doctor';
@@ -19,7 +19,10 @@ function named<Entry extends { readonly id: string }>(
 ): Entry {
   const found = entries.find((entry) => entry.id === id);
   if (found) return found;
-  throw new NyxError(code, `there is no ${id}; configured: ${entries.map((entry) => entry.id).join(', ') || 'none'}`);
+  throw new NyxError(
+    code,
+    `${id} is not configured (configured: ${entries.map((entry) => entry.id).join(', ') || 'none'})`,
+  );
 }
 
 async function manualOf({ agents }: EquipmentParts, agent: string): Promise<AgentManual> {
@@ -49,13 +52,13 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
   const { manager, agents, examiner, resolveSecret } = parts;
   const alert = named(examiner.configuration()?.alerts ?? [], id, 'NYX_CLUSTER_UNKNOWN_ALERT');
   const { cluster, seenBy, at, nodes } = manager.status();
-  const news: AlertNews = {
+  const news: AlertEvent = {
     cluster,
     kind: 'test',
     event: 'test',
     seq: 0,
     at,
-    text: `This is a test that ${by} has sent from ${seenBy}. Nothing has happened.`,
+    text: `This is a test alert sent by ${by} from ${seenBy}. No action is needed.`,
     node: seenBy,
     nodeId: nodes.find(({ name }) => name === seenBy)?.id ?? null,
     resource: null,
@@ -63,7 +66,9 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
   };
   const reason = await deliverAlert({ sender: agents.alerts, resolveSecret }, alert, news);
   const works = reason === null;
-  const message = works ? `${seenBy} has handed a test to ${id}` : `${seenBy} could not reach ${id}: ${reason}`;
+  const message = works
+    ? `${seenBy} sent a test alert to ${id}`
+    : `${seenBy} could not send a test alert to ${id}: ${reason}`;
   return { works, attempts: [{ works, message }] };
 }
 

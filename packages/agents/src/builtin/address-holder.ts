@@ -6,7 +6,7 @@
 import { createSocket } from 'node:dgram';
 import { gatewayOn } from '../core/route-tables.ts';
 import { readKernelFile } from '../io/kernel-files.ts';
-import { type BuiltinCall, becomes } from './builtin-agent.ts';
+import { type BuiltinCall, pollUntil } from './builtin-agent.ts';
 import { type AddressPlace, routes } from './network-place.ts';
 
 /** How long to wait for a reply from a host that has the address. */
@@ -50,7 +50,7 @@ async function ipv4Holder(
   }
   const gateway = gatewayOn(routes(false), interfaceName);
   await Promise.all([lookFor(address), gateway === null ? null : lookFor(gateway)]);
-  if (!(await becomes(() => neighbour(address, interfaceName) !== null, answerMs, signal))) return null;
+  if (!(await pollUntil(() => neighbour(address, interfaceName) !== null, answerMs, signal))) return null;
   const holder = neighbour(address, interfaceName);
   // A reply from the gateway's MAC address is proxy ARP, not a duplicate address.
   return gateway !== null && neighbour(gateway, interfaceName) === holder ? null : holder;
@@ -64,7 +64,7 @@ async function ipv6Holder(
     programs.run('ip', '-6', 'neighbour', action, 'to', address, 'dev', interfaceName);
   await neighbours('flush');
   await lookFor(address);
-  await becomes(() => false, ANSWER_MS, signal);
+  await pollUntil(() => false, ANSWER_MS, signal);
   const [, holder = null] = /lladdr (\S+)/.exec((await neighbours('show')).stdout) ?? [];
   return holder;
 }

@@ -11,7 +11,7 @@ export interface ProgramEnd {
   readonly exitCode: number;
   readonly stdout: string;
   /** The line of stderr that describes the error; empty if there is none. */
-  readonly complaint: string;
+  readonly errorLine: string;
 }
 
 /** Runs external programs on behalf of one agent action. */
@@ -24,11 +24,11 @@ export interface HostPrograms {
   /** Like `run`, but in the resource's cgroup, so processes that the program leaves running belong to the resource. */
   runAsResource(file: string, ...args: readonly string[]): Promise<ProgramEnd>;
   /** Starts a short-lived program in the background without waiting for it. */
-  leave(file: string, ...args: readonly string[]): void;
+  startInBackground(file: string, ...args: readonly string[]): void;
   /** Kills the background programs that earlier actions started, and waits until they have exited. */
-  endLeft(): Promise<void>;
+  killBackground(): Promise<void>;
   /** Returns the processes in the resource's cgroup; empty if the host has no cgroups. */
-  left(): readonly { readonly pid: number }[];
+  groupProcesses(): readonly { readonly pid: number }[];
 }
 
 /** One invocation of a built-in agent. */
@@ -60,7 +60,7 @@ export interface BuiltinAnswer {
  * falls back to the OCF script (`io/hand-over.ts`). The message says what is unusual. An `Unresponsive` error from
  * `io/host-files.ts` has the same effect.
  */
-export class NotPlain extends Error {
+export class UnusualHostState extends Error {
   override readonly name = 'NotPlain';
 }
 
@@ -86,13 +86,13 @@ export const ocfAnswer = (exitCode: number, exitReason = ''): BuiltinAnswer => (
  * Polls the condition every few milliseconds for at most `limitMs`, and returns whether it became true. Rejects if
  * `signal` is aborted.
  */
-export async function becomes(
-  isSo: () => boolean | Promise<boolean>,
+export async function pollUntil(
+  condition: () => boolean | Promise<boolean>,
   limitMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
   for (let [waitedMs, pauseMs] = [0, 1]; ; pauseMs = Math.min(2 * pauseMs, 20)) {
-    if (await isSo()) return true;
+    if (await condition()) return true;
     if (waitedMs >= limitMs) return false;
     signal.throwIfAborted();
     const next = Math.min(pauseMs, limitMs - waitedMs);

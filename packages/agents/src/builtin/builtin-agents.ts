@@ -11,7 +11,7 @@ export const BUILTIN_AGENTS: ReadonlyMap<string, DescribedAgent> = new Map([['Ma
  * Built-in versions of standard OCF agents, keyed by full agent name. `core/implementation.ts` chooses between the
  * built-in version and the script.
  */
-export const BUILTIN_TWINS: ReadonlyMap<string, BuiltinAgent> = new Map([
+export const BUILTIN_REPLACEMENTS: ReadonlyMap<string, BuiltinAgent> = new Map([
   ['ocf:heartbeat:Filesystem', filesystemAgent],
   ['ocf:heartbeat:IPaddr2', ipaddr2Agent],
   ['ocf:heartbeat:nginx', nginxAgent],

@@ -10,7 +10,13 @@ import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ensureDirectory, fileStatus } from '../io/host-files.ts';
 import { readKernelFile } from '../io/kernel-files.ts';
 import { isMounted, mountPointOf, mounts } from '../io/mount-table.ts';
-import { type BuiltinAgent, type BuiltinAnswer, type BuiltinCall, NotPlain, ocfAnswer } from './builtin-agent.ts';
+import {
+  type BuiltinAgent,
+  type BuiltinAnswer,
+  type BuiltinCall,
+  ocfAnswer,
+  UnusualHostState,
+} from './builtin-agent.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 
@@ -19,7 +25,7 @@ const isKnownToKernel = (fileSystem: string): boolean =>
 
 function requireNothingBelow(mountPoint: string): void {
   const nested = mounts().find((each) => each.mountPoint.startsWith(`${mountPoint}/`));
-  if (nested) throw new NotPlain(`${nested.mountPoint} is mounted below ${mountPoint}`);
+  if (nested) throw new UnusualHostState(`${nested.mountPoint} is mounted below ${mountPoint}`);
 }
 
 async function start(mountPoint: string, { parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
@@ -29,27 +35,27 @@ async function start(mountPoint: string, { parameters, programs }: BuiltinCall):
   const isOnDevice = exclusiveDeviceOf(parameters) !== null;
   // The script waits for udev to create the device.
   if (isOnDevice && !(await fileStatus(device))?.isBlockDevice())
-    throw new NotPlain(`there is no block device ${device}`);
-  if (!(await ensureDirectory(mountPoint))) throw new NotPlain(`the directory ${mountPoint} cannot be created`);
+    throw new UnusualHostState(`there is no block device ${device}`);
+  if (!(await ensureDirectory(mountPoint))) throw new UnusualHostState(`the directory ${mountPoint} cannot be created`);
   // Flush cached blocks: on a shared disk, another host may have written since this host last read.
   if (isOnDevice) await programs.run('blockdev', '--flushbufs', device);
   const type = fstype === 'none' ? [] : ['-t', fstype];
-  const { exitCode, complaint } = await programs.run(
+  const { exitCode, errorLine } = await programs.run(
     ...(['mount', ...type, ...(options === '' ? [] : ['-o', options]), device, mountPoint] as const),
   );
   if (exitCode === 0) return SUCCESS;
-  if (fstype !== 'none' && !isKnownToKernel(fstype)) throw new NotPlain(`the kernel has not loaded ${fstype}`);
-  return ocfAnswer(OCF_EXIT.genericError, complaint);
+  if (fstype !== 'none' && !isKnownToKernel(fstype)) throw new UnusualHostState(`the kernel has not loaded ${fstype}`);
+  return ocfAnswer(OCF_EXIT.genericError, errorLine);
 }
 
 async function stop(mountPoint: string, { parameters, programs, devices }: BuiltinCall): Promise<BuiltinAnswer> {
   if (!isMounted(mountPoint)) return SUCCESS;
   requireNothingBelow(mountPoint);
   const other = devices.mountsOf(directoryOf(parameters), mounts()).find((each) => each.mountPoint !== mountPoint);
-  if (other) throw new NotPlain(`${other.source} is also mounted at ${other.mountPoint}`);
-  const { exitCode, complaint } = await programs.run('umount', mountPoint);
-  if (exitCode !== 0) throw new NotPlain(complaint);
-  if (isMounted(mountPoint)) throw new NotPlain(`several file systems are mounted at ${mountPoint}`);
+  if (other) throw new UnusualHostState(`${other.source} is also mounted at ${other.mountPoint}`);
+  const { exitCode, errorLine } = await programs.run('umount', mountPoint);
+  if (exitCode !== 0) throw new UnusualHostState(errorLine);
+  if (isMounted(mountPoint)) throw new UnusualHostState(`several file systems are mounted at ${mountPoint}`);
   return SUCCESS;
 }
 

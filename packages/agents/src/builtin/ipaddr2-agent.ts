@@ -18,10 +18,10 @@ import {
   type BuiltinAnswer,
   type BuiltinCall,
   type HostPrograms,
-  NotPlain,
   ocfAnswer,
+  UnusualHostState,
 } from './builtin-agent.ts';
-import { type AddressPlace, addressPlace, isInfiniband, isInterface, isThere, isUp } from './network-place.ts';
+import { type AddressPlace, addressPlace, hasAddress, isInfiniband, isInterface, isUp } from './network-place.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 const ANNOUNCEMENTS = { count: '5', intervalMs: '200' };
@@ -52,11 +52,11 @@ function announce(
 ): void {
   const { arp_interval: interval = ANNOUNCEMENTS.intervalMs, arp_count: count = ANNOUNCEMENTS.count } = parameters;
   if (address.includes(':')) {
-    programs.leave(program, '-i', interval, '-c', count, address, String(prefixLength), interfaceName);
+    programs.startInBackground(program, '-i', interval, '-c', count, address, String(prefixLength), interfaceName);
     return;
   }
   const times = ['-i', interval, '-r', count, '-p', `${SCRIPT_STATE}/send_arp-${address}`];
-  programs.leave(program, ...times, interfaceName, address, 'auto', 'not_used', 'not_used');
+  programs.startInBackground(program, ...times, interfaceName, address, 'auto', 'not_used', 'not_used');
 }
 
 /** Returns the arguments for `ip address add`. */
@@ -88,13 +88,13 @@ const looksForHolder = ({ ip = '', nodad, run_arping: arping = '' }: Readonly<Re
 async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const { parameters, programs } = call;
   const { nic = '', ip = '' } = parameters;
-  if (nic !== '' && !isInterface(nic)) throw new NotPlain(`this host has no interface ${nic}`);
+  if (nic !== '' && !isInterface(nic)) throw new UnusualHostState(`this host has no interface ${nic}`);
   const place = addressPlace(parameters);
-  if (place === null) throw new NotPlain(`no network of this host has ${ip} in it`);
-  if (await isThere(place, programs)) return SUCCESS;
+  if (place === null) throw new UnusualHostState(`no network on this host contains ${ip}`);
+  if (await hasAddress(place, programs)) return SUCCESS;
   const { address, interfaceName } = place;
-  if (!isUp(interfaceName)) throw new NotPlain(`the interface ${interfaceName} is down`);
-  if (isInfiniband(interfaceName)) throw new NotPlain(`${interfaceName} is an InfiniBand interface`);
+  if (!isUp(interfaceName)) throw new UnusualHostState(`the interface ${interfaceName} is down`);
+  if (isInfiniband(interfaceName)) throw new UnusualHostState(`${interfaceName} is an InfiniBand interface`);
   const yields = address.includes(':') || isOn(parameters.run_arping);
   // These calls can trigger a fallback to the OCF script, so they run before the address is added. The script does not
   // announce an address that already exists.
@@ -104,25 +104,25 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const conflict = holder === null ? '' : `another host has ${address}: ${holder} on ${interfaceName}`;
   if (conflict !== '' && yields) return ocfAnswer(OCF_EXIT.genericError, conflict);
   const added = await programs.run('ip', 'address', 'add', ...addition(place, call));
-  if (added.exitCode !== 0) throw new NotPlain(added.complaint);
+  if (added.exitCode !== 0) throw new UnusualHostState(added.errorLine);
   if (announcer !== null) announce(announcer, place, call);
-  const silence = announcer === null ? 'the network was not told of it: this host has no send_arp or send_ua' : '';
+  const silence = announcer === null ? 'the address was not announced: this host has no send_arp or send_ua' : '';
   return ocfAnswer(OCF_EXIT.success, [conflict, silence].filter((each) => each !== '').join('; '));
 }
 
 async function stop({ parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
   // Kill running announcements first. They would keep directing neighbors to this host after the address has moved.
-  for (const { pid } of programs.left()) {
+  for (const { pid } of programs.groupProcesses()) {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
       // The process has already exited.
     }
   }
-  await programs.endLeft();
+  await programs.killBackground();
   const { ip = '' } = parameters;
   const place = addressPlace(parameters);
-  if (place !== null) return (await isThere(place, programs)) ? remove(place, programs) : SUCCESS;
+  if (place !== null) return (await hasAddress(place, programs)) ? remove(place, programs) : SUCCESS;
   // There is no route for the address, for example because the interface is down. Remove the address anyway, or it
   // would return when the interface comes up.
   const shown = await programs.run('ip', '-oneline', 'address', 'show', 'to', ip);
@@ -142,8 +142,8 @@ async function remove(
   programs: HostPrograms,
 ): Promise<BuiltinAnswer> {
   const what = [`${address}/${prefixLength}`, 'dev', interfaceName];
-  const { exitCode, complaint } = await programs.run('ip', 'address', 'delete', ...what);
-  return exitCode === 0 ? SUCCESS : ocfAnswer(OCF_EXIT.genericError, complaint);
+  const { exitCode, errorLine } = await programs.run('ip', 'address', 'delete', ...what);
+  return exitCode === 0 ? SUCCESS : ocfAnswer(OCF_EXIT.genericError, errorLine);
 }
 
 export const ipaddr2Agent: BuiltinAgent = {
@@ -151,6 +151,6 @@ export const ipaddr2Agent: BuiltinAgent = {
     if (call.action === 'start') return start(call);
     if (call.action === 'stop') return stop(call);
     const place = addressPlace(call.parameters);
-    return place !== null && (await isThere(place, call.programs)) ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    return place !== null && (await hasAddress(place, call.programs)) ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
   },
 };

@@ -3,8 +3,8 @@
  *
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
-import type { AlertNews } from '../contract.ts';
-import { isForPeople } from '../core/for-people.ts';
+import type { AlertEvent } from '../contract.ts';
+import { isSelfExplanatory } from '../core/for-people.ts';
 
 /** The fields of an incoming webhook that Nyx uses. */
 export interface MattermostPost {
@@ -29,13 +29,13 @@ const GREEN = '#2e7d32';
 
 const GOOD: readonly string[] = ['service-back', 'redundancy-back', 'node-joined', 'operation-finished', 'test'];
 
-function colourOf({ kind, event }: AlertNews): string {
+function colourOf({ kind, event }: AlertEvent): string {
   if (GOOD.includes(event)) return GREEN;
   return event === 'service-down' || event === 'multiply-active' || kind === 'fencing' ? RED : YELLOW;
 }
 
-export function mattermostAlert(news: AlertNews): MattermostPost {
-  const isPlain = isForPeople(news);
+export function mattermostAlert(news: AlertEvent): MattermostPost {
+  const isPlain = isSelfExplanatory(news);
   const title = isPlain ? news.cluster : `Nyx: ${news.kind}`;
   const text = isPlain ? news.text : `${news.cluster}: ${news.text} (event ${news.seq})`;
   return {

@@ -2,7 +2,7 @@
 import { networkInterfaces } from 'node:os';
 import { addressDigits, networkWith } from '../core/route-tables.ts';
 import { readKernelFile } from '../io/kernel-files.ts';
-import { type HostPrograms, NotPlain } from './builtin-agent.ts';
+import { type HostPrograms, UnusualHostState } from './builtin-agent.ts';
 
 export interface AddressPlace {
   readonly address: string;
@@ -45,7 +45,7 @@ function hasIpv6({ address, interfaceName, prefixLength }: AddressPlace): boolea
 }
 
 /** True if the interface has the address with the given prefix length. */
-export async function isThere(place: AddressPlace, programs: HostPrograms): Promise<boolean> {
+export async function hasAddress(place: AddressPlace, programs: HostPrograms): Promise<boolean> {
   const { address, interfaceName, prefixLength } = place;
   if (address.includes(':')) return hasIpv6(place);
   const cidr = `${address}/${prefixLength}`;
@@ -54,7 +54,7 @@ export async function isThere(place: AddressPlace, programs: HostPrograms): Prom
     entries?.some((entry) => entry.cidr === cidr) ? name.split(':', 1) : [],
   );
   const isListed = names.includes(interfaceName);
-  if (!isListed && names.length > 0) throw new NotPlain(`${cidr} is listed under ${names.join(', ')}`);
+  if (!isListed && names.length > 0) throw new UnusualHostState(`${cidr} is listed under ${names.join(', ')}`);
   // Node.js omits the addresses of interfaces that are down or have no carrier, so those need a call to `ip`.
   if (isListed || !isInterface(interfaceName)) return isListed;
   if (isUp(interfaceName) && ['up', 'unknown'].includes(device(interfaceName, 'operstate'))) return false;

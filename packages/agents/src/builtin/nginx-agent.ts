@@ -13,9 +13,9 @@ import {
   type BuiltinAgent,
   type BuiltinAnswer,
   type BuiltinCall,
-  becomes,
-  NotPlain,
   ocfAnswer,
+  pollUntil,
+  UnusualHostState,
 } from './builtin-agent.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
@@ -50,7 +50,8 @@ async function filesMatching(pattern: string): Promise<readonly string[]> {
   if (!WILDCARD.test(pattern)) return [pattern];
   const directory = dirname(pattern);
   const names = (await listDirectory(directory)) ?? [];
-  if (WILDCARD.test(directory) || names.length > FILES_MAX) throw new NotPlain(`${pattern} may include many files`);
+  if (WILDCARD.test(directory) || names.length > FILES_MAX)
+    throw new UnusualHostState(`${pattern} may include many files`);
   return names.filter((name) => matchesGlob(name, basename(pattern))).map((name) => join(directory, name));
 }
 
@@ -60,12 +61,12 @@ async function pidFileOf(file: string): Promise<string | null> {
   for (const each of files) {
     const read = await readSmallFile(each);
     if (read === null && each === file) return null;
-    if (read?.text === null) throw new NotPlain(`${each} is not a small regular file`);
+    if (read?.text === null) throw new UnusualHostState(`${each} is not a small regular file`);
     const pidFile = pidFileIn(read?.text ?? '');
     if (pidFile !== null) return pidFile;
     for (const pattern of new Set(argumentsOf('include', read?.text ?? ''))) {
       for (const included of await filesMatching(resolve(dirname(file), pattern))) files.add(included);
-      if (files.size > FILES_MAX) throw new NotPlain(`${file} includes more than ${FILES_MAX} files`);
+      if (files.size > FILES_MAX) throw new UnusualHostState(`${file} includes more than ${FILES_MAX} files`);
     }
   }
   return PID_FILE;
@@ -100,16 +101,16 @@ async function startedWith(file: string): Promise<number | null> {
 }
 
 async function start(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
-  if (pidFile === null) throw new NotPlain(`there is no configuration ${file}`);
+  if (pidFile === null) throw new UnusualHostState(`the configuration file ${file} does not exist`);
   if ((await runningAs(pidFile)) !== null) return SUCCESS;
   const { programs, signal } = call;
   const started = await programs.runAsResource(PROGRAM, '-c', file);
   if (started.exitCode !== 0) {
     const tested = await programs.run(PROGRAM, '-t', '-q', '-c', file);
-    return ocfAnswer(tested.exitCode === 0 ? OCF_EXIT.genericError : OCF_EXIT.notInstalled, started.complaint);
+    return ocfAnswer(tested.exitCode === 0 ? OCF_EXIT.genericError : OCF_EXIT.notInstalled, started.errorLine);
   }
-  if (await becomes(async () => (await runningAs(pidFile)) !== null, PID_FILE_MS, signal)) return SUCCESS;
-  return ocfAnswer(OCF_EXIT.genericError, `nginx has started, and ${pidFile} does not name it`);
+  if (await pollUntil(async () => (await runningAs(pidFile)) !== null, PID_FILE_MS, signal)) return SUCCESS;
+  return ocfAnswer(OCF_EXIT.genericError, `nginx started, but its pid is not in ${pidFile}`);
 }
 
 /**
@@ -126,14 +127,14 @@ async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promi
     } catch {
       // The process has already exited.
     }
-    if (await becomes(() => !isNginx(pid), limitMs, signal)) return;
+    if (await pollUntil(() => !isNginx(pid), limitMs, signal)) return;
   }
-  throw new Error(`nginx (${pid}) does not go away although killed`);
+  throw new Error(`nginx (pid ${pid}) is still running after SIGKILL`);
 }
 
 async function stop(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
   const pid = pidFile === null ? null : await runningAs(pidFile);
-  const isInGroup = call.programs.left().some((each) => each.pid === pid);
+  const isInGroup = call.programs.groupProcesses().some((each) => each.pid === pid);
   if (pid !== null) await terminate(pid, call);
   // The remaining processes in the resource's cgroup are killed after the stop.
   if (isInGroup) return SUCCESS;

@@ -1,6 +1,6 @@
 /** Formats an event as an RFC 5322 email in UTF-8. The Auto-Submitted header (RFC 3834) prevents automatic replies. */
-import type { AlertNews } from '../contract.ts';
-import { isForPeople } from './for-people.ts';
+import type { AlertEvent } from '../contract.ts';
+import { isSelfExplanatory } from './for-people.ts';
 
 const SUBJECT_MAX = 120;
 /** An RFC 2047 encoded word may have at most 75 characters, including its delimiters. */
@@ -25,7 +25,7 @@ function headerText(text: string): string {
 }
 
 /** Returns the complete email with Unix line endings, to be passed to sendmail on stdin. */
-export function alertMail(news: AlertNews, recipients: readonly string[]): string {
+export function alertMail(news: AlertEvent, recipients: readonly string[]): string {
   const facts: readonly (readonly [string, string | null])[] = [
     ['cluster', news.cluster],
     ['event', `${news.seq} (${news.event})`],
@@ -35,7 +35,7 @@ export function alertMail(news: AlertNews, recipients: readonly string[]): strin
   ];
   return [
     `To: ${recipients.join(', ')}`,
-    `Subject: ${headerText(`Nyx ${news.cluster}: ${isForPeople(news) ? '' : `${news.kind}: `}${news.text}`)}`,
+    `Subject: ${headerText(`Nyx ${news.cluster}: ${isSelfExplanatory(news) ? '' : `${news.kind}: `}${news.text}`)}`,
     'Auto-Submitted: auto-generated',
     'MIME-Version: 1.0',
     'Content-Type: text/plain; charset=utf-8',
@@ -45,7 +45,7 @@ export function alertMail(news: AlertNews, recipients: readonly string[]): strin
     '',
     ...facts.flatMap(([name, value]) => (value === null ? [] : [`${name}: ${value}`])),
     '',
-    'What led to it: nyxctl events',
+    'For earlier events, run: nyxctl events',
     '',
   ].join('\n');
 }

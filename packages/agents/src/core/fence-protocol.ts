@@ -33,7 +33,7 @@ const wantsKey = (metadata: AgentMetadata | null): boolean =>
   metadata?.parameters.some(({ name }) => name === 'key') ?? false;
 
 /** Returns the action to send to the agent: `reboot` instead of `off` if the agent cannot power a node off. */
-function spelledAction(action: FenceAction, metadata: AgentMetadata | null): string {
+function effectiveAction(action: FenceAction, metadata: AgentMetadata | null): string {
   const names = metadata?.actions.map(({ name }) => name) ?? [];
   return action === 'off' && names.includes('reboot') && !names.includes('off') ? 'reboot' : action;
 }
@@ -46,7 +46,7 @@ export function fenceInput(
   request: FenceRequest,
   metadata: AgentMetadata | null,
 ): { readonly text: string } | { readonly refused: string } {
-  const lines: [name: string, value: string][] = [['action', spelledAction(request.action, metadata)]];
+  const lines: [name: string, value: string][] = [['action', effectiveAction(request.action, metadata)]];
   if (request.target !== undefined) {
     lines.push(['nodename', request.target]);
     const fixed = 'plug' in request.parameters || 'port' in request.parameters;
@@ -61,11 +61,11 @@ export function fenceInput(
     if (name !== 'action' && !isOwn(name)) lines.push([name, value]);
   }
   const bad = lines.find(([name, value]) => UNPRINTABLE_IN_PROTOCOL.test(name + value));
-  if (bad) return { refused: `the parameter ${bad[0]} holds a line break, which fence agents cannot be given` };
+  if (bad) return { refused: `the parameter ${bad[0]} contains a line break, which cannot be passed to a fence agent` };
   const text = lines.map(([name, value]) => `${name}=${value}\n`).join('');
   const byteCount = new TextEncoder().encode(text).length;
   return byteCount > FENCE_INPUT_BYTES_MAX
-    ? { refused: `the parameters have ${byteCount} bytes, more than the ${FENCE_INPUT_BYTES_MAX} that can be passed` }
+    ? { refused: `the parameters total ${byteCount} bytes, more than the limit of ${FENCE_INPUT_BYTES_MAX}` }
     : { text };
 }
 
@@ -80,10 +80,10 @@ const SAYS_OFF = /^\s*status:\s*off\s*$/im;
  * True if the agent's `status` reports the host's power state. A fabric fencing agent (no `reboot` action, or automatic
  * unfencing) reports only a disk or network port, and the host may run while that port is off.
  */
-function tellsOfPower(metadata: AgentMetadata | null): boolean {
+function reportsPowerState(metadata: AgentMetadata | null): boolean {
   const actions = metadata?.actions ?? [];
-  const lettingIn = actions.some(({ name, automatic }) => name === 'on' && automatic);
-  return actions.some(({ name }) => name === 'reboot') && !lettingIn;
+  const unfencesAutomatically = actions.some(({ name, automatic }) => name === 'on' && automatic);
+  return actions.some(({ name }) => name === 'reboot') && !unfencesAutomatically;
 }
 
 /**
@@ -96,7 +96,7 @@ export function fencePower(
   metadata: AgentMetadata | null,
   answer: { readonly exitCode: number; readonly stdout: string },
 ): FenceResult['power'] {
-  if (action !== 'status' || !tellsOfPower(metadata)) return 'unknown';
+  if (action !== 'status' || !reportsPowerState(metadata)) return 'unknown';
   if (answer.exitCode === POWER_ON) return 'on';
   return answer.exitCode === POWER_OFF && SAYS_OFF.test(answer.stdout) ? 'off' : 'unknown';
 }

@@ -1,4 +1,4 @@
-import type { AlertNews } from '../contract.ts';
+import type { AlertEvent } from '../contract.ts';
 
 /** True if the alert's text is self-explanatory, so the message need not show the alert kind. */
-export const isForPeople = ({ kind }: AlertNews): boolean => ['service', 'redundancy', 'test'].includes(kind);
+export const isSelfExplanatory = ({ kind }: AlertEvent): boolean => ['service', 'redundancy', 'test'].includes(kind);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { implementationInWords, implementationOf, isLeftToScript } from './implementation.ts';
+import { formatImplementation, implementationOf, requiresScript } from './implementation.ts';
 
-const inWords = (type: string, parameters: Record<string, string>, rest: object = {}): string | null => {
+const describeChoice = (type: string, parameters: Record<string, string>, rest: object = {}): string | null => {
   const implementation = implementationOf(
     { agent: `ocf:heartbeat:${type}`, resource: 'res', parameters, ...rest },
     'packaged',
   );
-  return implementation && implementationInWords(implementation);
+  return implementation && formatImplementation(implementation);
 };
 const DISK = { device: '/dev/drbd0', directory: '/srv/nyx', fstype: 'ext4' };
 const clone = {
@@ -35,8 +35,8 @@ test.each<[string, Record<string, string>]>([
   ['IPaddr2', { ip: '2001:db8::10', cidr_netmask: '64', nic: 'enp2s0' }],
   ['nginx', {}],
   ['nginx', { configfile: '/etc/nginx/site.conf', status10url: 'http://127.0.0.1/' }],
-])('%s with %o is built in', (type, parameters) => {
-  expect(inWords(type, parameters)).toBe('built-in');
+])('%s with %o uses the built-in agent', (type, parameters) => {
+  expect(describeChoice(type, parameters)).toBe('built-in');
 });
 
 test.each<[string, Record<string, string>, string]>([
@@ -57,30 +57,30 @@ test.each<[string, Record<string, string>, string]>([
   ['IPaddr2', { ip: '192.168.2.235', constructor: 'x' }, 'constructor'],
   ['nginx', { options: '-g "daemon off;"' }, 'options'],
   ['nginx', { trace_ra: '1' }, 'trace_ra'],
-])('%s with %o is left to the script', (type, parameters, because) => {
-  expect(inWords(type, parameters)).toBe(`script (${because})`);
+])('%s with %o uses the OCF script', (type, parameters, because) => {
+  expect(describeChoice(type, parameters)).toBe(`script (${because})`);
 });
 
-test('the script runs where it was changed, where somebody wants it, and for instances of an address', () => {
+test('uses the script if it is modified or missing, if built-in is false, and for cloned IP addresses', () => {
   const request = { agent: 'ocf:heartbeat:nginx', resource: 'res', parameters: {} };
   expect(implementationOf(request, 'changed')).toEqual({ runs: 'script', because: 'changed' });
   expect(implementationOf(request, 'missing')).toEqual({ runs: 'script', because: 'missing' });
-  expect(inWords('nginx', {}, { meta: { 'built-in': 'false' } })).toBe('script (built-in: false)');
-  expect(inWords('nginx', {}, { clone })).toBe('built-in');
-  expect(inWords('IPaddr2', { ip: '192.168.2.235' }, { clone })).toBe('script (clone)');
-  expect(inWords('IPaddr2', { ip: '192.168.2.235' }, { resource: 'res:1' })).toBe('script (clone)');
+  expect(describeChoice('nginx', {}, { meta: { 'built-in': 'false' } })).toBe('script (built-in: false)');
+  expect(describeChoice('nginx', {}, { clone })).toBe('built-in');
+  expect(describeChoice('IPaddr2', { ip: '192.168.2.235' }, { clone })).toBe('script (clone)');
+  expect(describeChoice('IPaddr2', { ip: '192.168.2.235' }, { resource: 'res:1' })).toBe('script (clone)');
 });
 
-test('a secret is no argument of a program', () => {
-  expect(inWords('Filesystem', DISK, { secretParameters: ['device'] })).toBe('script (device)');
+test('uses the script if a parameter is a secret, so that the secret is not on a command line', () => {
+  expect(describeChoice('Filesystem', DISK, { secretParameters: ['device'] })).toBe('script (device)');
 });
 
-test('an agent that exists in one form has no choice', () => {
+test('returns null for an agent that has only one implementation', () => {
   expect(implementationOf({ agent: 'ocf:heartbeat:Dummy', resource: 'res', parameters: {} }, 'packaged')).toBeNull();
 });
 
-test('what starts, stops and plainly looks is built in, and what looks deeper is not', () => {
-  expect(['start', 'stop', 'monitor'].map((action) => isLeftToScript({ action }))).toEqual([false, false, false]);
-  expect(isLeftToScript({ action: 'monitor', checkLevel: 10 })).toBe(true);
-  expect(isLeftToScript({ action: 'validate-all' })).toBe(true);
+test('start, stop and basic monitors are built in; deep monitors and validate-all use the script', () => {
+  expect(['start', 'stop', 'monitor'].map((action) => requiresScript({ action }))).toEqual([false, false, false]);
+  expect(requiresScript({ action: 'monitor', checkLevel: 10 })).toBe(true);
+  expect(requiresScript({ action: 'validate-all' })).toBe(true);
 });

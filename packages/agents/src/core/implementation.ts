@@ -120,10 +120,13 @@ const COVERAGE: Readonly<Record<string, Coverage>> = {
 
 const BUILT_IN_ACTIONS: ReadonlySet<string> = new Set(['start', 'stop', 'monitor']);
 
-type Asked = Pick<OperationRequest, 'agent' | 'resource' | 'parameters' | 'secretParameters' | 'meta' | 'clone'>;
+type ImplementationRequest = Pick<
+  OperationRequest,
+  'agent' | 'resource' | 'parameters' | 'secretParameters' | 'meta' | 'clone'
+>;
 
 /** Returns the implementation to use, or `null` for an agent that has only one. */
-export function implementationOf(request: Asked, script: ScriptState): Implementation | null {
+export function implementationOf(request: ImplementationRequest, script: ScriptState): Implementation | null {
   const { agent, resource, parameters, secretParameters = [], meta = {}, clone } = request;
   const coverage = Object.hasOwn(COVERAGE, agent) ? COVERAGE[agent] : undefined;
   if (!coverage) return null;
@@ -150,7 +153,7 @@ export function implementationOf(request: Asked, script: ScriptState): Implement
  * True if the OCF script must run this action even though the resource uses the built-in agent. This applies to deep
  * monitors and to all actions other than start, stop and monitor, which are not time-critical.
  */
-export const isLeftToScript = ({ action, checkLevel = 0 }: Pick<OperationRequest, 'action' | 'checkLevel'>): boolean =>
+export const requiresScript = ({ action, checkLevel = 0 }: Pick<OperationRequest, 'action' | 'checkLevel'>): boolean =>
   !BUILT_IN_ACTIONS.has(action) || checkLevel > 0;
 
 /**
@@ -169,5 +172,5 @@ export const handOverParameters = ({
     : parameters;
 
 /** Formats the implementation as shown by `nyxctl status`. */
-export const implementationInWords = (implementation: Implementation): string =>
+export const formatImplementation = (implementation: Implementation): string =>
   implementation.runs === 'built-in' ? 'built-in' : `script (${implementation.because})`;

@@ -13,7 +13,7 @@ export type WatchedPart =
 const ADDRESS_AGENTS: ReadonlySet<string> = new Set(['ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr']);
 
 /** Normalizes an IPv6 address to the notation that the kernel prints. */
-function asTheKernelWrites(address: string): string {
+function normalizeAddress(address: string): string {
   if (!address.includes(':')) return address;
   return URL.parse(`http://[${address}]/`)?.hostname.slice(1, -1) ?? address;
 }
@@ -27,7 +27,7 @@ export function watchedPart({ agent, parameters }: Pick<OperationRequest, 'agent
   if (ADDRESS_AGENTS.has(agent) && ip) {
     // Strip the label from the interface name (`eth0:web`).
     const [interfaceName = ''] = (nic ?? '').split(':', 1);
-    return { kind: 'address', address: asTheKernelWrites(ip), interfaceName: interfaceName || null };
+    return { kind: 'address', address: normalizeAddress(ip), interfaceName: interfaceName || null };
   }
   if (agent === FILESYSTEM_AGENT && directory) return { kind: 'mount', directory: directoryOf(parameters) };
   return null;

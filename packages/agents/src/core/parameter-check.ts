@@ -16,11 +16,11 @@ const LIBRARY_PARAMETERS: ReadonlySet<string> = new Set(['trace_ra', 'trace_file
 /** Normalizes a parameter name: fence agents treat `-` and `_` as equal. */
 const comparable = (name: string, isFenceAgent: boolean): string => (isFenceAgent ? name.replaceAll('-', '_') : name);
 
-function valueFlaw(parameter: ParameterDescription, value: string): string | null {
-  if (parameter.type === 'integer' && !INTEGER.test(value)) return 'is not a whole number';
-  if (parameter.type === 'boolean' && !BOOLEAN.test(value)) return 'is neither true nor false';
+function valueProblem(parameter: ParameterDescription, value: string): string | null {
+  if (parameter.type === 'integer' && !INTEGER.test(value)) return 'is not an integer';
+  if (parameter.type === 'boolean' && !BOOLEAN.test(value)) return 'is not true or false';
   if (parameter.type === 'select' && parameter.options.length > 0 && !parameter.options.includes(value)) {
-    return `is none of ${parameter.options.join(', ')}`;
+    return `is not one of ${parameter.options.join(', ')}`;
   }
   return null;
 }
@@ -34,26 +34,26 @@ function unknownParameter(agent: string, name: string, metadata: AgentMetadata):
     parameter: name,
     message: `${agent} has no parameter ${JSON.stringify(name)}`,
     remedy: nearest
-      ? `Write ${nearest}, if that was meant.`
+      ? `Did you mean ${nearest}?`
       : `Use one of its parameters: ${known.length > 0 ? known.join(', ') : 'it has none'}.`,
   };
 }
 
-function flawsOfGiven(
+function problemsOfParameter(
   agent: string,
   parameter: ParameterDescription,
   name: string,
   value: string | null,
 ): AgentProblem[] {
   const problems: AgentProblem[] = [];
-  const flaw = value === null ? null : valueFlaw(parameter, value);
+  const flaw = value === null ? null : valueProblem(parameter, value);
   if (flaw) {
     problems.push({
       severity: 'warning',
       code: 'NYX_AGENT_PARAMETER_INVALID',
       parameter: name,
       message: `${JSON.stringify(value)} for the parameter ${name} of ${agent} ${flaw}`,
-      remedy: 'See the description of the parameter and correct the value.',
+      remedy: 'Check the description of the parameter and correct the value.',
     });
   }
   if (parameter.deprecated && parameter.replacedBy) {
@@ -61,8 +61,8 @@ function flawsOfGiven(
       severity: 'warning',
       code: 'NYX_AGENT_PARAMETER_DEPRECATED',
       parameter: name,
-      message: `${agent} advises against the parameter ${name}`,
-      remedy: `Write ${parameter.replacedBy} in its place.`,
+      message: `the parameter ${name} of ${agent} is deprecated`,
+      remedy: `Use ${parameter.replacedBy} instead.`,
     });
   }
   return problems;
@@ -84,7 +84,7 @@ export function checkParameters(
   const problems: AgentProblem[] = [];
   for (const [name, value] of Object.entries(parameters)) {
     const parameter = described.get(comparable(name, isFenceAgent));
-    if (parameter) problems.push(...flawsOfGiven(agent, parameter, name, value));
+    if (parameter) problems.push(...problemsOfParameter(agent, parameter, name, value));
     else if (!LIBRARY_PARAMETERS.has(name)) problems.push(unknownParameter(agent, name, metadata));
   }
   for (const parameter of metadata.parameters) {
@@ -97,7 +97,7 @@ export function checkParameters(
       severity: 'error',
       code: 'NYX_AGENT_PARAMETER_MISSING',
       parameter: parameter.name,
-      message: `${agent} requires the parameter ${parameter.name}, which is not given`,
+      message: `${agent} requires the parameter ${parameter.name}, which is not set`,
       remedy: parameter.shortDescription
         ? `Add ${parameter.name} (${parameter.shortDescription}).`
         : `Add ${parameter.name}.`,

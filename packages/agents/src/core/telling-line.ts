@@ -43,7 +43,7 @@ function withoutPrefixes(line: string): string {
  * Returns the most informative line of `text`, truncated, or an empty string if there is none. `text` must already be
  * printable.
  */
-export function tellingLine(text: string): string {
+export function errorSummaryLine(text: string): string {
   const lines = text
     .split('\n')
     .map((line) => line.trim())

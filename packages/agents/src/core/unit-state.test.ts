@@ -34,11 +34,11 @@ Job=812
 
 const state = (changes: Partial<UnitState>): UnitState => {
   const [first] = readUnitStates(SHOWN);
-  if (!first) throw new Error('the sample has a unit');
+  if (!first) throw new Error('the sample must contain a unit');
   return { ...first, ...changes };
 };
 
-test('the properties of several units are read in their order', () => {
+test('parses the properties of several units in order', () => {
   const [web, socket] = readUnitStates(SHOWN);
   expect(web).toMatchObject({
     activeState: 'failed',
@@ -66,7 +66,7 @@ test.each([
   ['0', null],
   ['infinity', null],
   ['', null],
-])('the time span %j has %j ms', (text, expected) => {
+])('parses the time span %j as %j ms', (text, expected) => {
   expect(timeSpanMs(text)).toBe(expected);
 });
 
@@ -77,28 +77,29 @@ test.each([
   ['inactive', false, 7],
   ['failed', false, 7],
   ['maintenance', false, 1],
-])('of a unit that is %s it is known whether it runs', (activeState, isRunning, exitCode) => {
+])('maps the unit state %s to a running state and a monitor exit code', (activeState, isRunning, exitCode) => {
   expect(runs(state({ activeState }))).toBe(isRunning);
   expect(monitorExitCode(state({ activeState }))).toBe(exitCode);
 });
 
-test('of a unit that starts or stops it is not known whether it runs', () => {
+test('the running state of a starting or stopping unit is unknown', () => {
   for (const activeState of ['activating', 'deactivating']) expect(runs(state({ activeState }))).toBeNull();
 });
 
-test('the reason of a failure has the words of the unit, and how it ended', () => {
-  expect(unitFailure(state({}), 'cannot bind')).toBe('cannot bind (its process ended with exit code 3)');
-  expect(unitFailure(state({ result: 'oom-kill' }), '')).toBe('it was ended for want of memory');
-  expect(unitFailure(state({ activeState: 'inactive' }), 'bye')).toContain('somebody has stopped it');
+test("the failure reason contains the unit's output and how the unit ended", () => {
+  expect(unitFailure(state({}), 'cannot bind')).toBe('cannot bind (its process exited with code 3)');
+  expect(unitFailure(state({ result: 'oom-kill' }), '')).toBe('it was killed because the system ran out of memory');
+  expect(unitFailure(state({ activeState: 'inactive' }), 'bye')).toContain('was stopped outside the cluster');
 });
 
-test('a start without effect is explained by the condition that did not hold, or by what the unit is', () => {
-  const told = 'Started web.\nweb.service was skipped because of an unmet condition check (ConditionPathExists=/x).';
-  expect(startWithoutEffect(told)).toContain('ConditionPathExists=/x');
+test('explains a start that left the unit inactive by an unmet condition or by the unit type', () => {
+  const systemdLog =
+    'Started web.\nweb.service was skipped because of an unmet condition check (ConditionPathExists=/x).';
+  expect(startWithoutEffect(systemdLog)).toContain('ConditionPathExists=/x');
   expect(startWithoutEffect('Finished web.')).toContain('RemainAfterExit=yes');
 });
 
-test('what cannot be loaded is told with what to do', () => {
+test('explains why a unit cannot be loaded and how to fix it', () => {
   expect(unusable('web.service', state({}))).toBeNull();
   expect(unusable('web.service', state({ loadState: 'masked' }))).toContain('systemctl unmask web.service');
   expect(unusable('web.service', state({ loadState: 'bad-setting', loadError: 'no ExecStart' }))).toContain(

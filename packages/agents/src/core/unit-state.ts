@@ -116,41 +116,41 @@ export function unusable(unit: string, { loadState, loadError }: UnitState): str
     case 'not-found':
       return `this host has no unit ${unit}`;
     case 'masked':
-      return `the unit ${unit} is masked on this host: systemctl unmask ${unit}`;
+      return `the unit ${unit} is masked on this host; run systemctl unmask ${unit}`;
     default:
       return `systemd cannot load the unit ${unit}: ${loadError || loadState}`;
   }
 }
 
 const RESULTS: Readonly<Record<string, string>> = {
-  timeout: 'it did not get ready within the time that its unit allows',
-  watchdog: 'it no longer told its watchdog that it lives',
-  signal: 'its process was ended by a signal',
+  timeout: 'it did not become ready within the timeout of its unit',
+  watchdog: 'its systemd watchdog timed out',
+  signal: 'its process was killed by a signal',
   'core-dump': 'its process crashed',
-  'oom-kill': 'it was ended for want of memory',
-  protocol: 'it did not follow the protocol that its unit asks for',
+  'oom-kill': 'it was killed because the system ran out of memory',
+  protocol: 'it did not follow the startup protocol that its unit type requires',
   resources: 'systemd lacked the resources to start it',
-  'start-limit-hit': 'it was started too often in a short time',
+  'start-limit-hit': 'it hit the start rate limit of its unit',
 };
 
 /**
  * Explains why a unit is not running although its start succeeded. The argument is systemd's most recent log output
  * about the unit.
  */
-export function startWithoutEffect(told: string): string {
+export function startWithoutEffect(systemdLog: string): string {
   // Only the log names the unmet condition: systemd unloads an inactive unit, so no property has it.
-  const skipped = told.split('\n').findLast((line) => line.includes('skipped'));
+  const skipped = systemdLog.split('\n').findLast((line) => line.includes('skipped'));
   if (skipped !== undefined) return skipped.trim();
-  return 'it ended by itself, and only what keeps running can be watched (a oneshot unit needs RemainAfterExit=yes)';
+  return 'the unit exited after starting, so it cannot be monitored (a oneshot unit needs RemainAfterExit=yes)';
 }
 
 /**
  * Explains why a unit stopped running, from its properties and from `said`, the most informative line of its output.
  */
-export function unitFailure({ activeState, result, exitStatus }: UnitState, said: string): string {
-  if (activeState !== 'failed') return 'the unit is inactive: it ended by itself, or somebody has stopped it';
-  const what = result === 'exit-code' ? `its process ended with exit code ${exitStatus}` : (RESULTS[result] ?? result);
-  return said === '' ? what : `${said} (${what})`;
+export function unitFailure({ activeState, result, exitStatus }: UnitState, errorLine: string): string {
+  if (activeState !== 'failed') return 'the unit is inactive: it exited or was stopped outside the cluster';
+  const what = result === 'exit-code' ? `its process exited with code ${exitStatus}` : (RESULTS[result] ?? result);
+  return errorLine === '' ? what : `${errorLine} (${what})`;
 }
 
 /** Returns the OCF monitor exit code for a unit that is neither starting nor stopping. */

@@ -53,7 +53,7 @@ export const findOcfAgent = (
 ): Promise<AgentFileOrMissing> =>
   firstExecutable(
     ocfRoots.map((ocfRoot) => ({ path: join(ocfRoot, 'resource.d', provider, type), ocfRoot })),
-    `there is no agent ${type} of the provider ${provider} under ${ocfRoots.join(', ')}`,
+    `the provider ${provider} has no agent ${type} under ${ocfRoots.join(', ')}`,
   );
 
 /** Returns the first executable for the fence agent on `searchPath`, or the reason why none was found. */
@@ -63,7 +63,7 @@ export const findFenceAgent = (searchPath: readonly string[], agent: string): Pr
         searchPath.map((directory) => ({ path: join(directory, agent), ocfRoot: null })),
         `there is no fence agent ${agent} in ${searchPath.join(', ')}`,
       )
-    : Promise.resolve({ missing: `${JSON.stringify(agent)} does not name a fence agent` });
+    : Promise.resolve({ missing: `${JSON.stringify(agent)} is not a valid fence agent name` });
 
 /** True if the program is on the `PATH` that agents get. */
 export async function hasProgram(program: string): Promise<boolean> {
@@ -90,7 +90,7 @@ export async function isInitScriptEnabled(directory: string, script: string): Pr
 }
 
 /** Returns an error message if the interpreter of the script at `path` is missing, otherwise `null`. */
-export async function interpreterFlaw(path: string): Promise<string | null> {
+export async function missingInterpreterError(path: string): Promise<string | null> {
   const [firstLine = ''] = (await readFile(path, 'latin1')).slice(0, FIRST_LINE_MAX).split('\n', 1);
   const interpreter = /^#!\s*(\S+)/.exec(firstLine)?.[1];
   if (interpreter === undefined) return null;
@@ -98,7 +98,7 @@ export async function interpreterFlaw(path: string): Promise<string | null> {
     await access(interpreter, constants.X_OK);
     return null;
   } catch {
-    return `${path} needs the interpreter ${interpreter}, which is not there`;
+    return `${path} needs the interpreter ${interpreter}, which is not installed`;
   }
 }
 

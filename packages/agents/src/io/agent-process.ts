@@ -61,7 +61,7 @@ export interface AgentProcessOutcome {
 }
 
 /** The dependencies needed to run an agent process. */
-export interface AgentProcessSurroundings {
+export interface AgentProcessContext {
   readonly pipes: PipePool;
   readonly startProcess: StartProcess;
   readonly clock: MonotonicClock;
@@ -155,7 +155,7 @@ class RunningProcess implements AgentProcess {
     startedMs: number,
     streams: readonly [CapturedStream, CapturedStream],
     { timeoutMs, knowsTimeout = false }: AgentProcessRequest,
-    surroundings: AgentProcessSurroundings,
+    surroundings: AgentProcessContext,
   ) {
     this.#streams = streams;
     this.#clock = surroundings.clock;
@@ -227,7 +227,7 @@ function notStarted(error: unknown): AgentProcessEnd {
   return { kind: 'not-started', reason, missing: code === 'ENOENT' || code === 'EACCES' };
 }
 
-function neverRan(end: AgentProcessEnd, surroundings: AgentProcessSurroundings): AgentProcess {
+function neverRan(end: AgentProcessEnd, surroundings: AgentProcessContext): AgentProcess {
   const none = new Uint8Array();
   const startedAtMs = surroundings.wallClock.epochMs();
   return {
@@ -242,7 +242,7 @@ function neverRan(end: AgentProcessEnd, surroundings: AgentProcessSurroundings):
  */
 export async function startAgentProcess(
   request: AgentProcessRequest,
-  surroundings: AgentProcessSurroundings,
+  surroundings: AgentProcessContext,
   onStarted: (pid: number) => void = () => {},
 ): Promise<AgentProcess> {
   const { pipes } = surroundings;

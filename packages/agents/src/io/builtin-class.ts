@@ -1,39 +1,39 @@
 /** Runs built-in agents with the same timeouts and result format as external agents. */
-import { BUILTIN_PROVIDER, type BuiltinAgent, NotPlain } from '../builtin/builtin-agent.ts';
-import { BUILTIN_AGENTS, BUILTIN_TWINS } from '../builtin/builtin-agents.ts';
+import { BUILTIN_PROVIDER, type BuiltinAgent, UnusualHostState } from '../builtin/builtin-agent.ts';
+import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { OperationRequest } from '../contract.ts';
 import { ocfInstanceName } from '../core/ocf-environment.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { oneLine, printableOutput } from '../core/printable-text.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
-import { verdictOf } from './group-verdict.ts';
+import type { AgentProcessContext } from './agent-process.ts';
+import { verifyWithCgroup } from './group-verdict.ts';
 import { Interrupted } from './host-commands.ts';
 import { Unresponsive } from './host-files.ts';
 import type { MountedDevices } from './mounted-devices.ts';
 import type { OperationRecords } from './operation-records.ts';
 import { type AgentGroups, describeEnd } from './program-class.ts';
-import { type LeftPrograms, RecordedPrograms } from './recorded-programs.ts';
+import { type BackgroundPrograms, RecordedPrograms } from './recorded-programs.ts';
 
 type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'errorCode' | 'handedOver'>;
 
 const agentNamed = (name: string): BuiltinAgent | undefined => {
   const prefix = `ocf:${BUILTIN_PROVIDER}:`;
-  return name.startsWith(prefix) ? BUILTIN_AGENTS.get(name.slice(prefix.length)) : BUILTIN_TWINS.get(name);
+  return name.startsWith(prefix) ? BUILTIN_AGENTS.get(name.slice(prefix.length)) : BUILTIN_REPLACEMENTS.get(name);
 };
 
 export class BuiltinAgentClass implements ResourceAgentClass {
   readonly #stateDirectory: string;
   readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #groups: AgentGroups;
   readonly #devices: MountedDevices;
-  readonly #left: LeftPrograms = new Set();
+  readonly #background: BackgroundPrograms = new Set();
 
   constructor(
     stateDirectory: string,
     records: OperationRecords,
-    surroundings: AgentProcessSurroundings,
+    surroundings: AgentProcessContext,
     groups: AgentGroups,
     devices: MountedDevices,
   ) {
@@ -50,11 +50,11 @@ export class BuiltinAgentClass implements ResourceAgentClass {
     const agent = agentNamed(request.agent);
     if (!agent) {
       const known = [...BUILTIN_AGENTS.keys()].map((name) => `ocf:${BUILTIN_PROVIDER}:${name}`).join(', ');
-      const reason = `there is no built-in agent ${request.agent}, only ${known}`;
+      const reason = `there is no built-in agent ${request.agent}; available: ${known}`;
       const outcome = withoutRun('not-installed', reason, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
       return { outcome: Promise.resolve(outcome), cancel() {} };
     }
-    const programs = new RecordedPrograms(request, this.#records, this.#surroundings, this.#groups, this.#left);
+    const programs = new RecordedPrograms(request, this.#records, this.#surroundings, this.#groups, this.#background);
     const abort = new AbortController();
     let stopped: 'cancelled' | 'timed-out' | null = null;
     const stop = (kind: 'cancelled' | 'timed-out'): void => {
@@ -86,7 +86,12 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       clearTimeout(timer);
       programs.end();
       const durationMs = clock.nowMs() - startedMs;
-      return verdictOf(request, { ...withoutRun('done', '', startedAtMs), ...ending, durationMs }, this.#groups, clock);
+      return verifyWithCgroup(
+        request,
+        { ...withoutRun('done', '', startedAtMs), ...ending, durationMs },
+        this.#groups,
+        clock,
+      );
     });
     return { outcome, cancel: () => stop('cancelled') };
   }
@@ -97,7 +102,7 @@ const isStuck = (error: unknown): boolean => error instanceof Interrupted && 'st
 function failure(request: OperationRequest, error: unknown): Ending {
   if (error instanceof Interrupted) return describeEnd(error.end, request);
   const exitReason = oneLine(printableOutput(error instanceof Error ? error.message : String(error)));
-  const isHandedOver = error instanceof NotPlain || error instanceof Unresponsive;
+  const isHandedOver = error instanceof UnusualHostState || error instanceof Unresponsive;
   return {
     status: 'error',
     exitCode: OCF_EXIT.genericError,

@@ -21,13 +21,13 @@ export class ChoosingClass implements ResourceAgentClass {
 
   run(request: OperationRequest): OperationRun {
     let isCancelled = false;
-    const running = this.#choose(request).then(({ agentClass, ...told }) => {
+    const running = this.#choose(request).then(({ agentClass, ...choice }) => {
       const run = agentClass.run(request);
       if (isCancelled) run.cancel();
-      return { run, told };
+      return { run, choice };
     });
     return {
-      outcome: running.then(async ({ run, told }) => ({ ...(await run.outcome), ...told })),
+      outcome: running.then(async ({ run, choice }) => ({ ...(await run.outcome), ...choice })),
       cancel() {
         isCancelled = true;
         void running.then(({ run }) => run.cancel());

@@ -42,7 +42,7 @@ const KILL_MIN_MS = 1000;
 const POLL_MS = 20;
 const NAMED_MAX = 5;
 
-const inWords = (processes: readonly GroupProcess[]): string => {
+const formatProcesses = (processes: readonly GroupProcess[]): string => {
   const named = processes.slice(0, NAMED_MAX).map(({ name, pid }) => `${name} (${pid})`);
   const more = processes.length - named.length;
   return named.join(', ') + (more > 0 ? ` and ${more} more` : '');
@@ -52,7 +52,7 @@ const inWords = (processes: readonly GroupProcess[]): string => {
  * Returns the outcome corrected by the cgroup check, and kills any processes that a successful stop left behind. Never
  * rejects.
  */
-export async function verdictOf(
+export async function verifyWithCgroup(
   request: OperationRequest,
   outcome: RunOutcome,
   groups: GroupProcesses,
@@ -64,7 +64,7 @@ export async function verdictOf(
   if (request.action === 'monitor' && outcome.exitCode === OCF_EXIT.notRunning) {
     const left = remaining().filter(({ name }) => !ANNOUNCERS.has(name));
     if (left.length === 0) return outcome;
-    const exitReason = `the agent says that it does not run, but these processes of it do: ${inWords(left)}`;
+    const exitReason = `the agent reports "not running", but these processes of the resource are running: ${formatProcesses(left)}`;
     return { ...outcome, exitCode: OCF_EXIT.genericError, exitReason };
   }
   if (request.action !== 'stop' || outcome.exitCode !== OCF_EXIT.success) return outcome;
@@ -73,11 +73,13 @@ export async function verdictOf(
   const ended = await endAll(remaining, budgetMs, clock);
   const durationMs = outcome.durationMs + clock.nowMs() - startedMs;
   if (ended.stuck.length > 0) {
-    const exitReason = `the agent says that it has stopped, but these processes of it cannot be ended: ${inWords(ended.stuck)}`;
+    const exitReason = `the agent reports a successful stop, but these processes cannot be killed: ${formatProcesses(ended.stuck)}`;
     return { ...outcome, durationMs, exitCode: OCF_EXIT.genericError, exitReason };
   }
   const exitReason =
-    ended.signalled.length === 0 ? '' : `the agent had left processes, which were ended: ${inWords(ended.signalled)}`;
+    ended.signalled.length === 0
+      ? ''
+      : `killed processes that the agent left running: ${formatProcesses(ended.signalled)}`;
   return { ...outcome, durationMs, exitReason };
 }
 

@@ -6,7 +6,7 @@
 import { handOverParameters } from '../core/implementation.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { ResourceAgentClass } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 import { inSteps } from './operation-steps.ts';
 
 /**
@@ -16,7 +16,7 @@ import { inSteps } from './operation-steps.ts';
 export const withHandOver = (
   builtin: ResourceAgentClass,
   script: ResourceAgentClass,
-  surroundings: AgentProcessSurroundings,
+  surroundings: AgentProcessContext,
 ): ResourceAgentClass => ({
   run: (request) =>
     inSteps(request, surroundings, async (steps) => {

@@ -2,16 +2,16 @@
 import type { Log } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { postJson } from '../builtin/post-json.ts';
-import type { AlertAddress, AlertDelivery, AlertNews, AlertSender, Delivery } from '../contract.ts';
+import type { AlertAddress, AlertDelivery, AlertEvent, AlertSender, Delivery } from '../contract.ts';
 import { alertEnvironment } from '../core/alert-environment.ts';
 import { alertMail } from '../core/alert-mail.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { tellingLine } from '../core/telling-line.ts';
+import { errorSummaryLine } from '../core/telling-line.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import {
+  type AgentProcessContext,
   type AgentProcessOutcome,
   type AgentProcessRequest,
-  type AgentProcessSurroundings,
   startAgentProcess,
 } from './agent-process.ts';
 
@@ -25,11 +25,11 @@ const NOT_RUN: readonly number[] = [126, 127];
 type AlertAgent = Extract<AlertAddress, { to: 'ocf' }>;
 
 export class HostAlertSender implements AlertSender {
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #log: Log;
   readonly #mailProgram: string;
 
-  constructor(surroundings: AgentProcessSurroundings, log: Log, mailProgram = SENDMAIL) {
+  constructor(surroundings: AgentProcessContext, log: Log, mailProgram = SENDMAIL) {
     this.#surroundings = surroundings;
     this.#log = log;
     this.#mailProgram = mailProgram;
@@ -44,11 +44,11 @@ export class HostAlertSender implements AlertSender {
       case 'mail':
         return this.#mail(address.recipients, news, timeoutMs);
       case 'ocf':
-        return this.#tell(address, news, timeoutMs);
+        return this.#runAlertAgent(address, news, timeoutMs);
     }
   }
 
-  async #mail(recipients: readonly string[], news: AlertNews, timeoutMs: number): Promise<Delivery> {
+  async #mail(recipients: readonly string[], news: AlertEvent, timeoutMs: number): Promise<Delivery> {
     const input = alertMail(news, recipients);
     const args = ['-i', '--', ...recipients];
     const environment = agentBaseEnvironment({});
@@ -58,7 +58,7 @@ export class HostAlertSender implements AlertSender {
     if (end.kind === 'exited' && end.exitCode === 0) return { delivered: true };
     return {
       delivered: false,
-      reason: failure(this.#mailProgram, outcome, tellingLine(printableTail(stderr, SAID_CHARACTERS_MAX))),
+      reason: failure(this.#mailProgram, outcome, errorSummaryLine(printableTail(stderr, SAID_CHARACTERS_MAX))),
     };
   }
 
@@ -66,9 +66,9 @@ export class HostAlertSender implements AlertSender {
    * Runs an alert agent. The alert counts as delivered once the agent exits, even with an error code, because agents
    * that skip an event exit with arbitrary codes.
    */
-  async #tell(
+  async #runAlertAgent(
     { program, recipient, parameters, user }: AlertAgent,
-    news: AlertNews,
+    news: AlertEvent,
     timeoutMs: number,
   ): Promise<Delivery> {
     if (user !== null && !(await this.#succeeds('id', ['-u', '--', user], timeoutMs))) {
@@ -82,11 +82,11 @@ export class HostAlertSender implements AlertSender {
     const outcome = await this.#run({ file: program, args: [], environment, timeoutMs }, user);
     if (typeof outcome === 'string') return { delivered: false, reason: outcome };
     const { end, stderr } = outcome;
-    const said = tellingLine(printableTail(stderr, SAID_CHARACTERS_MAX, Object.values(parameters)));
+    const said = errorSummaryLine(printableTail(stderr, SAID_CHARACTERS_MAX, Object.values(parameters)));
     if (end.kind !== 'exited' || NOT_RUN.includes(end.exitCode))
       return { delivered: false, reason: failure(program, outcome, said) };
     if (end.exitCode !== 0) {
-      this.#log.log('info', 'an alert agent ended with an error', {
+      this.#log.log('info', 'an alert agent exited with an error', {
         program,
         exitCode: end.exitCode,
         event: news.seq,
@@ -108,7 +108,7 @@ export class HostAlertSender implements AlertSender {
     // Check with an external process, because a process can be killed. With a file system call, each retry on a hung
     // file system would block another thread.
     if (!(await this.#succeeds('test', ['-x', file], timeoutMs))) {
-      return `this host has no program ${file} that can be run`;
+      return `${file} is missing or not executable on this host`;
     }
     const asUser = user === null ? {} : { file: 'runuser', args: ['-u', user, '--', 'env', file, ...args] };
     const process = await startAgentProcess({ ...request, ...asUser }, this.#surroundings);
@@ -119,11 +119,11 @@ export class HostAlertSender implements AlertSender {
 function failure(program: string, { end }: AgentProcessOutcome, said: string): string {
   const how =
     end.kind === 'exited'
-      ? `ended with exit code ${end.exitCode}`
+      ? `exited with code ${end.exitCode}`
       : end.kind === 'not-started'
         ? `could not be started: ${end.reason}`
         : end.kind === 'timed-out'
-          ? 'did not end in time'
-          : 'was ended by a signal';
+          ? 'timed out'
+          : 'was killed by a signal';
   return `${program} ${how}${said === '' ? '' : `: ${said}`}`;
 }

@@ -2,8 +2,8 @@
 import { agentBaseEnvironment } from './agent-environment.ts';
 import {
   type AgentProcess,
+  type AgentProcessContext,
   type AgentProcessEnd,
-  type AgentProcessSurroundings,
   startAgentProcess,
 } from './agent-process.ts';
 
@@ -37,12 +37,12 @@ export interface HostCommandsOptions {
 
 export class HostCommands {
   readonly #options: HostCommandsOptions;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #startedMs: number;
   #running: AgentProcess | null = null;
   #isCancelled = false;
 
-  constructor(options: HostCommandsOptions, surroundings: AgentProcessSurroundings) {
+  constructor(options: HostCommandsOptions, surroundings: AgentProcessContext) {
     this.#options = options;
     this.#surroundings = surroundings;
     this.#startedMs = surroundings.clock.nowMs();

@@ -5,7 +5,7 @@ import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { scriptMetadata, unitMetadata } from '../core/service-metadata.ts';
 import { runs, type UnitState, unusable } from '../core/unit-state.ts';
 import { findInitScript, isInitScriptEnabled, listInitScripts } from './agent-files.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 import { isSystemdHost, NO_SYSTEMD, SystemdUnits } from './systemd-units.ts';
 
@@ -14,10 +14,10 @@ const UNIT_TYPES = '--type=service,socket,mount,timer,path';
 
 export class HostServices {
   readonly #initScripts: string;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
 
   /** `initScripts` is the directory of the init scripts. */
-  constructor(initScripts: string, surroundings: AgentProcessSurroundings) {
+  constructor(initScripts: string, surroundings: AgentProcessContext) {
     this.#initScripts = initScripts;
     this.#surroundings = surroundings;
   }

@@ -8,10 +8,10 @@ import { NyxError } from '@nyx/foundation';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { parseAgentMetadata } from '../core/parse-metadata.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { tellingLine } from '../core/telling-line.ts';
+import { errorSummaryLine } from '../core/telling-line.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import type { AgentFile } from './agent-files.ts';
-import { type AgentProcessOutcome, type AgentProcessSurroundings, startAgentProcess } from './agent-process.ts';
+import { type AgentProcessContext, type AgentProcessOutcome, startAgentProcess } from './agent-process.ts';
 
 const TIMEOUT_MS = 30_000;
 const OUTPUT_BYTES_MAX = 1 << 20;
@@ -25,28 +25,28 @@ interface Kept {
 function failure(agent: string, outcome: AgentProcessOutcome): NyxError | null {
   const { end } = outcome;
   if (end.kind === 'exited' && end.exitCode === 0) return null;
-  const said = tellingLine(printableTail(outcome.stderr, REASON_CHARACTERS_MAX));
+  const errorLine = errorSummaryLine(printableTail(outcome.stderr, REASON_CHARACTERS_MAX));
   const what =
     end.kind === 'exited'
-      ? `ended with exit code ${end.exitCode}`
+      ? `exited with code ${end.exitCode}`
       : end.kind === 'timed-out'
-        ? `did not end within ${TIMEOUT_MS} ms`
+        ? `timed out after ${TIMEOUT_MS} ms`
         : end.kind === 'not-started'
           ? `could not be started: ${end.reason}`
-          : 'was ended by a signal';
+          : 'was killed by a signal';
   return new NyxError(
     'NYX_AGENT_METADATA_UNREADABLE',
-    `${agent}, asked for its metadata, ${what}${said ? `: ${said}` : ''}`,
+    `the metadata action of ${agent} ${what}${errorLine ? `: ${errorLine}` : ''}`,
     { data: { agent } },
   );
 }
 
 export class MetadataReader {
   readonly #environment: Readonly<Record<string, string>>;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #kept = new Map<string, Kept>();
 
-  constructor(environment: Readonly<Record<string, string>>, surroundings: AgentProcessSurroundings) {
+  constructor(environment: Readonly<Record<string, string>>, surroundings: AgentProcessContext) {
     this.#environment = environment;
     this.#surroundings = surroundings;
   }

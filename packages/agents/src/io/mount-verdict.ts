@@ -11,7 +11,7 @@ import type { OperationRequest } from '../contract.ts';
 import { directoryOf, exclusiveDeviceOf, FILESYSTEM_AGENT } from '../core/filesystem-parameters.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 import { busyDevice, deviceNumberOf } from './host-files.ts';
 import { listKernelDirectory, readKernelLink } from './kernel-files.ts';
 import { type Mount, mountPointOf, mounts } from './mount-table.ts';
@@ -70,12 +70,12 @@ const mountPointIn = ({ parameters }: OperationRequest): Promise<string> =>
   mountPointOf(directoryOf(parameters)).catch(() => directoryOf(parameters));
 
 /** Wraps the OCF agent class to verify Filesystem operations. Operations of other agents pass through unchanged. */
-export class MountVerdict implements ResourceAgentClass {
+export class MountVerifier implements ResourceAgentClass {
   readonly #agent: ResourceAgentClass;
   readonly #devices: MountedDevices;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
 
-  constructor(agent: ResourceAgentClass, devices: MountedDevices, surroundings: AgentProcessSurroundings) {
+  constructor(agent: ResourceAgentClass, devices: MountedDevices, surroundings: AgentProcessContext) {
     this.#agent = agent;
     this.#devices = devices;
     this.#surroundings = surroundings;
@@ -183,7 +183,9 @@ export class MountVerdict implements ResourceAgentClass {
     // A mistyped device, such as swap space or a disk with mounted partitions, is busy and fails to start on every
     // node. Let the stop succeed, or all nodes would be fenced.
     if (!own && !hasActiveFileSystem(number)) return null;
-    const reason = `${device} is still in use, probably after a lazy unmount or in another mount namespace; end the processes that use it`;
+    const reason =
+      `${device} is still in use, probably after a lazy unmount or in another mount namespace; ` +
+      'stop the processes that use it';
     return { reason, mountPoints: [] };
   }
 }

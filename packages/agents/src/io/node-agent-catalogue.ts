@@ -1,8 +1,8 @@
 /** Lists the agents on this host, reads their metadata, and validates parameters against it. */
 import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
-import { BUILTIN_AGENTS, BUILTIN_TWINS } from '../builtin/builtin-agents.ts';
-import type { AgentCatalogue, AgentProblem, AgentSurroundings, HostUnit } from '../contract.ts';
+import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
+import type { AgentCatalogue, AgentHostState, AgentProblem, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { FENCE_PARAMETERS_BY_EXECUTOR } from '../core/fence-protocol.ts';
 import { hostNeeds } from '../core/host-needs.ts';
@@ -60,13 +60,13 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     return this.#services.units(names);
   }
 
-  async surroundings(agent: string): Promise<AgentSurroundings> {
+  async hostState(agent: string): Promise<AgentHostState> {
     const { units, programs } = hostNeeds(agent);
     const isThere = await Promise.all(programs.map(({ program }) => hasProgram(program)));
     const enabled = (await this.#services.units(units))?.filter(({ isEnabled }) => isEnabled) ?? [];
     return {
       missingPrograms: programs.filter((_, index) => !isThere[index]),
-      isBuiltIn: BUILTIN_TWINS.has(agent),
+      isBuiltIn: BUILTIN_REPLACEMENTS.has(agent),
       disableCommand: enabled.length === 0 ? null : `systemctl disable ${enabled.map(({ unit }) => unit).join(' ')}`,
     };
   }
@@ -92,9 +92,9 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     const nearest = nearestAgent(agent, known);
     const hasNone = known.every((name) => !name.startsWith('ocf:') || name.startsWith(`ocf:${BUILTIN_PROVIDER}:`));
     const remedy = nearest
-      ? `Write ${nearest}, if that was meant; else install the package that contains ${agent}.`
+      ? `Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
       : hasNone
-        ? `This host has no agents of that kind: apt-get install ${isFenceAgent ? 'fence-agents' : 'resource-agents'}`
+        ? `This host has no agents of this kind. Run: apt-get install ${isFenceAgent ? 'fence-agents' : 'resource-agents'}`
         : error.remedy;
     return new NyxError(error.code, error.message, { data: { ...error.data, nearest }, remedy });
   }

@@ -102,7 +102,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     const refusal = this.#isClosed
       ? 'the executor has been closed'
       : this.#singles.has(request.operationId)
-        ? `an operation with the id ${request.operationId} is under way`
+        ? `an operation with the ID ${request.operationId} is already in progress`
         : null;
     if (refusal !== null) {
       const outcome = withoutRun('error', refusal, this.#parts.wallClock.epochMs());
@@ -123,7 +123,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     const lane = this.#lane(single.request.resource);
     if (lane.queue.remove(operationId)) {
       const nowMs = this.#parts.wallClock.epochMs();
-      const outcome = withoutRun('cancelled', 'it was cancelled before it began', nowMs);
+      const outcome = withoutRun('cancelled', 'it was canceled before it started', nowMs);
       this.#settleSingle(operationId, operationResult(single.request, outcome, this.#waitedMs(single)));
       this.#pump(single.request.resource);
     } else lane.run?.cancel();
@@ -219,7 +219,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   #runSingle(lane: Lane, operationId: string): void {
     const single = this.#singles.get(operationId);
-    assert(single, 'what waits in a queue has a request');
+    assert(single, 'every queued operation has a request');
     const { request } = single;
     void this.#run(lane, request, this.#waitedMs(single)).then((result) => {
       this.#logResult(request, result);
@@ -230,7 +230,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   #runRecurring(lane: Lane, key: string): void {
     const recurring = this.#recurring.get(key);
-    assert(recurring, 'a recurring operation that has ended is no longer due');
+    assert(recurring, 'a canceled recurring operation is never due');
     const { request, trigger } = recurring;
     recurring.trigger = 'interval';
     if (recurring.timer) clearTimeout(recurring.timer);
@@ -325,7 +325,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     // A success with an exit reason is only a partial success, and is logged as a warning.
     const isSuccess = result.exitCode === OCF_EXIT.success && result.exitReason === '';
     const isExpected = result.status === 'done' && (isSuccess || action === 'monitor');
-    this.#parts.log.log(isExpected ? 'info' : 'warn', `${action} of ${resource}: ${this.#inWords(result)}`, {
+    this.#parts.log.log(isExpected ? 'info' : 'warn', `${action} of ${resource}: ${this.#describeResult(result)}`, {
       resource,
       action,
       agent,
@@ -339,7 +339,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     });
   }
 
-  #inWords({ status, exitCode, exitReason }: OperationResult): string {
+  #describeResult({ status, exitCode, exitReason }: OperationResult): string {
     const what = status === 'done' ? describeOcfExit(exitCode) : status;
     return exitReason ? `${what} (${exitReason})` : what;
   }

@@ -11,14 +11,14 @@ import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { tellingLine } from '../core/telling-line.ts';
+import { errorSummaryLine } from '../core/telling-line.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import { type AgentFile, findFenceAgent } from './agent-files.ts';
 import {
   type AgentProcess,
+  type AgentProcessContext,
   type AgentProcessOutcome,
-  type AgentProcessSurroundings,
   startAgentProcess,
 } from './agent-process.ts';
 import type { MetadataReader } from './metadata-reader.ts';
@@ -32,7 +32,7 @@ export interface FenceExecutorParts {
   readonly environment: Readonly<Record<string, string>>;
   readonly reader: MetadataReader;
   readonly records: OperationRecords;
-  readonly surroundings: AgentProcessSurroundings;
+  readonly surroundings: AgentProcessContext;
   readonly log: Log;
 }
 
@@ -62,17 +62,19 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
   switch (end.kind) {
     case 'exited': {
       const hasSucceeded = fenceSucceeded(request.action, end.exitCode);
-      const said =
-        tellingLine(stderrTail) || tellingLine(stdoutTail) || `${request.agent} ended with exit code ${end.exitCode}`;
+      const errorLine =
+        errorSummaryLine(stderrTail) ||
+        errorSummaryLine(stdoutTail) ||
+        `${request.agent} exited with code ${end.exitCode}`;
       const power = fencePower(request, metadata, { exitCode: end.exitCode, stdout: stdoutTail });
-      return { status: 'done', power, exitCode: end.exitCode, exitReason: hasSucceeded ? '' : said, ...output };
+      return { status: 'done', power, exitCode: end.exitCode, exitReason: hasSucceeded ? '' : errorLine, ...output };
     }
     case 'signalled':
-      return { ...ending('error', `${request.agent} was ended by the signal ${end.signal}`), ...output };
+      return { ...ending('error', `${request.agent} was killed by ${end.signal}`), ...output };
     case 'cancelled':
-      return { ...ending('cancelled', 'it was cancelled'), ...output };
+      return { ...ending('cancelled', 'it was canceled'), ...output };
     case 'timed-out':
-      return { ...ending('timed-out', `${request.agent} did not end within ${request.timeoutMs} ms`), ...output };
+      return { ...ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`), ...output };
     case 'not-started':
       return ending('error', `${request.agent} could not be started: ${end.reason}`, 'NYX_AGENT_NOT_RUNNABLE');
   }
@@ -106,7 +108,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const isDuplicate = this.#running.has(request.operationId);
     if (!isDuplicate) this.#running.set(request.operationId, running);
     const result = isDuplicate
-      ? ending('error', `an operation with the id ${request.operationId} is under way`)
+      ? ending('error', `an operation with the ID ${request.operationId} is already in progress`)
       : await this.#perform(request, running).catch((error: unknown) =>
           ending('error', `${request.agent} could not be run: ${String(error)}`, 'NYX_AGENT_NOT_RUNNABLE'),
         );
@@ -146,7 +148,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const metadata = await within(reader.read(request.agent, file), request.timeoutMs * METADATA_SHARE);
     const remainingMs = deadlineMs - surroundings.clock.nowMs();
     return remainingMs <= 0
-      ? ending('timed-out', `${request.agent} did not end within ${request.timeoutMs} ms`)
+      ? ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`)
       : this.#runOnce(request, file, metadata, remainingMs, running);
   }
 
@@ -160,7 +162,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const { environment, records, surroundings } = this.#parts;
     const input = fenceInput(request, metadata);
     if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
-    if (running.isCancelled) return ending('cancelled', 'it was cancelled');
+    if (running.isCancelled) return ending('cancelled', 'it was canceled');
     const { operationId, device, agent, action } = request;
     const record = records.begin({ operationId, resource: device, agent, action, timeoutMs });
     try {

@@ -4,9 +4,9 @@
  */
 import type { OperationRequest } from '../contract.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 
-type Clocks = Pick<AgentProcessSurroundings, 'clock' | 'wallClock'>;
+type Clocks = Pick<AgentProcessContext, 'clock' | 'wallClock'>;
 
 /**
  * Elapsed time is deducted from the timeout in multiples of this value, so an agent that starts immediately gets the
@@ -35,13 +35,13 @@ export function inSteps(
   let running: OperationRun | null = null;
   let isCancelled = false;
   let isCutShort = false;
-  const cancelled = withoutRun('cancelled', 'it was cancelled', startedAtMs);
+  const cancelled = withoutRun('cancelled', 'it was canceled', startedAtMs);
   const steps: OperationSteps = {
     remainingMs: () => request.timeoutMs - elapsedMs(),
     async run(agentClass, parameters = request.parameters) {
       if (isCancelled) return cancelled;
       const timeoutMs = request.timeoutMs - Math.floor(elapsedMs() / CHARGED_UNIT_MS) * CHARGED_UNIT_MS;
-      if (timeoutMs <= 0) return withoutRun('timed-out', `it did not end within ${request.timeoutMs} ms`, startedAtMs);
+      if (timeoutMs <= 0) return withoutRun('timed-out', `it timed out after ${request.timeoutMs} ms`, startedAtMs);
       running = agentClass.run({ ...request, parameters, timeoutMs });
       return running.outcome.finally(() => {
         running = null;

@@ -5,7 +5,7 @@
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ocfExitReason, printableTail } from '../core/printable-text.ts';
-import { tellingLine } from '../core/telling-line.ts';
+import { errorSummaryLine } from '../core/telling-line.ts';
 import {
   type OperationRun,
   type ResourceAgentClass,
@@ -15,15 +15,15 @@ import {
   withoutRun,
 } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
-import { type AgentFile, type AgentFileOrMissing, interpreterFlaw } from './agent-files.ts';
+import { type AgentFile, type AgentFileOrMissing, missingInterpreterError } from './agent-files.ts';
 import {
   type AgentProcess,
+  type AgentProcessContext,
   type AgentProcessEnd,
   type AgentProcessOutcome,
-  type AgentProcessSurroundings,
   startAgentProcess,
 } from './agent-process.ts';
-import { type GroupProcesses, verdictOf } from './group-verdict.ts';
+import { type GroupProcesses, verifyWithCgroup } from './group-verdict.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 
 const METADATA_BYTES_MAX = 1 << 20;
@@ -56,13 +56,13 @@ export function describeEnd(
       return {
         status: 'error',
         exitCode: failed.exitCode,
-        exitReason: `the agent was ended by the signal ${end.signal}`,
+        exitReason: `the agent was killed by ${end.signal}`,
       };
     case 'cancelled':
-      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: 'it was cancelled' };
+      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: 'it was canceled' };
     case 'timed-out': {
-      const remains = end.stuck ? ', and its process does not go away although killed' : '';
-      const exitReason = `it did not end within ${request.timeoutMs} ms${remains}`;
+      const remains = end.stuck ? ', and its process is still running after SIGKILL' : '';
+      const exitReason = `it timed out after ${request.timeoutMs} ms${remains}`;
       return { status: 'timed-out', exitCode: failed.exitCode, exitReason };
     }
     case 'not-started':
@@ -75,25 +75,25 @@ function runOutcome(request: OperationRequest, outcome: AgentProcessOutcome): Ru
   const described = describeEnd(end, request);
   const secrets = secretValues(request);
   const given = ocfExitReason(outcome.stderr, secrets);
-  const said = given || tellingLine(printableTail(outcome.stderr, OUTPUT_TAIL_MAX, secrets));
+  const errorLine = given || errorSummaryLine(printableTail(outcome.stderr, OUTPUT_TAIL_MAX, secrets));
   if (described.status === 'done') {
-    return { ...rest, ...described, exitReason: reasonOf(request, described.exitCode, given, said) };
+    return { ...rest, ...described, exitReason: reasonOf(request, described.exitCode, given, errorLine) };
   }
-  if (described.status === 'cancelled' || said === '') return { ...rest, ...described };
-  return { ...rest, ...described, exitReason: `${described.exitReason}: ${said}` };
+  if (described.status === 'cancelled' || errorLine === '') return { ...rest, ...described };
+  return { ...rest, ...described, exitReason: `${described.exitReason}: ${errorLine}` };
 }
 
 /**
  * Returns the exit reason of an agent that exited on its own. It is empty on success, and for a probe that reports "not
  * running" without an explicit reason.
  */
-function reasonOf(request: OperationRequest, exitCode: number, given: string, said: string): string {
+function reasonOf(request: OperationRequest, exitCode: number, given: string, errorLine: string): string {
   const isProbe = request.action === 'monitor' && request.intervalMs === 0;
   if (exitCode === OCF_EXIT.success || exitCode === OCF_EXIT.runningPromoted) return '';
   if (given !== '' || (isProbe && exitCode === OCF_EXIT.notRunning)) return given;
   // The agent set no exit reason, so combine the meaning of its exit code with the error from its output.
   const meaning = exitCode === OCF_EXIT.genericError ? '' : describeOcfExit(exitCode);
-  return said.includes(meaning) ? said : [meaning, said].filter((words) => words !== '').join(': ');
+  return errorLine.includes(meaning) ? errorLine : [meaning, errorLine].filter((words) => words !== '').join(': ');
 }
 
 /** The resources' cgroups, if the host supports them. */
@@ -108,14 +108,14 @@ export class ProgramClass implements ResourceAgentClass {
   readonly #convention: ProgramConvention;
   readonly #environment: Readonly<Record<string, string>>;
   readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #groups: AgentGroups;
 
   constructor(
     convention: ProgramConvention,
     environment: Readonly<Record<string, string>>,
     records: OperationRecords,
-    surroundings: AgentProcessSurroundings,
+    surroundings: AgentProcessContext,
     groups: AgentGroups,
   ) {
     this.#convention = convention;
@@ -135,11 +135,11 @@ export class ProgramClass implements ResourceAgentClass {
       if ('missing' in agent) return withoutRun('not-installed', agent.missing, now(), 'NYX_AGENT_NOT_INSTALLED');
       // Check for a missing interpreter here. The wrapper shell that joins the cgroup would report it with an exit code
       // that agents also use.
-      const flaw = await interpreterFlaw(agent.path);
+      const flaw = await missingInterpreterError(agent.path);
       if (flaw !== null) return withoutRun('error', flaw, now(), 'NYX_AGENT_NOT_RUNNABLE');
       const argument = this.#convention.argument(request);
       if (argument === null) return unimplemented(request, now());
-      if (isCancelled) return withoutRun('cancelled', 'it was cancelled', now());
+      if (isCancelled) return withoutRun('cancelled', 'it was canceled', now());
       const record = this.#records.begin(request);
       try {
         const group = this.#groups.groupFor(request);
@@ -161,8 +161,8 @@ export class ProgramClass implements ResourceAgentClass {
         if (isCancelled) process.cancel();
         const outcome = await process.outcome;
         isInterrupted = outcome.end.kind !== 'exited';
-        const ended = runOutcome(request, this.#understood(request, outcome));
-        return await verdictOf(request, ended, this.#groups, this.#surroundings.clock);
+        const ended = runOutcome(request, this.#withOcfExitCode(request, outcome));
+        return await verifyWithCgroup(request, ended, this.#groups, this.#surroundings.clock);
       } finally {
         this.#records.end(record, isInterrupted);
       }
@@ -178,7 +178,7 @@ export class ProgramClass implements ResourceAgentClass {
       },
     };
   }
-  #understood(request: OperationRequest, outcome: AgentProcessOutcome): AgentProcessOutcome {
+  #withOcfExitCode(request: OperationRequest, outcome: AgentProcessOutcome): AgentProcessOutcome {
     const { end } = outcome;
     if (end.kind !== 'exited') return outcome;
     return { ...outcome, end: { ...end, exitCode: this.#convention.exitCode(request, end.exitCode) } };

@@ -5,26 +5,26 @@
 import type { HostPrograms, ProgramEnd } from '../builtin/builtin-agent.ts';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { tellingLine } from '../core/telling-line.ts';
+import { errorSummaryLine } from '../core/telling-line.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
-import { type AgentProcess, type AgentProcessSurroundings, startAgentProcess } from './agent-process.ts';
+import { type AgentProcess, type AgentProcessContext, startAgentProcess } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords, type RunRecord } from './operation-records.ts';
 import type { AgentGroups } from './program-class.ts';
 
 /** Background programs are killed after this time. */
-const LEFT_MAX_MS = 60_000;
+const BACKGROUND_MAX_MS = 60_000;
 
 /** The running background programs that built-in agents have started. */
-export type LeftPrograms = Set<{ readonly resource: string; readonly started: Promise<AgentProcess> }>;
+export type BackgroundPrograms = Set<{ readonly resource: string; readonly started: Promise<AgentProcess> }>;
 
 export class RecordedPrograms implements HostPrograms {
   readonly #request: OperationRequest;
   readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #groups: AgentGroups;
-  readonly #left: LeftPrograms;
+  readonly #background: BackgroundPrograms;
   readonly #startedMs: number;
   #record: RunRecord | null = null;
   /** Still set at the end of the operation if the last program was interrupted. */
@@ -34,15 +34,15 @@ export class RecordedPrograms implements HostPrograms {
   constructor(
     request: OperationRequest,
     records: OperationRecords,
-    surroundings: AgentProcessSurroundings,
+    surroundings: AgentProcessContext,
     groups: AgentGroups,
-    left: LeftPrograms,
+    left: BackgroundPrograms,
   ) {
     this.#request = request;
     this.#records = records;
     this.#surroundings = surroundings;
     this.#groups = groups;
-    this.#left = left;
+    this.#background = left;
     this.#startedMs = surroundings.clock.nowMs();
   }
 
@@ -54,23 +54,23 @@ export class RecordedPrograms implements HostPrograms {
     return this.#run(this.#groups.groupFor(this.#request), file, args);
   }
 
-  leave(file: string, ...args: readonly string[]): void {
+  startInBackground(file: string, ...args: readonly string[]): void {
     const group = this.#groups.groupFor(this.#request);
     const environment = agentBaseEnvironment({});
     const request = {
       file,
       args,
       environment,
-      timeoutMs: LEFT_MAX_MS,
+      timeoutMs: BACKGROUND_MAX_MS,
       ...(group === null ? {} : { joinGroup: group }),
     };
     const program = { resource: this.#request.resource, started: startAgentProcess(request, this.#surroundings) };
-    this.#left.add(program);
-    void program.started.then(({ outcome }) => outcome).then(() => this.#left.delete(program));
+    this.#background.add(program);
+    void program.started.then(({ outcome }) => outcome).then(() => this.#background.delete(program));
   }
 
-  async endLeft(): Promise<void> {
-    for (const { resource, started } of this.#left) {
+  async killBackground(): Promise<void> {
+    for (const { resource, started } of this.#background) {
       if (resource !== this.#request.resource) continue;
       const program = await started;
       program.cancel();
@@ -78,7 +78,7 @@ export class RecordedPrograms implements HostPrograms {
     }
   }
 
-  left(): readonly { readonly pid: number }[] {
+  groupProcesses(): readonly { readonly pid: number }[] {
     return this.#groups.processesOf(this.#request.resource);
   }
 
@@ -110,7 +110,7 @@ export class RecordedPrograms implements HostPrograms {
     if (this.#isCancelled) commands.cancel();
     const { exitCode, stdout, stderr } = await commands.call(file, ...args);
     this.#running = null;
-    const complaint = tellingLine(printableTail(stderr, OUTPUT_TAIL_MAX, secretValues(this.#request)));
-    return { exitCode, stdout, complaint };
+    const errorLine = errorSummaryLine(printableTail(stderr, OUTPUT_TAIL_MAX, secretValues(this.#request)));
+    return { exitCode, stdout, errorLine };
   }
 }

@@ -6,7 +6,7 @@
  */
 import type { OperationRequest } from '../contract.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 import { failedOutcome, unitOf } from './systemd-class.ts';
 import { isSystemdHost, SystemdUnits } from './systemd-units.ts';
@@ -15,9 +15,9 @@ type Classes = Readonly<Record<'systemd' | 'lsb', ResourceAgentClass>>;
 
 export class ServiceClass implements ResourceAgentClass {
   readonly #classes: Classes;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
 
-  constructor(classes: Classes, surroundings: AgentProcessSurroundings) {
+  constructor(classes: Classes, surroundings: AgentProcessContext) {
     this.#classes = classes;
     this.#surroundings = surroundings;
   }

@@ -25,9 +25,9 @@ import {
   unimplemented,
   withoutRun,
 } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 import { controlGroupHierarchy } from './control-group-root.ts';
-import { type GroupProcesses, verdictOf } from './group-verdict.ts';
+import { type GroupProcesses, verifyWithCgroup } from './group-verdict.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 import { describeEnd } from './program-class.ts';
@@ -59,11 +59,11 @@ export function unitOf(agent: string): string {
 
 export class SystemdClass implements ResourceAgentClass {
   readonly #records: OperationRecords;
-  readonly #surroundings: AgentProcessSurroundings;
+  readonly #surroundings: AgentProcessContext;
   readonly #groups: UnitGroups;
   readonly #hierarchy = controlGroupHierarchy();
 
-  constructor(records: OperationRecords, surroundings: AgentProcessSurroundings, groups: UnitGroups) {
+  constructor(records: OperationRecords, surroundings: AgentProcessContext, groups: UnitGroups) {
     this.#records = records;
     this.#surroundings = surroundings;
     this.#groups = groups;
@@ -85,7 +85,7 @@ export class SystemdClass implements ResourceAgentClass {
         if (isCancelled) commands.cancel();
         const ended = await this.#operate(request, new SystemdUnits(commands), startedAtMs);
         const outcome = { ...ended, durationMs: clock.nowMs() - startedMs };
-        return await verdictOf(request, outcome, this.#groups, clock);
+        return await verifyWithCgroup(request, outcome, this.#groups, clock);
       } finally {
         this.#records.end(record);
       }
@@ -137,8 +137,8 @@ export class SystemdClass implements ResourceAgentClass {
     await this.#adopt(request, state);
     if (runs(state)) return SUCCESS;
     const reasonOf = async (): Promise<string> => {
-      if (state.activeState === 'failed') return unitFailure(state, await units.lastWords(state));
-      return error ?? startWithoutEffect(await units.told(unit));
+      if (state.activeState === 'failed') return unitFailure(state, await units.lastErrorLine(state));
+      return error ?? startWithoutEffect(await units.systemdLog(unit));
     };
     return { exitCode: OCF_EXIT.genericError, exitReason: await reasonOf() };
   }
@@ -178,7 +178,7 @@ export class SystemdClass implements ResourceAgentClass {
       return missing === null ? { exitCode, exitReason: '' } : notInstalled(missing);
     }
     if (request.expectedExitCodes?.includes(exitCode)) return { exitCode, exitReason: '' };
-    return { exitCode, exitReason: unitFailure(state, await units.lastWords(state)) };
+    return { exitCode, exitReason: unitFailure(state, await units.lastErrorLine(state)) };
   }
 
   async #adopt({ resource }: OperationRequest, { controlGroup }: UnitState): Promise<void> {

@@ -10,7 +10,7 @@ import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { printableTail } from '../core/printable-text.ts';
 import { isSystemdAnswer } from '../core/systemctl-answer.ts';
-import { tellingLine } from '../core/telling-line.ts';
+import { errorSummaryLine } from '../core/telling-line.ts';
 import { dropInPath, dropInText } from '../core/unit-drop-in.ts';
 import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
 import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';
@@ -24,7 +24,7 @@ const exists = (path: string): Promise<boolean> =>
 /** True if the host was booted with systemd, using the same check as sd_booted(3). */
 export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system');
 
-export const NO_SYSTEMD = 'systemd does not run on this host';
+export const NO_SYSTEMD = 'systemd is not running on this host';
 
 const POLL_MS = 100;
 const SAID_LINES = 50;
@@ -42,7 +42,7 @@ export class SystemdTimeout extends Interrupted {
 export class SystemdUnits {
   readonly #commands: HostCommands;
   /** The error message of the last `systemctl` call, if that call got no reply from systemd. */
-  #silence: string | null = null;
+  #connectionError: string | null = null;
 
   constructor(commands: HostCommands) {
     this.#commands = commands;
@@ -63,10 +63,10 @@ export class SystemdUnits {
   async #attempt(args: readonly string[]): Promise<CommandOutput | null> {
     const output = await this.#commands.call('systemctl', ...args).catch((error: unknown) => {
       const isTimeout = error instanceof Interrupted && error.end.kind === 'timed-out';
-      throw isTimeout && this.#silence !== null ? new SystemdTimeout(error, this.#silence) : error;
+      throw isTimeout && this.#connectionError !== null ? new SystemdTimeout(error, this.#connectionError) : error;
     });
     const isAnswer = output.exitCode === 0 || isSystemdAnswer(new TextDecoder().decode(output.stderr));
-    this.#silence = isAnswer ? null : said(output.stderr);
+    this.#connectionError = isAnswer ? null : errorLine(output.stderr);
     if (isAnswer) return output;
     await delay(POLL_MS);
     return null;
@@ -79,7 +79,7 @@ export class SystemdUnits {
   async show(...units: readonly string[]): Promise<readonly UnitState[]> {
     const answer = await this.systemctl('show', `--property=${UNIT_PROPERTIES}`, '--', ...units);
     if (answer.exitCode === 0) return readUnitStates(answer.stdout);
-    throw new Error(`systemd cannot show ${units.join(', ')}: ${said(answer.stderr)}`);
+    throw new Error(`systemd cannot show ${units.join(', ')}: ${errorLine(answer.stderr)}`);
   }
 
   /**
@@ -97,7 +97,7 @@ export class SystemdUnits {
     for (;;) {
       const answer = await this.#attempt([verb, ...options, '--', unit]);
       const state = await this.settled(unit);
-      if (answer !== null) return { state, error: answer.exitCode === 0 ? null : said(answer.stderr) };
+      if (answer !== null) return { state, error: answer.exitCode === 0 ? null : errorLine(answer.stderr) };
       const hasResult = verb === 'start' ? runs(state) || state.activeState === 'failed' : !runs(state);
       if (hasResult && !state.hasJob) return { state, error: null };
     }
@@ -113,12 +113,12 @@ export class SystemdUnits {
   }
 
   /** Returns the most informative error line from the unit's last run; empty if the systemd journal has none. */
-  async lastWords({ invocation }: UnitState): Promise<string> {
-    return invocation === '' ? '' : tellingLine(await this.#journal(`_SYSTEMD_INVOCATION_ID=${invocation}`));
+  async lastErrorLine({ invocation }: UnitState): Promise<string> {
+    return invocation === '' ? '' : errorSummaryLine(await this.#journal(`_SYSTEMD_INVOCATION_ID=${invocation}`));
   }
 
   /** Returns systemd's own most recent log messages about the unit. */
-  told(unit: string): Promise<string> {
+  systemdLog(unit: string): Promise<string> {
     return this.#journal('_PID=1', `UNIT=${unit}`);
   }
 
@@ -157,4 +157,4 @@ export class SystemdUnits {
   }
 }
 
-const said = (output: Uint8Array): string => tellingLine(printableTail(output, SAID_CHARACTERS_MAX));
+const errorLine = (output: Uint8Array): string => errorSummaryLine(printableTail(output, SAID_CHARACTERS_MAX));

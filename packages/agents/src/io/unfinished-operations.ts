@@ -6,14 +6,14 @@
  */
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { type ResourceAgentClass, withoutRun } from './agent-class.ts';
-import type { AgentProcessSurroundings } from './agent-process.ts';
+import type { AgentProcessContext } from './agent-process.ts';
 import type { OperationRecords, UnfinishedOperation } from './operation-records.ts';
 import { inSteps } from './operation-steps.ts';
 
 /** How long a monitor waits for killed processes to exit. A process that is not stuck exits within this time. */
 const MONITOR_WAIT_MS = 1000;
 
-const inWords = ({ action, pid }: UnfinishedOperation): string =>
+const describeUnfinished = ({ action, pid }: UnfinishedOperation): string =>
   `process ${pid} of an earlier ${action} was killed but has not exited, so the ${action} can still take effect`;
 
 /**
@@ -23,7 +23,7 @@ const inWords = ({ action, pid }: UnfinishedOperation): string =>
 export const afterUnfinishedOperations = (
   agentClass: ResourceAgentClass,
   records: OperationRecords,
-  surroundings: AgentProcessSurroundings,
+  surroundings: AgentProcessContext,
 ): ResourceAgentClass => ({
   run(request) {
     const { resource, action, timeoutMs } = request;
@@ -33,10 +33,13 @@ export const afterUnfinishedOperations = (
       while (records.unfinished(resource) && steps.remainingMs() > reservedMs && (await steps.pause()));
       const unfinished = records.unfinished(resource);
       if (!unfinished) return steps.run(agentClass);
-      if (action === 'stop') return withoutRun('timed-out', inWords(unfinished), surroundings.wallClock.epochMs());
+      if (action === 'stop')
+        return withoutRun('timed-out', describeUnfinished(unfinished), surroundings.wallClock.epochMs());
       const outcome = await steps.run(agentClass);
       const isAbsent = outcome.exitCode === OCF_EXIT.notRunning;
-      return isAbsent ? { ...outcome, exitCode: OCF_EXIT.genericError, exitReason: inWords(unfinished) } : outcome;
+      return isAbsent
+        ? { ...outcome, exitCode: OCF_EXIT.genericError, exitReason: describeUnfinished(unfinished) }
+        : outcome;
     });
   },
 });

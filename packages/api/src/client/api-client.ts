@@ -259,7 +259,7 @@ function userCalls(transport: Transport, change: Change): UserCalls {
 
 type Change = (path: string, body: unknown, wait: Wait | null, method?: string) => Promise<CommandAnswer>;
 
-const rehearsalCalls = (change: Change): Pick<ApiClient, 'startFailoverTest' | 'reportFailoverTest'> => ({
+const failoverTestCalls = (change: Change): Pick<ApiClient, 'startFailoverTest' | 'reportFailoverTest'> => ({
   startFailoverTest: (node, wait) => change(`/api/v1/nodes/${segment(node)}/failover-test`, undefined, wait),
   reportFailoverTest: (node, report) =>
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
@@ -318,7 +318,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     standby: (nodes, stopServices, wait) => change('/api/v1/nodes/standby', { nodes, stopServices }, wait),
     unstandby: (nodes, wait) => change('/api/v1/nodes/unstandby', { nodes }, wait),
     fence: (node, confirm, wait) => change(`/api/v1/nodes/${segment(node)}/fence`, { confirm }, wait),
-    ...rehearsalCalls(change),
+    ...failoverTestCalls(change),
     recovery: () => ask('/api/v1/recovery'),
     ...inspectionCalls(question),
     recover: (confirm, wait) => change('/api/v1/recovery', { confirm }, wait),

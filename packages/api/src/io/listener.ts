@@ -7,9 +7,9 @@ import { type AddressInfo, connect, isIPv6, type Server as NetServer, type Socke
 import { dirname } from 'node:path';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { createServer as createPlainServer } from '../node-http.ts';
-import type { Seats } from '../proxy/seats.ts';
+import type { ConnectionSlots } from '../proxy/seats.ts';
 import { problemOf } from '../server/problem.ts';
-import type { ShownCertificate } from './certificate.ts';
+import type { TlsCertificate } from './certificate.ts';
 import { isMissing } from './stored-file.ts';
 
 export interface Listener {
@@ -22,7 +22,7 @@ export interface Listener {
 /** The listener for remote clients. */
 export interface TlsListener extends Listener {
   /** Uses a different certificate for new connections. */
-  renew(certificate: ShownCertificate): void;
+  renew(certificate: TlsCertificate): void;
 }
 
 const HANDSHAKE_TIMEOUT_MS = 10_000;
@@ -32,7 +32,7 @@ const CLOSE_GRACE_MS = 500;
 const HEADERS_TIMEOUT_MS = 10_000;
 /** How long a whole request may take to arrive. */
 export const REQUEST_TIMEOUT_MS = 60_000;
-const PATIENCE = {
+const SERVER_TIMEOUTS = {
   headersTimeout: HEADERS_TIMEOUT_MS,
   requestTimeout: REQUEST_TIMEOUT_MS,
   connectionsCheckingInterval: 1000,
@@ -60,7 +60,7 @@ function answerGarbage(server: AnyServer): void {
       socket.destroy();
       return;
     }
-    const detail = new NyxError('NYX_API_INVALID_REQUEST', 'This is no HTTP request.');
+    const detail = new NyxError('NYX_API_INVALID_REQUEST', 'The request is not valid HTTP.');
     const body = JSON.stringify(problemOf(detail, '/'));
     const head = `HTTP/1.1 400 Bad Request\r\nContent-Type: application/problem+json\r\nConnection: close`;
     socket.end(`${head}\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`);
@@ -80,9 +80,9 @@ const listening = (server: AnyServer, begin: () => void): Promise<void> =>
 /** Stops listening immediately, gives responses in progress a short time to finish, then closes all connections. */
 const closing = (server: AnyServer, endIdle: () => void, endAll: () => void): Promise<void> =>
   new Promise((resolve) => {
-    const impatience = setTimeout(endAll, CLOSE_GRACE_MS);
+    const forceClose = setTimeout(endAll, CLOSE_GRACE_MS);
     server.close(() => {
-      clearTimeout(impatience);
+      clearTimeout(forceClose);
       resolve();
     });
     endIdle();
@@ -101,7 +101,7 @@ const isAnswered = (path: string): Promise<boolean> =>
 
 async function removeStaleSocket(path: string): Promise<void> {
   if (await isAnswered(path)) {
-    throw new NyxError('NYX_API_SOCKET_IN_USE', `Another process answers on ${path}.`, { data: { path } });
+    throw new NyxError('NYX_API_SOCKET_IN_USE', `Another process is listening on ${path}.`, { data: { path } });
   }
   try {
     await unlink(path);
@@ -117,7 +117,7 @@ async function removeStaleSocket(path: string): Promise<void> {
 export async function listenOnSocket(path: string, handle: RequestListener): Promise<Listener> {
   await mkdir(dirname(path), { recursive: true, mode: 0o755 });
   await removeStaleSocket(path);
-  const server = createPlainServer(PATIENCE, handle);
+  const server = createPlainServer(SERVER_TIMEOUTS, handle);
   answerGarbage(server);
   await listening(server, () => {
     // `listen` creates the file synchronously, so no other file is created under this umask.
@@ -138,12 +138,12 @@ export async function listenOnSocket(path: string, handle: RequestListener): Pro
 }
 
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'another program uses that port',
-  EADDRNOTAVAIL: 'this host has no such address',
-  EACCES: 'this user may not use that port',
+  EADDRINUSE: 'the port is already in use',
+  EADDRNOTAVAIL: 'this host does not have that address',
+  EACCES: 'this user is not permitted to use that port',
 };
 
-const secureContext = ({ keyPem, certificatePem }: ShownCertificate) =>
+const secureContext = ({ keyPem, certificatePem }: TlsCertificate) =>
   ({ key: keyPem, cert: certificatePem, minVersion: 'TLSv1.2' }) as const;
 
 /**
@@ -155,8 +155,8 @@ const secureContext = ({ keyPem, certificatePem }: ShownCertificate) =>
  */
 export async function listenWithTls(
   bind: { readonly host: string; readonly port: number },
-  certificate: ShownCertificate,
-  seats: Pick<Seats<Socket>, 'take' | 'leave'>,
+  certificate: TlsCertificate,
+  slots: Pick<ConnectionSlots<Socket>, 'take' | 'leave'>,
   handle: RequestListener,
 ): Promise<TlsListener> {
   const server = createSecureServer({
@@ -166,7 +166,7 @@ export async function listenWithTls(
     maxSessionMemory: SESSION_MEGABYTES_MAX,
     settings: { maxConcurrentStreams: STREAMS_MAX },
   });
-  Object.assign(server, PATIENCE);
+  Object.assign(server, SERVER_TIMEOUTS);
   // The casts are safe: Node.js's HTTP/2 compatibility API is designed to be used like the HTTP/1.1 one.
   server.on('request', (request, response) => handle(request as never, response as never));
   // Without these two handlers, Node.js would respond by itself, leaving the bodies unread and the streams uncounted.
@@ -175,10 +175,10 @@ export async function listenWithTls(
   const connections = new Set<Socket>();
   const sessions = new Set<ServerHttp2Session>();
   server.on('connection', (connection: Socket) => {
-    seats.take(connection, connection.remoteAddress);
+    slots.take(connection, connection.remoteAddress);
     connections.add(connection);
     connection.once('close', () => {
-      seats.leave(connection);
+      slots.leave(connection);
       connections.delete(connection);
     });
   });

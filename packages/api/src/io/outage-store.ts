@@ -24,7 +24,8 @@ export async function openOutageStore(
   service: Pick<ClusterQueries, 'eventsAfter' | 'onEvent'>,
   log: Log,
 ): Promise<OutageStore> {
-  const warn = (error: unknown): undefined => void log.log('warn', 'Outages are not kept', { reason: String(error) });
+  const warn = (error: unknown): undefined =>
+    void log.log('warn', 'Cannot store the outage history', { reason: String(error) });
   const file = await openListFile(path, FORM).catch(warn);
   const wanted = () => outagesToKeep(file?.entries() ?? [], service.eventsAfter(0));
   let written: Promise<void> | undefined;
@@ -40,7 +41,7 @@ export async function openOutageStore(
       .catch(warn);
   };
   const keepWhatIsNew = (): void => {
-    if (wanted().some((story) => !file?.entries().includes(story))) keep();
+    if (wanted().some((timeline) => !file?.entries().includes(timeline))) keep();
   };
   keepWhatIsNew();
   const stop = service.onEvent(({ kind }) => {

@@ -27,7 +27,7 @@ const phcOf = (salt: Uint8Array, made: Uint8Array): string =>
   `$argon2id$v=19$m=${COST.memory},t=${COST.passes},p=${COST.parallelism}$${withoutPadding(salt)}$${withoutPadding(made)}`;
 
 /** A dummy hash that is checked for unknown users, so that the response time does not reveal whether a user exists. */
-const NOBODY = phcOf(Buffer.alloc(SALT_BYTES), Buffer.alloc(DIGEST_BYTES));
+const DUMMY_HASH = phcOf(Buffer.alloc(SALT_BYTES), Buffer.alloc(DIGEST_BYTES));
 
 export class Passwords {
   readonly #random: Random;
@@ -61,10 +61,10 @@ export class Passwords {
    */
   async matches(password: string, kept: string | null): Promise<boolean> {
     if (this.#waiting.length >= WAITING_MAX) {
-      const detail = 'Too many people sign in at this moment.';
+      const detail = 'Too many sign-in attempts are in progress.';
       throw new NyxError('NYX_API_SIGN_IN_BUSY', detail, { data: { retryAfterS: 1 } });
     }
-    const [, memory, passes, parallelism, salt = '', wanted = ''] = FORM.exec(kept ?? NOBODY) ?? [];
+    const [, memory, passes, parallelism, salt = '', wanted = ''] = FORM.exec(kept ?? DUMMY_HASH) ?? [];
     const expected = Buffer.from(wanted, 'base64');
     return this.#inTurn(async () => {
       const made = await digest('argon2id', {

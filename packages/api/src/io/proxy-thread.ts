@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { type Log, NyxError } from '@nyx/foundation';
 import type { KnownCaller, MessageFromProxy, MessageToProxy, ProxyTask } from '../proxy/messages.ts';
-import type { ShownCertificate } from './certificate.ts';
+import type { TlsCertificate } from './certificate.ts';
 import type { TlsListener } from './listener.ts';
 
 /**
@@ -33,7 +33,7 @@ class ProxyThread implements TlsListener {
   readonly #log: Log;
   #thread: Worker | null = null;
   /** The callbacks waiting for the thread to acknowledge token updates, in the order the updates were sent. */
-  #telling: (() => void)[] = [];
+  #pendingAcks: (() => void)[] = [];
   #isClosed = false;
   address = '';
 
@@ -42,7 +42,7 @@ class ProxyThread implements TlsListener {
     this.#task = task;
     this.#tokens = tokens;
     this.#log = log;
-    tokens.onChange(() => this.#tellTokens());
+    tokens.onChange(() => this.#sendTokens());
   }
 
   /** Starts the thread, and resolves once it is listening. */
@@ -57,9 +57,9 @@ class ProxyThread implements TlsListener {
     // Set this before the thread listens. Messages are queued for it, so a token revoked during startup is not missed.
     this.#thread = thread;
     let isListening = false;
-    let reason = 'its thread ended';
+    let reason = 'the proxy thread exited';
     thread.on('message', (message: MessageFromProxy) => {
-      if (message.type === 'tokens-taken') this.#telling.shift()?.();
+      if (message.type === 'tokens-taken') this.#pendingAcks.shift()?.();
       else if (message.type === 'not-listening') reject(new NyxError('NYX_API_LISTENER_DOWN', message.reason));
       else {
         isListening = true;
@@ -72,30 +72,30 @@ class ProxyThread implements TlsListener {
     });
     thread.once('exit', () => {
       this.#thread = null;
-      for (const told of this.#telling.splice(0)) told();
-      reject(new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable from elsewhere: ${reason}.`));
+      for (const acknowledge of this.#pendingAcks.splice(0)) acknowledge();
+      reject(new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable remotely: ${reason}.`));
       if (isListening && !this.#isClosed) void this.#restart(reason);
     });
     return promise;
   }
 
   async #restart(reason: string): Promise<void> {
-    this.#log.log('error', 'The proxy of the API ended and is started again', { reason });
+    this.#log.log('error', 'The API proxy exited; restarting it', { reason });
     await delay(RESTART_AFTER_MS, undefined, { ref: false });
     if (this.#isClosed) return;
     await this.begin().catch((error: Error) => this.#restart(error.message));
   }
 
   /** Sends the current tokens to the proxy, and resolves once the proxy accepts only those. */
-  async #tellTokens(): Promise<void> {
+  async #sendTokens(): Promise<void> {
     if (this.#thread === null) return;
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.#telling.push(resolve);
+    this.#pendingAcks.push(resolve);
     this.#thread.postMessage({ type: 'tokens', tokens: this.#tokens.stored() } satisfies MessageToProxy);
     await promise;
   }
 
-  renew(certificate: ShownCertificate): void {
+  renew(certificate: TlsCertificate): void {
     this.#task = { ...this.#task, certificate };
     this.#thread?.postMessage({ type: 'certificate', certificate } satisfies MessageToProxy);
   }

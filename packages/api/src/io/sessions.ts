@@ -32,13 +32,13 @@ export class Sessions {
   /** The outstanding sign-in codes, keyed by digest. */
   readonly #codes = new Map<string, { readonly name: string; readonly endMs: number }>();
   readonly #listeners: (() => Promise<void>)[] = [];
-  #told: Promise<unknown> = Promise.resolve();
+  #propagation: Promise<unknown> = Promise.resolve();
 
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#passwords = new Passwords(options.random);
     options.service.users.onChange(() => {
-      this.#told = Promise.all(this.#listeners.map((listener) => listener()));
+      this.#propagation = Promise.all(this.#listeners.map((listener) => listener()));
     });
   }
 
@@ -56,8 +56,8 @@ export class Sessions {
    * Resolves once the proxy has applied the latest change to the users, so that revoked sessions are rejected on this
    * node.
    */
-  async followed(): Promise<void> {
-    await this.#told;
+  async propagated(): Promise<void> {
+    await this.#propagation;
   }
 
   get #users(): readonly UserCredentials[] {
@@ -70,12 +70,12 @@ export class Sessions {
     if (user) return user;
     throw new NyxError('NYX_CLUSTER_UNKNOWN_USER', `The cluster has no user ${name}.`, {
       data: { name },
-      remedy: `Add them with: nyxctl passwd ${name}`,
+      remedy: `Create the user with: nyxctl passwd ${name}`,
     });
   }
 
   /** Returns a user on whose behalf other nodes can be queried, preferring a read-only user. */
-  anybody(): UserCredentials | null {
+  anyUser(): UserCredentials | null {
     return this.#users.find(({ scope }) => scope === 'read') ?? this.#users[0] ?? null;
   }
 
@@ -85,11 +85,11 @@ export class Sessions {
    */
   async signIn(name: string, password: string): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
-    if ((await this.isPasswordOf(user, password)) && user) return this.#welcome(user, 'password');
+    if ((await this.isPasswordOf(user, password)) && user) return this.#completeSignIn(user, 'password');
     // The sign-in rate limit bounds these log lines. Unknown names are not logged, because they may be a password typed
     // into the wrong field.
-    if (user) this.#options.log.log('warn', 'A wrong password is tried', { name: user.name });
-    throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The name or the password is wrong.');
+    if (user) this.#options.log.log('warn', 'Sign-in failed: wrong password', { name: user.name });
+    throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The user name or password is wrong.');
   }
 
   /**
@@ -106,12 +106,15 @@ export class Sessions {
     const known = this.#codes.get(key);
     this.#codes.delete(key);
     const user = this.#users.find(({ name }) => name === known?.name);
-    if (known && user && known.endMs > this.#nowMs) return this.#welcome(user, 'code');
-    throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The code was used, has expired, or is of another node.');
+    if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, 'code');
+    throw new NyxError(
+      'NYX_API_SIGN_IN_FAILED',
+      'The sign-in code was already used, has expired, or was issued by another node.',
+    );
   }
 
-  #welcome(user: UserCredentials, shown: 'password' | 'code'): CreatedSession {
-    this.#options.log.log('info', 'A user signs in', { name: user.name, shown });
+  #completeSignIn(user: UserCredentials, shown: 'password' | 'code'): CreatedSession {
+    this.#options.log.log('info', 'User signed in', { name: user.name, shown });
     return this.begin(user);
   }
 

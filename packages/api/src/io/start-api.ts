@@ -101,7 +101,7 @@ class ApiParts {
   warn(error: unknown, log: Log): NyxError {
     const known = isNyxError(error)
       ? error
-      : new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable from elsewhere: ${(error as Error).message}.`, {
+      : new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable remotely: ${(error as Error).message}.`, {
           cause: error,
         });
     log.log('warn', known.message, { code: known.code });
@@ -112,16 +112,16 @@ class ApiParts {
 
 /** The TLS listener and its certificate. */
 class TlsPart {
-  readonly #look: () => Promise<ServerCertificate>;
+  readonly #loadCertificate: () => Promise<ServerCertificate>;
   readonly #parts: ApiParts;
   readonly #log: Log;
   #shown: ServerCertificate | null = null;
   #listener: TlsListener | null = null;
-  #trouble: Error | null = null;
+  #renewalError: Error | null = null;
   #renewal: Promise<void> | null = null;
 
-  constructor(look: () => Promise<ServerCertificate>, parts: ApiParts, log: Log) {
-    this.#look = look;
+  constructor(loadCertificate: () => Promise<ServerCertificate>, parts: ApiParts, log: Log) {
+    this.#loadCertificate = loadCertificate;
     this.#parts = parts;
     this.#log = log;
   }
@@ -131,17 +131,17 @@ class TlsPart {
    * have no TLS.
    */
   get warnings(): readonly Warning[] {
-    const trouble = this.#trouble;
-    if (!isNyxError(trouble) || trouble.code !== 'NYX_API_STORED_FILE_INVALID') return [];
-    return [{ code: trouble.code, message: trouble.message, remedy: trouble.remedy }];
+    const renewalError = this.#renewalError;
+    if (!isNyxError(renewalError) || renewalError.code !== 'NYX_API_STORED_FILE_INVALID') return [];
+    return [{ code: renewalError.code, message: renewalError.message, remedy: renewalError.remedy }];
   }
 
   /** Starts the TLS listener. On failure, adds a warning to the status. */
   async start(listen: (certificate: ServerCertificate) => Promise<TlsListener>): Promise<void> {
     try {
-      const certificate = await this.#look();
+      const certificate = await this.#loadCertificate();
       this.#listener = await listen(certificate);
-      this.#tell(certificate, this.#listener.address);
+      this.#publish(certificate, this.#listener.address);
     } catch (error) {
       this.#parts.warn(error, this.#log);
     }
@@ -158,24 +158,24 @@ class TlsPart {
   async #renew(): Promise<void> {
     if (this.#listener === null) return;
     try {
-      const certificate = await this.#look();
-      this.#trouble = null;
+      const certificate = await this.#loadCertificate();
+      this.#renewalError = null;
       if (certificate.certificatePem === this.#shown?.certificatePem) return;
       this.#listener.renew(certificate);
-      this.#tell(certificate, this.#listener.address);
+      this.#publish(certificate, this.#listener.address);
     } catch (error) {
       const reason = (error as Error).message;
-      if (reason !== this.#trouble?.message)
-        this.#log.log('warn', 'The API goes on with its former certificate', { reason });
-      this.#trouble = error as Error;
+      if (reason !== this.#renewalError?.message)
+        this.#log.log('warn', 'Cannot renew the API certificate; keeping the previous one', { reason });
+      this.#renewalError = error as Error;
     }
   }
 
-  #tell(certificate: ServerCertificate, address: string): void {
+  #publish(certificate: ServerCertificate, address: string): void {
     const { fingerprint, expires, authorityPem: authority } = certificate;
     this.#shown = certificate;
     this.#parts.certificate = { fingerprint, expires, authority, address };
-    this.#log.log('info', 'The API listens', { address, fingerprint, expires });
+    this.#log.log('info', 'The API is listening', { address, fingerprint, expires });
   }
 
   async close(): Promise<void> {
@@ -207,12 +207,12 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const sessions = new Sessions(options);
   // An unreadable token store may contain tokens, and their clients may have pinned this node's certificate.
   const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
-  const look = async (): Promise<ServerCertificate> => {
+  const loadCertificate = async (): Promise<ServerCertificate> => {
     const source = await options.certificateSource();
     parts.names = source.names;
     return currentCertificate({ ...options, directory }, source, isPinned());
   };
-  const tls = new TlsPart(look, parts, log);
+  const tls = new TlsPart(loadCertificate, parts, log);
   const warnings = (): readonly Warning[] => [...parts.warnings, ...tls.warnings];
   const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
@@ -230,7 +230,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     warnings,
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
-  log.log('info', 'The API listens', { address: socketPath });
+  log.log('info', 'The API is listening', { address: socketPath });
   const bind = options.tls === undefined ? { host: '::', port: API_PORT } : options.tls;
   if (bind !== null) {
     const callers = knownCallers(tokens, invitations, sessions);

@@ -16,7 +16,7 @@ import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
 import { CALLER_HEADER, SCOPE_HEADER, SESSION_HEADER } from './messages.ts';
 import type { Pages } from './pages.ts';
-import { Seats } from './seats.ts';
+import { ConnectionSlots } from './seats.ts';
 import type { AdmittedCaller, TokenGuard } from './token-guard.ts';
 
 /** The maximum number of concurrent requests, including event streams. */
@@ -70,19 +70,24 @@ export class Exchanges {
   readonly #socketPath: string;
   readonly #guard: TokenGuard;
   readonly #pages: Pages;
-  readonly #connections: Pick<Seats<Socket>, 'identify'>;
+  readonly #connections: Pick<ConnectionSlots<Socket>, 'identify'>;
   /**
    * The slots for requests. One HTTP/2 connection carries many requests, so the connection limit alone does not bound
    * the load on the manager.
    */
-  readonly #seats = new Seats<Carrier>(REQUESTS, (carrier) => carrier);
+  readonly #slots = new ConnectionSlots<Carrier>(REQUESTS, (carrier) => carrier);
   readonly #bodies = new RequestBodies();
   readonly #anonymousQueues = new WeakMap<object, WriteQueue>();
-  readonly #underWay = new Set<Exchange>();
+  readonly #inProgress = new Set<Exchange>();
   /** The streams and connections with a request whose response is not complete yet. */
   readonly #busy = new WeakSet<Carrier>();
 
-  constructor(socketPath: string, guard: TokenGuard, pages: Pages, connections: Pick<Seats<Socket>, 'identify'>) {
+  constructor(
+    socketPath: string,
+    guard: TokenGuard,
+    pages: Pages,
+    connections: Pick<ConnectionSlots<Socket>, 'identify'>,
+  ) {
     this.#socketPath = socketPath;
     this.#guard = guard;
     this.#pages = pages;
@@ -100,10 +105,10 @@ export class Exchanges {
       return;
     }
     this.#busy.add(carrier);
-    this.#seats.take(carrier, request.socket.remoteAddress);
+    this.#slots.take(carrier, request.socket.remoteAddress);
     response.once('close', () => {
       this.#busy.delete(carrier);
-      this.#seats.leave(carrier);
+      this.#slots.leave(carrier);
     });
     // Always drain the body. Otherwise it would stay buffered for as long as the client does not read the response.
     request.resume();
@@ -119,10 +124,10 @@ export class Exchanges {
       if (carrier.destroyed) return;
       // Check the token again, because it may have been revoked while the body was arriving.
       this.#guard.admit(request);
-      await this.#handOn(exchange, body);
+      await this.#forward(exchange, body);
     } catch (error) {
       if (carrier.destroyed) return;
-      const unreachable = () => new NyxError('NYX_API_UNREACHABLE', 'The manager does not answer.', { cause: error });
+      const unreachable = () => new NyxError('NYX_API_UNREACHABLE', 'The manager is not responding.', { cause: error });
       answerProblem({ request, response }, isNyxError(error) ? error : unreachable());
     }
   }
@@ -132,7 +137,7 @@ export class Exchanges {
    * something still get their response, even the one that revoked the token.
    */
   endRevoked(): void {
-    for (const { request } of this.#underWay) {
+    for (const { request } of this.#inProgress) {
       if (request.method === 'GET' && !this.#guard.isStillAdmitted(request)) carrierOf(request).destroy();
     }
   }
@@ -154,28 +159,28 @@ export class Exchanges {
     // HTTP/2 allows a lowercase `put`, which Node.js would forward as `PUT`. The manager must get exactly the request
     // that the token guard checked.
     if (method !== method.toUpperCase())
-      throw new NyxError('NYX_API_INVALID_REQUEST', 'The method must be written in capitals.');
+      throw new NyxError('NYX_API_INVALID_REQUEST', 'The HTTP method must be in uppercase.');
     if (/[^\x21-\x7e]/.test(url))
-      throw new NyxError('NYX_API_INVALID_REQUEST', 'The path has characters that no URL has.');
+      throw new NyxError('NYX_API_INVALID_REQUEST', 'The path contains characters that are not allowed in a URL.');
     const token = this.#guard.admit(request);
     if (token !== null) {
       this.#connections.identify(socket, token);
-      this.#seats.identify(carrierOf(request), token);
+      this.#slots.identify(carrierOf(request), token);
     }
     const exchange = { request, response, token };
-    this.#underWay.add(exchange);
-    response.once('close', () => this.#underWay.delete(exchange));
+    this.#inProgress.add(exchange);
+    response.once('close', () => this.#inProgress.delete(exchange));
     return exchange;
   }
 
   /** Forwards the request to the manager, and resolves once the response has started. */
-  #handOn({ request, response, token }: Exchange, body: Buffer): Promise<void> {
+  #forward({ request, response, token }: Exchange, body: Buffer): Promise<void> {
     const read = HEADERS_READ.flatMap((name) => {
       const value = request.headers[name];
       return value === undefined ? [] : [[name, value] as const];
     });
     const queue = token === null ? this.#anonymousQueue(request) : new WriteQueue();
-    const noteStatus = this.#guard.awaitVerdict(request, body);
+    const noteStatus = this.#guard.limitPasswordAttempt(request, body);
     return new Promise((resolve, reject) => {
       const onward = sendRequest({
         socketPath: this.#socketPath,

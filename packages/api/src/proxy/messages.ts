@@ -1,6 +1,6 @@
 /** The messages and headers exchanged between the manager and its proxy thread. */
 import type { UserCredentials } from '@nyx/crm/contract';
-import type { ShownCertificate } from '../io/certificate.ts';
+import type { TlsCertificate } from '../io/certificate.ts';
 import type { TokenScope } from '../schemas.ts';
 
 /**
@@ -22,7 +22,7 @@ export type KnownCaller = TokenBearer | SessionOwner;
 /** The input of the proxy thread. */
 export interface ProxyTask {
   readonly bind: { readonly host: string; readonly port: number };
-  readonly certificate: ShownCertificate;
+  readonly certificate: TlsCertificate;
   /** The manager's Unix socket. The manager trusts the caller headers that the proxy sends there. */
   readonly socketPath: string;
   readonly tokens: readonly KnownCaller[];
@@ -32,7 +32,7 @@ export interface ProxyTask {
 
 export type MessageToProxy =
   | { readonly type: 'tokens'; readonly tokens: readonly KnownCaller[] }
-  | { readonly type: 'certificate'; readonly certificate: ShownCertificate }
+  | { readonly type: 'certificate'; readonly certificate: TlsCertificate }
   | { readonly type: 'close' };
 
 export type MessageFromProxy =

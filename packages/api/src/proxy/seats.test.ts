@@ -1,27 +1,27 @@
 /** Tests which client is evicted when all slots are taken. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { neighbourhoodOf, Seats } from './seats.ts';
+import { ConnectionSlots, clientNetworkOf } from './seats.ts';
 
 const COUNT = 8;
 
 /** Creates a set of slots, and a list that records the evicted clients in order. */
 function room() {
-  const seats = new Seats<{ destroy(): unknown }>(COUNT, (guest) => guest);
+  const slots = new ConnectionSlots<{ destroy(): unknown }>(COUNT, (occupant) => occupant);
   const left: string[] = [];
   const arrive = (remoteAddress: string, token: string | null = null) => {
     const connection = { destroy: () => left.push(token ?? remoteAddress) };
-    seats.take(connection, remoteAddress);
+    slots.take(connection, remoteAddress);
     if (token !== null) {
-      seats.identify(connection, { name: token, scope: token.startsWith('admin') ? 'admin' : 'read' });
+      slots.identify(connection, { name: token, scope: token.startsWith('admin') ? 'admin' : 'read' });
     }
     return connection;
   };
-  return { seats, left, arrive };
+  return { slots, left, arrive };
 }
 
-describe('seats', () => {
-  it('are given up by whoever has the most, be it an address or a token', () => {
+describe('connection slots', () => {
+  it('evicts from the address or token that holds the most slots', () => {
     const { left, arrive } = room();
     for (let index = 0; index < COUNT; index++)
       arrive(index < 3 ? '10.0.0.1' : '10.0.0.2', index < 3 ? null : 'reader');
@@ -29,7 +29,7 @@ describe('seats', () => {
     expect(left).toEqual(['reader', 'reader', '10.0.0.1']);
   });
 
-  it('of administrators are given up for administrators alone', () => {
+  it('evicts an administrator only for another administrator', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom('reader', 'monitoring', null), { minLength: COUNT }), (others) => {
         const { left, arrive } = room();
@@ -40,9 +40,9 @@ describe('seats', () => {
     );
   });
 
-  it('are free again once a connection has ended', () => {
-    const { seats, left, arrive } = room();
-    for (let index = 0; index < 3 * COUNT; index++) seats.leave(arrive('10.0.0.1'));
+  it('frees a slot when its connection closes', () => {
+    const { slots, left, arrive } = room();
+    for (let index = 0; index < 3 * COUNT; index++) slots.leave(arrive('10.0.0.1'));
     expect(left).toEqual([]);
   });
 });
@@ -53,6 +53,6 @@ it.each([
   ['2001:db8:1:2:3:4:5:6', '2001:db8:1:2::/64'],
   ['2001:db8::5', '2001:db8::/64'],
   ['2001:db8:0:0:1::', '2001:db8::/64'],
-])('the neighbourhood of %s is %s', (address, neighbourhood) => {
-  expect(neighbourhoodOf(address)).toBe(neighbourhood);
+])('counts the address %s as %s', (address, network) => {
+  expect(clientNetworkOf(address)).toBe(network);
 });

@@ -10,7 +10,7 @@ import type { Socket } from 'node:net';
 import type { KnownCaller } from './messages.ts';
 
 /** The occupant of a slot: a connection, or the stream or connection that carries a request. */
-interface Guest {
+interface Destroyable {
   destroy(): unknown;
 }
 
@@ -18,17 +18,17 @@ interface Guest {
 export const endpointOf = ({ remoteAddress, remotePort }: Pick<Socket, 'remoteAddress' | 'remotePort'>): string =>
   `${remoteAddress} ${remotePort}`;
 
-interface Seat {
-  party: string;
+interface Slot {
+  client: string;
   isAdmin: boolean;
-  readonly guest: Guest;
+  readonly occupant: Destroyable;
 }
 
 /**
  * Returns the unit by which clients are counted: an IPv4 address, or the /64 network of an IPv6 address, since one
  * client can use all addresses in it.
  */
-export function neighbourhoodOf(address: string): string {
+export function clientNetworkOf(address: string): string {
   if (!address.includes(':') || address.includes('.')) return address;
   const [beforeZeros = ''] = address.split('::', 1);
   return `${beforeZeros
@@ -38,49 +38,49 @@ export function neighbourhoodOf(address: string): string {
     .replace(/(:0)+$/, '')}::/64`;
 }
 
-export class Seats<Taker extends Guest> {
+export class ConnectionSlots<Occupant extends Destroyable> {
   readonly #count: number;
-  readonly #keyOf: (guest: Taker) => unknown;
+  readonly #keyOf: (occupant: Occupant) => unknown;
   /** The occupied slots, oldest first. */
-  readonly #taken = new Map<unknown, Seat>();
+  readonly #taken = new Map<unknown, Slot>();
 
   /** `count` is the number of slots. Objects for which `keyOf` returns the same key count as one occupant. */
-  constructor(count: number, keyOf: (guest: Taker) => unknown) {
+  constructor(count: number, keyOf: (occupant: Occupant) => unknown) {
     this.#count = count;
     this.#keyOf = keyOf;
   }
 
   /** Gives a slot to a new arrival from `address`. If all slots are taken, another occupant is destroyed. */
-  take(guest: Taker, address = ''): void {
+  take(occupant: Occupant, address = ''): void {
     if (this.#taken.size >= this.#count) this.#makeRoom();
-    const party = neighbourhoodOf(address);
-    this.#taken.set(this.#keyOf(guest), { party, isAdmin: false, guest });
+    const client = clientNetworkOf(address);
+    this.#taken.set(this.#keyOf(occupant), { client, isAdmin: false, occupant });
   }
 
   /** Counts the slot toward the authenticated token from now on, instead of toward the address. */
-  identify(guest: Taker, token: Pick<KnownCaller, 'name' | 'scope'>): void {
-    const seat = this.#taken.get(this.#keyOf(guest));
-    if (seat === undefined) return;
-    seat.party = `token ${token.name}`;
-    seat.isAdmin = token.scope === 'admin';
+  identify(occupant: Occupant, token: Pick<KnownCaller, 'name' | 'scope'>): void {
+    const slot = this.#taken.get(this.#keyOf(occupant));
+    if (slot === undefined) return;
+    slot.client = `token ${token.name}`;
+    slot.isAdmin = token.scope === 'admin';
   }
 
-  leave(guest: Taker): void {
-    const key = this.#keyOf(guest);
-    if (this.#taken.get(key)?.guest === guest) this.#taken.delete(key);
+  leave(occupant: Occupant): void {
+    const key = this.#keyOf(occupant);
+    if (this.#taken.get(key)?.occupant === occupant) this.#taken.delete(key);
   }
 
   #makeRoom(): void {
-    const seats = [...this.#taken];
-    const others = seats.filter(([, seat]) => !seat.isAdmin);
-    const candidates = others.length > 0 ? others : seats;
+    const slots = [...this.#taken];
+    const others = slots.filter(([, slot]) => !slot.isAdmin);
+    const candidates = others.length > 0 ? others : slots;
     const sizes = new Map<string, number>();
-    for (const [, { party }] of candidates) sizes.set(party, (sizes.get(party) ?? 0) + 1);
+    for (const [, { client }] of candidates) sizes.set(client, (sizes.get(client) ?? 0) + 1);
     const largest = Math.max(...sizes.values());
-    const leaving = candidates.find(([, { party }]) => sizes.get(party) === largest);
+    const leaving = candidates.find(([, { client }]) => sizes.get(client) === largest);
     if (leaving === undefined) return;
-    const [key, { guest }] = leaving;
+    const [key, { occupant }] = leaving;
     this.#taken.delete(key);
-    guest.destroy();
+    occupant.destroy();
   }
 }

@@ -6,11 +6,11 @@ import { listenWithTls } from '../io/listener.ts';
 import { Exchanges } from './exchanges.ts';
 import type { MessageFromProxy, MessageToProxy, ProxyTask } from './messages.ts';
 import { Pages } from './pages.ts';
-import { endpointOf, Seats } from './seats.ts';
+import { ConnectionSlots, endpointOf } from './seats.ts';
 import { TokenGuard } from './token-guard.ts';
 
 /** The maximum number of connections, including those that have not authenticated yet. */
-const SEATS = 256;
+const CONNECTIONS_MAX = 256;
 /**
  * The interval for aborting the streams of expired sessions, and thus the longest time that they can outlive the
  * session.
@@ -19,15 +19,15 @@ const OVER_CHECK_MS = 10_000;
 
 /** Accepts remote requests and forwards them to the manager that started this thread. */
 export async function serveProxy(clock: MonotonicClock, wallClock: WallClock): Promise<void> {
-  assert(parentPort !== null, 'the proxy is a thread of the manager');
+  assert(parentPort !== null, 'the proxy runs in a worker thread');
   const port = parentPort;
-  const tell = (message: MessageFromProxy): void => port.postMessage(message);
+  const send = (message: MessageFromProxy): void => port.postMessage(message);
   const { bind, certificate, socketPath, tokens, consoleDirectory } = workerData as ProxyTask;
-  const seats = new Seats<Socket>(SEATS, endpointOf);
+  const slots = new ConnectionSlots<Socket>(CONNECTIONS_MAX, endpointOf);
   const guard = new TokenGuard(tokens, clock, wallClock);
-  const exchanges = new Exchanges(socketPath, guard, new Pages(consoleDirectory), seats);
+  const exchanges = new Exchanges(socketPath, guard, new Pages(consoleDirectory), slots);
   try {
-    const listener = await listenWithTls(bind, certificate, seats, (request, response) => {
+    const listener = await listenWithTls(bind, certificate, slots, (request, response) => {
       void exchanges.answer(request, response);
     });
     port.on('message', (message: MessageToProxy) => {
@@ -41,11 +41,11 @@ export async function serveProxy(clock: MonotonicClock, wallClock: WallClock): P
       }
       guard.tokens = message.tokens;
       exchanges.endRevoked();
-      tell({ type: 'tokens-taken' });
+      send({ type: 'tokens-taken' });
     });
     setInterval(() => exchanges.endRevoked(), OVER_CHECK_MS).unref();
-    tell({ type: 'listening', address: listener.address });
+    send({ type: 'listening', address: listener.address });
   } catch (error) {
-    tell({ type: 'not-listening', reason: (error as Error).message });
+    send({ type: 'not-listening', reason: (error as Error).message });
   }
 }

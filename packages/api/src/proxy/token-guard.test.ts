@@ -12,8 +12,8 @@ const fail = (limit: FailureLimit, address: string, count: number) => {
   for (let index = 0; index < count; index++) limit.countFailure(address);
 };
 
-describe('the limit of failures', () => {
-  it('holds an address off after ten, for the rest of the minute, and no other', () => {
+describe('the failure limit', () => {
+  it('blocks only the offending address, after ten failures and for the rest of the minute', () => {
     const { clock, limit } = limitAt();
     fail(limit, 'a', 9);
     expect(limit.waitMs('a')).toBe(0);
@@ -26,7 +26,7 @@ describe('the limit of failures', () => {
     expect(limit.waitMs('a')).toBe(0);
   });
 
-  it('never waits longer than a minute, whatever happens when', () => {
+  it('never blocks for longer than a minute', () => {
     fc.assert(
       fc.property(fc.array(fc.record({ waitMs: fc.nat(70_000), address: fc.constantFrom('a', 'b') })), (events) => {
         const { clock, limit } = limitAt();
@@ -39,7 +39,7 @@ describe('the limit of failures', () => {
     );
   });
 
-  it('remembers a bounded number of addresses', () => {
+  it('tracks a bounded number of addresses', () => {
     const { limit } = limitAt();
     fail(limit, 'first', 10);
     for (let index = 0; index < 2000; index++) limit.countFailure(`10.0.${index >> 8}.${index & 255}`);
@@ -47,7 +47,7 @@ describe('the limit of failures', () => {
   });
 });
 
-describe('passwords', () => {
+describe('the password rate limit', () => {
   const PASSWORD = '{"name":"alice","password":"a guess"}';
 
   function guarded() {
@@ -56,12 +56,12 @@ describe('passwords', () => {
     /** Attempts a sign-in from the given numbered network; the manager responds with `status`. */
     const signIn = (network: number, status: number, body = PASSWORD): void => {
       const request = { method: 'POST', url: '/api/v1/session', socket: { remoteAddress: `2001:db8:${network}::1` } };
-      guard.awaitVerdict(request as IncomingMessage, Buffer.from(body))(status);
+      guard.limitPasswordAttempt(request as IncomingMessage, Buffer.from(body))(status);
     };
     return { clock, signIn };
   }
 
-  it('are guessed thirty times a minute from however many networks, which keeps no link and no familiar address out', () => {
+  it('allows thirty guesses a minute across all networks, without blocking sign-in codes or known addresses', () => {
     const { clock, signIn } = guarded();
     signIn(100, 201);
     for (let network = 1; network <= 30; network++) signIn(network, 401);
@@ -74,14 +74,14 @@ describe('passwords', () => {
     signIn(31, 201);
   });
 
-  it('are guessed no more often by a user who makes each network familiar first', () => {
+  it('allows no extra guesses to a user who first signs in from each network', () => {
     const { signIn } = guarded();
     for (let network = 1; network <= 31; network++) signIn(network, 201);
     for (let network = 1; network <= 30; network++) signIn(network, 401);
     expect(() => signIn(31, 401)).toThrow('Too many');
   });
 
-  it('are counted for a minute from the first wrong one, not from a right one', () => {
+  it('starts the minute at the first wrong password, not at a correct one', () => {
     const { clock, signIn } = guarded();
     signIn(1, 201);
     clock.ms = 59_000;

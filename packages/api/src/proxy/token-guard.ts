@@ -13,7 +13,7 @@ import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import { pathOf } from '../server/problem.ts';
 import { isSessionToken, readSessionToken } from '../session-token.ts';
 import type { KnownCaller, TokenBearer } from './messages.ts';
-import { neighbourhoodOf } from './seats.ts';
+import { clientNetworkOf } from './seats.ts';
 
 const FAILURES_MAX = 10;
 /**
@@ -118,21 +118,21 @@ export class TokenGuard {
 
   /** Returns the authenticated caller, or `null` if the route needs no token. Throws if authentication fails. */
   admit(request: IncomingMessage): AdmittedCaller | null {
-    const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
+    const address = clientNetworkOf(request.socket.remoteAddress ?? '');
     if (isOpen(request)) return null;
     const presented = presentedBy(request);
     if (presented === undefined)
-      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The request has no header "Authorization: Bearer TOKEN".');
+      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The request has no "Authorization: Bearer TOKEN" header.');
     const caller = this.#callerBy(presented);
     if (caller) return caller;
     if (isSessionToken(presented)) {
       // Do not count this as a guess. The signature cannot be guessed, and a console tab left open may send an expired
       // token many times.
-      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session is over.', { remedy: 'Sign in again.' });
+      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session has ended.', { remedy: 'Sign in again.' });
     }
-    refuseGuesser(this.#wrongTokens, address, 'tokens');
+    throwIfRateLimited(this.#wrongTokens, address, 'tokens');
     this.#wrongTokens.countFailure(address);
-    const detail = 'The token of the request is not known here; tokens are valid on the node that made them.';
+    const detail = 'This node does not know the token. A token is valid only on the node that created it.';
     throw new NyxError('NYX_API_UNAUTHENTICATED', detail);
   }
 
@@ -158,13 +158,13 @@ export class TokenGuard {
    * returned function is called with a response status that shows otherwise, so concurrent requests allow no more
    * guesses than sequential ones. Throws `NYX_API_TOO_MANY_FAILURES` if the limit is reached.
    */
-  awaitVerdict(request: IncomingMessage, body: Buffer): (status: number) => void {
+  limitPasswordAttempt(request: IncomingMessage, body: Buffer): (status: number) => void {
     if (!WITH_PASSWORD.includes(routeOf(request))) return () => {};
-    const address = neighbourhoodOf(request.socket.remoteAddress ?? '');
+    const address = clientNetworkOf(request.socket.remoteAddress ?? '');
     if (CODE_ALONE.test(body.toString('latin1'))) return (status) => this.#noteFamiliar(address, status);
     const crowd = this.#familiar.has(address) ? 'addresses where users have signed in' : 'unknown addresses';
-    refuseGuesser(this.#wrongPasswords, address, 'passwords');
-    refuseGuesser(this.#wrongOfCrowds, crowd, 'passwords');
+    throwIfRateLimited(this.#wrongPasswords, address, 'passwords');
+    throwIfRateLimited(this.#wrongOfCrowds, crowd, 'passwords');
     this.#wrongPasswords.countFailure(address);
     this.#wrongOfCrowds.countFailure(crowd);
     return (status) => {
@@ -187,10 +187,10 @@ export class TokenGuard {
 const isOpen = (request: IncomingMessage): boolean =>
   routeOf(request) === SIGN_IN || (request.method === 'GET' && OPEN_PATHS.includes(pathOf(request.url ?? '')));
 
-function refuseGuesser(limit: FailureLimit, address: string, what: 'tokens' | 'passwords'): void {
+function throwIfRateLimited(limit: FailureLimit, address: string, what: 'tokens' | 'passwords'): void {
   const waitMs = limit.waitMs(address);
   if (waitMs === 0) return;
   const retryAfterS = Math.ceil(waitMs / 1000);
-  const detail = `Too many wrong ${what} came from ${address}; another one may be tried in ${retryAfterS} s.`;
+  const detail = `Too many wrong ${what} from ${address}. Try again in ${retryAfterS} s.`;
   throw new NyxError('NYX_API_TOO_MANY_FAILURES', detail, { data: { retryAfterS } });
 }

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../proxy/messages.ts';
 import { sessionOf } from '../server/access.ts';
-import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand } from '../server/command-route.ts';
+import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const YAML = 'application/yaml';
@@ -13,13 +13,14 @@ const Origin = Type.Optional(
   Type.String({
     minLength: 1,
     maxLength: 4096,
-    description: 'What to call the document in messages, such as a file name.',
+    description: 'The name to use for the configuration in messages, such as a file name.',
   }),
 );
 const Base = Type.Optional(
   Type.Integer({
     minimum: 0,
-    description: 'The version from which the document was made: refused where another one has come into force since.',
+    description:
+      'The version that this change is based on. The change is refused if the configuration has changed since.',
   }),
 );
 const ORIGIN_DEFAULT = 'the request';
@@ -32,8 +33,8 @@ function showRoute(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'getConfiguration',
-        summary: 'The configuration in force',
-        description: `With \`Accept: ${YAML}\`: the document alone.`,
+        summary: 'Get the current configuration',
+        description: `With \`Accept: ${YAML}\`, returns only the YAML file.`,
         tags: ['configuration'],
         response: { 200: Type.Ref('CurrentConfiguration') },
       },
@@ -66,10 +67,10 @@ function applyRoute(app: App, service: ClusterService): void {
       bodyLimit: CONFIGURATION_BYTES_MAX,
       schema: {
         operationId: 'putConfiguration',
-        summary: 'Put another configuration in force',
+        summary: 'Apply a configuration',
         description:
-          `The body is JSON, or the file itself as \`${YAML}\`; then \`origin\` and \`base\` may be in the query. ` +
-          'Refused where the absent peer of two nodes is neither isolated nor known to have stopped.',
+          `The body is JSON, or the file itself as \`${YAML}\` with \`origin\` and \`base\` in the query string. ` +
+          'In a two-node cluster, refused while the peer is absent and neither fenced nor known to have stopped.',
         tags: ['configuration'],
         querystring: Type.Object(
           { ...ChangeQuery.properties, origin: Origin, base: Base },
@@ -80,7 +81,7 @@ function applyRoute(app: App, service: ClusterService): void {
       },
     },
     async ({ body, query }, reply) => {
-      return carryOutCommand(service, { type: 'configure', ...changeOf(body, query) }, query, reply);
+      return executeCommand(service, { type: 'configure', ...changeOf(body, query) }, query, reply);
     },
   );
 }
@@ -98,7 +99,7 @@ function checkRoute(app: App, service: ClusterService): void {
       config: { scope: 'read' },
       schema: {
         operationId: 'checkConfiguration',
-        summary: 'What would be said of a configuration, without changing anything',
+        summary: 'Validate a configuration without applying it',
         tags: ['configuration'],
         querystring: Type.Object({ origin: Origin }, { additionalProperties: false }),
         body: Type.Object({ document: Document, origin: Origin }, { additionalProperties: false }),
@@ -123,7 +124,7 @@ function planRoute(app: App, service: ClusterService): void {
       config: { scope: 'read' },
       schema: {
         operationId: 'planConfiguration',
-        summary: 'What a configuration would stop, start and move, without changing anything',
+        summary: 'Preview which resources a configuration would stop, start and move',
         tags: ['configuration'],
         querystring: Type.Object({ origin: Origin, base: Base }, { additionalProperties: false }),
         body: Type.Object({ document: Document, origin: Origin, base: Base }, { additionalProperties: false }),
@@ -141,8 +142,8 @@ function historyRoutes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'listConfigurationVersions',
-        summary: 'The documents that were in force, who brought them, and why',
-        description: 'The latest first. A limited number is kept.',
+        summary: 'List the configuration history, with the author and reason of each version',
+        description: 'Newest first. Only a limited number of versions is kept.',
         tags: ['configuration'],
         response: { 200: Type.Array(Type.Ref('ConfigurationRevision')) },
       },
@@ -155,7 +156,7 @@ function historyRoutes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'getConfigurationVersion',
-        summary: 'The document that was in force at a version',
+        summary: 'Get a version of the configuration',
         tags: ['configuration'],
         params: Type.Object({ version: Type.Integer({ minimum: 1 }) }),
         response: { 200: Type.Ref('RevisionWithDocument') },

@@ -3,7 +3,7 @@ import { JoiningNode, type NodeFiles } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
-import { isHandedOn } from '../server/access.ts';
+import { isForwarded } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 /** A version number that never matches a real configuration. */
@@ -37,10 +37,10 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
     {
       schema: {
         operationId: 'inviteNode',
-        summary: 'Invite a host to join the cluster through this node',
+        summary: 'Create an invitation for a host to join through this node',
         tags: ['joining'],
         response: {
-          201: Type.Ref('CreatedInvitation', { description: 'The invitation is in this answer and nowhere else.' }),
+          201: Type.Ref('CreatedInvitation', { description: 'This response is the only copy of the invitation.' }),
         },
       },
     },
@@ -49,7 +49,7 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
       if (fingerprint === null) {
         throw new NyxError(
           'NYX_API_LISTENER_DOWN',
-          'Nobody could join: the API of this node is not reachable from elsewhere.',
+          'Cannot create an invitation, because the API of this node is not reachable from other hosts.',
         );
       }
       const { secret, expires } = await invitations.create(caller);
@@ -64,10 +64,10 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
       config: { scope: 'join' },
       schema: {
         operationId: 'joinCluster',
-        summary: 'Take a host in, and give it the files of a node',
+        summary: 'Add a host to the cluster and return its configuration, key and secrets',
         description:
-          'The secret of an invitation takes the place of a token. The configuration with the new node is in force when the answer ' +
-          'comes. The same host may ask again until the cluster has met it, or has another configuration.',
+          'Authenticate with the secret of an invitation instead of a token. The response is sent once the configuration with the new ' +
+          'node is committed. The same host may repeat the request until it has joined or the configuration changes.',
         tags: ['joining'],
         body: JoiningNode,
         response: { 200: Type.Ref('NodeFiles') },
@@ -76,7 +76,7 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
     async (request, reply) => {
       const { body, caller } = request;
       reply.header('cache-control', 'no-store');
-      if (isHandedOn(request)) return admitInvited({ service, invitations }, caller, body);
+      if (isForwarded(request)) return admitInvited({ service, invitations }, caller, body);
       return service.admit(body, { by: caller, reason: `invited ${body.name}` });
     },
   );

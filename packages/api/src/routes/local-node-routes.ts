@@ -1,13 +1,7 @@
 /** Routes that act on the local node: leave the cluster, announce a restart, and get the TLS certificate. */
 import { RESTART_WITHIN_MAX_MS, RESTART_WITHIN_MIN_MS } from '@nyx/crm/contract';
 import { Type } from 'typebox';
-import {
-  ChangeQuery,
-  COMMAND_RESPONSES,
-  carryOutCommand,
-  optionalBody,
-  StopServices,
-} from '../server/command-route.ts';
+import { ChangeQuery, COMMAND_RESPONSES, executeCommand, optionalBody, StopServices } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }) => {
@@ -16,10 +10,10 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
     {
       schema: {
         operationId: 'leaveCluster',
-        summary: 'Move everything off this node and leave the cluster',
+        summary: 'Move all resources off this node and leave the cluster',
         description:
-          'The service on this node ends afterwards; its peers know that it left and do not fence it. Refused where a service ' +
-          'would then run nowhere, unless `stopServices` is true.',
+          'Afterwards nyxd exits on this node. The peers know that it left and do not fence it. Refused if a service ' +
+          'would have no node left to run on, unless `stopServices` is true.',
         tags: ['this node'],
         querystring: ChangeQuery,
         body: optionalBody(Type.Object({ stopServices: StopServices }, { additionalProperties: false })),
@@ -27,7 +21,7 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
       },
     },
     async ({ body, query }, reply) =>
-      carryOutCommand(service, { type: 'leave', stopServices: body?.stopServices ?? false }, query, reply),
+      executeCommand(service, { type: 'leave', stopServices: body?.stopServices ?? false }, query, reply),
   );
 
   app.post(
@@ -35,10 +29,10 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
     {
       schema: {
         operationId: 'announceRestart',
-        summary: 'Tell the peers that nyxd on this node is about to be restarted',
+        summary: 'Notify the peers that nyxd is about to restart on this node',
         description:
-          'Resources stay as they are. If this node falls silent within `withinMs`, its peers isolate it only once that ' +
-          'time is over; until then nothing is taken over from it, also if it dies. Refused without fencing.',
+          'Resources keep running. If this node becomes unreachable within `withinMs`, the peers wait until that time is over ' +
+          'before they fence it. Until then there is no failover, even if the host dies. Refused if fencing is disabled.',
         tags: ['this node'],
         querystring: ChangeQuery,
         body: Type.Object(
@@ -49,7 +43,7 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
       },
     },
     async ({ body, query }, reply) =>
-      carryOutCommand(service, { type: 'announce-restart', withinMs: body.withinMs }, query, reply),
+      executeCommand(service, { type: 'announce-restart', withinMs: body.withinMs }, query, reply),
   );
 
   app.get(
@@ -57,7 +51,7 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
     {
       schema: {
         operationId: 'getCertificate',
-        summary: 'The fingerprint by which this node is known over TLS',
+        summary: 'Get the TLS fingerprint of this node',
         tags: ['this node'],
         response: { 200: Type.Ref('CertificateView') },
       },

@@ -3,7 +3,7 @@ import { Type } from 'typebox';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
-  carryOutCommand,
+  executeCommand,
   requireKnownNode,
   requireResource,
 } from '../server/command-route.ts';
@@ -17,10 +17,10 @@ export const maintenanceRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'setMaintenance',
-        summary: 'Leave the cluster, nodes or resources alone, or end that',
+        summary: 'Turn maintenance mode on or off for the cluster, nodes or resources',
         description:
-          'Nothing of them is started, stopped, watched or repaired meanwhile, and everything is looked at anew at the end. ' +
-          'Where no node and no resource is named: the cluster, or the end of every maintenance.',
+          'Resources in maintenance mode are not started, stopped, monitored or recovered, and are probed again when it ends. ' +
+          'Without nodes or resources, `on: true` applies to the whole cluster and `on: false` ends all maintenance.',
         tags: ['resources'],
         querystring: ChangeQuery,
         body: Type.Object({ on: Type.Boolean(), nodes: Names, resources: Names }, { additionalProperties: false }),
@@ -30,7 +30,7 @@ export const maintenanceRoutes: RoutePlugin = async (app, { service }) => {
     async ({ body: { on: begins, nodes = [], resources = [] }, query }, reply) => {
       for (const name of nodes) requireKnownNode(service, name);
       for (const id of resources) requireResource(service, id);
-      return carryOutCommand(service, { type: 'maintenance', begins, nodes, resources }, query, reply);
+      return executeCommand(service, { type: 'maintenance', begins, nodes, resources }, query, reply);
     },
   );
 };

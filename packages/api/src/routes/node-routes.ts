@@ -4,7 +4,7 @@ import { Type } from 'typebox';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
-  carryOutCommand,
+  executeCommand,
   optionalBody,
   requireKnownNode,
   StopServices,
@@ -13,7 +13,7 @@ import type { RoutePlugin } from '../server/route-options.ts';
 
 export const NodeParams = Type.Object({ name: Type.String() });
 const Nodes = Type.Union([Type.Array(Type.String(), { minItems: 1 }), Type.Literal('all')], {
-  description: 'Names of nodes, or `all`.',
+  description: 'Node names, or `all`.',
 });
 
 type App = Parameters<RoutePlugin>[0];
@@ -28,8 +28,8 @@ function routesOfSeveralNodes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'standbyNodes',
-        summary: 'Move everything off several nodes',
-        description: 'Refused where a service would then run nowhere, unless `stopServices` is true.',
+        summary: 'Put several nodes in standby, moving their resources away',
+        description: 'Refused if a service would have no node left to run on, unless `stopServices` is true.',
         tags: ['nodes'],
         querystring: ChangeQuery,
         body: Type.Object({ nodes: Nodes, stopServices: StopServices }, { additionalProperties: false }),
@@ -39,7 +39,7 @@ function routesOfSeveralNodes(app: App, service: ClusterService): void {
     async ({ body, query }, reply) => {
       requireNodes(service, body.nodes);
       const stopServices = body.stopServices ?? false;
-      return carryOutCommand(service, { type: 'standby', nodes: body.nodes, stopServices }, query, reply);
+      return executeCommand(service, { type: 'standby', nodes: body.nodes, stopServices }, query, reply);
     },
   );
 
@@ -48,7 +48,7 @@ function routesOfSeveralNodes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'unstandbyNodes',
-        summary: 'Allow resources on several nodes again',
+        summary: 'Take several nodes out of standby',
         tags: ['nodes'],
         querystring: ChangeQuery,
         body: Type.Object({ nodes: Nodes }, { additionalProperties: false }),
@@ -57,7 +57,7 @@ function routesOfSeveralNodes(app: App, service: ClusterService): void {
     },
     async ({ body, query }, reply) => {
       requireNodes(service, body.nodes);
-      return carryOutCommand(service, { type: 'unstandby', nodes: body.nodes }, query, reply);
+      return executeCommand(service, { type: 'unstandby', nodes: body.nodes }, query, reply);
     },
   );
 }
@@ -68,8 +68,8 @@ function routesOfOneNode(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'standbyNode',
-        summary: 'Move everything off a node',
-        description: 'Refused where a service would then run nowhere, unless `stopServices` is true.',
+        summary: 'Put a node in standby, moving its resources away',
+        description: 'Refused if a service would have no node left to run on, unless `stopServices` is true.',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,
@@ -80,7 +80,7 @@ function routesOfOneNode(app: App, service: ClusterService): void {
     async ({ params, body, query }, reply) => {
       requireKnownNode(service, params.name);
       const stopServices = body?.stopServices ?? false;
-      return carryOutCommand(service, { type: 'standby', nodes: [params.name], stopServices }, query, reply);
+      return executeCommand(service, { type: 'standby', nodes: [params.name], stopServices }, query, reply);
     },
   );
 
@@ -89,7 +89,7 @@ function routesOfOneNode(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'unstandbyNode',
-        summary: 'Allow resources on a node again',
+        summary: 'Take a node out of standby',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,
@@ -98,7 +98,7 @@ function routesOfOneNode(app: App, service: ClusterService): void {
     },
     async ({ params, query }, reply) => {
       requireKnownNode(service, params.name);
-      return carryOutCommand(service, { type: 'unstandby', nodes: [params.name] }, query, reply);
+      return executeCommand(service, { type: 'unstandby', nodes: [params.name] }, query, reply);
     },
   );
 }
@@ -109,9 +109,9 @@ function fenceRoute(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'fenceNode',
-        summary: 'Isolate a node now',
+        summary: 'Fence a node',
         description:
-          'What runs there ends without warning and is taken over. `confirm` is the name of the node once more.',
+          'Its resources are interrupted without warning and fail over. `confirm` must repeat the node name.',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,
@@ -121,7 +121,7 @@ function fenceRoute(app: App, service: ClusterService): void {
     },
     async ({ params, body, query }, reply) => {
       requireKnownNode(service, params.name);
-      return carryOutCommand(service, { type: 'fence', node: params.name, confirm: body.confirm }, query, reply);
+      return executeCommand(service, { type: 'fence', node: params.name, confirm: body.confirm }, query, reply);
     },
   );
 }
@@ -132,7 +132,7 @@ export const nodeRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'listNodes',
-        summary: 'Every node of the configuration',
+        summary: 'List the configured nodes',
         tags: ['nodes'],
         response: { 200: Type.Array(Type.Ref('NodeStatus')) },
       },
@@ -150,7 +150,7 @@ export const attributeRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'listAttributes',
-        summary: 'What people and agents have noted about nodes',
+        summary: 'List the node attributes set by operators and agents',
         tags: ['status'],
         response: { 200: Type.Array(Type.Ref('NotedAttribute')) },
       },

@@ -1,6 +1,6 @@
 /** `recovery`: shows what is known about absent nodes, and lets an operator confirm that they are powered off. */
 import { Type } from 'typebox';
-import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand, requireKnownNode } from '../server/command-route.ts';
+import { ChangeQuery, COMMAND_RESPONSES, executeCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
@@ -9,8 +9,8 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'getRecovery',
-        summary: 'What is awaited of absent nodes, what is known of them, and what it risks to go on without them',
-        description: 'Each absent node is looked for on the network, which takes 3 s at most.',
+        summary: 'Show the absent nodes that block the cluster, and the risk of continuing without them',
+        description: 'Checks whether each absent node responds on the network, which takes at most 3 s.',
         tags: ['nodes'],
         response: { 200: Type.Ref('Recovery') },
       },
@@ -23,14 +23,19 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'recover',
-        summary: 'Go on without absent nodes that a person has seen to be off',
+        summary: 'Confirm that absent nodes are powered off, and continue without them',
         description:
-          'They count as isolated: what they ran is started elsewhere. `confirm` names them. Refused while one of them ' +
-          'answers on any network. It also works where the node that is asked does nothing but wait for them.',
+          'The nodes in `confirm` are treated as fenced, and their resources start elsewhere. Refused while one of them ' +
+          'responds on any network. This also works while the local node is only waiting for them.',
         tags: ['nodes'],
         querystring: ChangeQuery,
         body: Type.Object(
-          { confirm: Type.Array(Type.String(), { minItems: 1, description: 'The names of the nodes that are off.' }) },
+          {
+            confirm: Type.Array(Type.String(), {
+              minItems: 1,
+              description: 'The names of the nodes that are powered off.',
+            }),
+          },
           { additionalProperties: false },
         ),
         response: COMMAND_RESPONSES,
@@ -38,7 +43,7 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ body, query }, reply) => {
       for (const name of body.confirm) requireKnownNode(service, name);
-      return carryOutCommand(service, { type: 'recover', confirm: body.confirm }, query, reply);
+      return executeCommand(service, { type: 'recover', confirm: body.confirm }, query, reply);
     },
   );
 };

@@ -1,6 +1,6 @@
 /** Failover tests: one route starts a test, and the client that observed it reports the result through the other. */
 import { FailoverTestReport } from '../schemas.ts';
-import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand, requireKnownNode } from '../server/command-route.ts';
+import { ChangeQuery, COMMAND_RESPONSES, executeCommand, requireKnownNode } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 import { NodeParams } from './node-routes.ts';
 
@@ -10,9 +10,9 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'startFailoverTest',
-        summary: 'Switch a node off and on again, to see that others take over',
+        summary: 'Test failover by powering a node off and on again',
         description:
-          'What runs there ends without warning. Refused where anything would run nowhere, and by the node itself.',
+          'Its resources are interrupted without warning. Refused if a service would have no node left to run on, or if the request is sent to the target node.',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,
@@ -21,7 +21,7 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ params, query }, reply) => {
       requireKnownNode(service, params.name);
-      return carryOutCommand(service, { type: 'rehearse', node: params.name }, query, reply);
+      return executeCommand(service, { type: 'rehearse', node: params.name }, query, reply);
     },
   );
 
@@ -30,7 +30,7 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'reportFailoverTest',
-        summary: 'Remember what came of a rehearsal',
+        summary: 'Record the result of a failover test',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,
@@ -43,7 +43,7 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
       // The command is replicated to nodes that may run an older version, so it keeps its original field names.
       const { downtimeMs, rejoined, ...rest } = body;
       const result = { ...rest, node: params.name, awayMs: downtimeMs, isBack: rejoined };
-      return carryOutCommand(service, { type: 'report-rehearsal', ...result }, query, reply);
+      return executeCommand(service, { type: 'report-rehearsal', ...result }, query, reply);
     },
   );
 };

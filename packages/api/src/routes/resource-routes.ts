@@ -4,7 +4,7 @@ import { Type } from 'typebox';
 import {
   ChangeQuery,
   COMMAND_RESPONSES,
-  carryOutCommand,
+  executeCommand,
   requireKnownNode,
   requireResource,
 } from '../server/command-route.ts';
@@ -28,12 +28,12 @@ function moveRoute(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'moveResource',
-        summary: 'Move a resource, or the group it names',
-        description: 'A request that ends when it is done: no constraint remains.',
+        summary: 'Move a resource or group',
+        description: 'This is a one-time move that leaves no constraint behind.',
         tags: ['resources'],
         params: ResourceParams,
         querystring: ChangeQuery,
-        body: NodeChoice('Where to; null or left out: away from where it is, to the best other node.'),
+        body: NodeChoice('The destination. If null or omitted, the best node other than the current one.'),
         response: COMMAND_RESPONSES,
       },
     },
@@ -41,15 +41,15 @@ function moveRoute(app: App, service: ClusterService): void {
       requireResource(service, params.id);
       const node = body?.node ?? null;
       if (node !== null) requireKnownNode(service, node);
-      return carryOutCommand(service, { type: 'move', resource: params.id, node }, query, reply);
+      return executeCommand(service, { type: 'move', resource: params.id, node }, query, reply);
     },
   );
 }
 
 const HOLDING = {
-  stop: ['Stop a resource', 'It is kept stopped until it is started by `start`, whatever else is changed meanwhile.'],
-  start: ['Start a resource that was stopped', 'It ends what `stop` said of the resource, and of everything in it.'],
-  restart: ['Stop a resource and start it again', 'With `wait=settled` the answer comes once both are done.'],
+  stop: ['Stop a resource', 'The resource stays stopped until `start` is called, even if the configuration changes.'],
+  start: ['Start a stopped resource', 'Undoes `stop` for the resource and all its members.'],
+  restart: ['Restart a resource', 'With `wait=settled`, responds once the resource has stopped and started again.'],
 } as const;
 
 function holdingRoute(app: App, service: ClusterService, type: keyof typeof HOLDING): void {
@@ -69,7 +69,7 @@ function holdingRoute(app: App, service: ClusterService, type: keyof typeof HOLD
     },
     async ({ params, query }, reply) => {
       requireResource(service, params.id);
-      return carryOutCommand(service, { type, resource: params.id }, query, reply);
+      return executeCommand(service, { type, resource: params.id }, query, reply);
     },
   );
 }
@@ -80,11 +80,11 @@ function cleanupRoutes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'cleanupResource',
-        summary: 'Forget the failures of a resource',
+        summary: 'Clear the failures of a resource',
         tags: ['resources'],
         params: ResourceParams,
         querystring: ChangeQuery,
-        body: NodeChoice('Where; null or left out: on every node.'),
+        body: NodeChoice('The node on which to clear failures. If null or omitted, all nodes.'),
         response: COMMAND_RESPONSES,
       },
     },
@@ -92,7 +92,7 @@ function cleanupRoutes(app: App, service: ClusterService): void {
       requireResource(service, params.id);
       const node = body?.node ?? null;
       if (node !== null) requireKnownNode(service, node);
-      return carryOutCommand(service, { type: 'cleanup', resource: params.id, node }, query, reply);
+      return executeCommand(service, { type: 'cleanup', resource: params.id, node }, query, reply);
     },
   );
 
@@ -101,17 +101,17 @@ function cleanupRoutes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'cleanupAll',
-        summary: 'Forget the failures of every resource',
+        summary: 'Clear the failures of all resources',
         tags: ['resources'],
         querystring: ChangeQuery,
-        body: NodeChoice('Where; null or left out: on every node.'),
+        body: NodeChoice('The node on which to clear failures. If null or omitted, all nodes.'),
         response: COMMAND_RESPONSES,
       },
     },
     async ({ body, query }, reply) => {
       const node = body?.node ?? null;
       if (node !== null) requireKnownNode(service, node);
-      return carryOutCommand(service, { type: 'cleanup', resource: null, node }, query, reply);
+      return executeCommand(service, { type: 'cleanup', resource: null, node }, query, reply);
     },
   );
 }
@@ -122,7 +122,7 @@ export const resourceRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'listResources',
-        summary: 'Every resource of the configuration',
+        summary: 'List the configured resources',
         tags: ['resources'],
         response: { 200: Type.Array(Type.Ref('ResourceStatus')) },
       },

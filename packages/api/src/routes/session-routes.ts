@@ -3,7 +3,7 @@ import { NyxError } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import type { Sessions } from '../io/sessions.ts';
-import { type CreatedSession, NewPassword, type SessionView, TakenPassword, UserName } from '../schemas.ts';
+import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../schemas.ts';
 import { sessionOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
 import { pathOf } from '../server/problem.ts';
@@ -18,7 +18,7 @@ type App = Parameters<RoutePlugin>[0];
 function signedIn(request: FastifyRequest): string {
   const { name, expires } = sessionOf(request);
   if (expires !== null) return name;
-  throw new NyxError('NYX_API_NOT_SIGNED_IN', `This is no session of a user: it is asked by ${name}.`);
+  throw new NyxError('NYX_API_NOT_SIGNED_IN', `The caller ${name} is not a signed-in user.`);
 }
 
 /**
@@ -42,7 +42,7 @@ async function signIn(sessions: Sessions, { name, password, code }: SignIn): Pro
   throw new NyxError('NYX_API_INVALID_REQUEST', 'The body needs either name and password, or code.');
 }
 
-const Created = Type.Ref('CreatedSession', { description: 'The token is in this answer and nowhere else.' });
+const Created = Type.Ref('CreatedSession', { description: 'This response is the only copy of the token.' });
 
 function signInRoutes(app: App, { sessions }: RouteOptions): void {
   app.post(
@@ -51,15 +51,15 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
       onRequest: refuseDisguised,
       schema: {
         operationId: 'signIn',
-        summary: 'Sign in as a user of the cluster',
+        summary: 'Sign in as a cluster user',
         description:
-          'With name and password, or with a code of this node. The token is valid on every node for 12 hours, or until the sessions of ' +
-          'the user are ended. After ten wrong passwords of an address within a minute, or thirty of many, passwords wait for the rest of it.',
+          "Send a name and password, or a sign-in code from this node. The token is valid on every node for 12 hours, or until the user's " +
+          'sessions are revoked. After ten wrong passwords in a minute from one address, or thirty from all addresses, password sign-in is blocked for the rest of that minute.',
         tags: ['users'],
         body: Type.Object(
           {
             name: Type.Optional(Type.String({ maxLength: 64 })),
-            password: Type.Optional(TakenPassword),
+            password: Type.Optional(PresentedPassword),
             code: Type.Optional(Type.String({ maxLength: 64 })),
           },
           { additionalProperties: false },
@@ -79,11 +79,11 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
     {
       schema: {
         operationId: 'createSignInCode',
-        summary: 'Make a code that signs somebody in once, on this node',
-        description: `For five minutes. As the user \`name\`; unless given, as whoever has signed in and asks, else as \`${USER_DEFAULT}\`.`,
+        summary: 'Create a one-time sign-in code for this node',
+        description: `The code is valid for five minutes. \`name\` defaults to the signed-in caller, or else to \`${USER_DEFAULT}\`.`,
         tags: ['users'],
         body: optionalBody(Type.Object({ name: Type.Optional(UserName) }, { additionalProperties: false })),
-        response: { 201: Type.Ref('SignInCode', { description: 'The code is in this answer and nowhere else.' }) },
+        response: { 201: Type.Ref('SignInCode', { description: 'This response is the only copy of the code.' }) },
       },
     },
     async (request, reply) => {
@@ -101,7 +101,7 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
     {
       schema: {
         operationId: 'getSession',
-        summary: 'Who asks, and what they may do',
+        summary: "Get the caller's name and scope",
         tags: ['users'],
         response: { 200: Type.Ref('SessionView') },
       },
@@ -115,16 +115,16 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
       config: { scope: 'read' },
       schema: {
         operationId: 'signOut',
-        summary: 'End all sessions of the user who asks, on every node',
+        summary: "Revoke all of the caller's sessions on every node",
         tags: ['users'],
-        response: { 204: Type.Null({ description: 'Their tokens are refused from now on.' }) },
+        response: { 204: Type.Null({ description: 'The session tokens are no longer valid.' }) },
       },
     },
     async (request, reply) => {
       const name = signedIn(request);
       const sessionSecret = sessions.newSecret();
       await service.submit({ type: 'end-sessions', name, sessionSecret }, { by: name, reason: '' });
-      await sessions.followed();
+      await sessions.propagated();
       reply.code(204);
       return null;
     },
@@ -137,11 +137,11 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
       config: { scope: 'read' },
       schema: {
         operationId: 'changePassword',
-        summary: 'Change the password of the user who asks',
+        summary: "Change the caller's password",
         description:
-          'All their sessions end, and a new one begins with the answer. A wrong old password counts as a sign-in that failed.',
+          'Revokes all sessions of the user and returns a new one. A wrong old password counts as a failed sign-in.',
         tags: ['users'],
-        body: Type.Object({ old: TakenPassword, new: NewPassword }, { additionalProperties: false }),
+        body: Type.Object({ old: PresentedPassword, new: NewPassword }, { additionalProperties: false }),
         response: { 200: Created },
       },
     },
@@ -153,7 +153,7 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
       const { name, scope, sessionSecret: replaces } = before;
       const user = await sessions.credentials(name, request.body.new, scope);
       await service.submit({ type: 'put-user', user, replaces }, { by: name, reason: '' });
-      await sessions.followed();
+      await sessions.propagated();
       reply.header('cache-control', 'no-store');
       return sessions.begin(user);
     },

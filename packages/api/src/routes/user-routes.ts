@@ -4,7 +4,7 @@ import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
 import type { Sessions } from '../io/sessions.ts';
 import { type CommandAnswer, NewPassword, TokenScope, UserName } from '../schemas.ts';
-import { ChangeQuery, COMMAND_RESPONSES, carryOutCommand } from '../server/command-route.ts';
+import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const Named = Type.Object({ name: Type.String() });
@@ -18,7 +18,7 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
     {
       schema: {
         operationId: 'removeUser',
-        summary: 'Let a user sign in no more, and end their sessions',
+        summary: 'Delete a user and revoke their sessions',
         tags: ['users'],
         params: Named,
         querystring: ChangeQuery,
@@ -33,7 +33,7 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
     {
       schema: {
         operationId: 'endSessions',
-        summary: 'End all sessions of a user, on every node',
+        summary: 'Revoke all sessions of a user on every node',
         tags: ['users'],
         params: Named,
         querystring: ChangeQuery,
@@ -48,8 +48,8 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
 export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
   /** Runs the command, and responds only after the sessions that it revokes have stopped working. */
   const change: Change = async (command, query, reply) => {
-    const answer = await carryOutCommand(service, command, query, reply);
-    await sessions.followed();
+    const answer = await executeCommand(service, command, query, reply);
+    await sessions.propagated();
     return answer;
   };
 
@@ -59,7 +59,7 @@ export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
       config: { scope: 'admin' },
       schema: {
         operationId: 'listUsers',
-        summary: 'The users of the cluster',
+        summary: 'List the cluster users',
         tags: ['users'],
         response: { 200: Type.Array(Type.Ref('User')) },
       },
@@ -72,8 +72,8 @@ export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
     {
       schema: {
         operationId: 'putUser',
-        summary: 'Let somebody sign in with this password, on every node',
-        description: 'A user who is there already gets the new password and scope, and is signed out everywhere.',
+        summary: 'Create or update a user on every node',
+        description: 'An existing user gets the new password and scope, and is signed out everywhere.',
         tags: ['users'],
         params: Type.Object({ name: UserName }),
         querystring: ChangeQuery,

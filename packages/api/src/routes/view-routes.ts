@@ -25,19 +25,20 @@ const hostsOf = ({ name, links }: NodeStatus, told: Told): string[] => [
 async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions, told: Told): Promise<PeerView> {
   const { fingerprint, address, names: own = [] } = await certificate();
   // A user session is valid on every node, and a caller with read access here may also read the peers' status.
-  const user = sessions.anybody();
+  const user = sessions.anyUser();
   const nobody = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
-  if (fingerprint === null || address === null) return nobody('this node cannot ask others');
-  if (user === null) return nobody('the cluster has no user in whose name it could be asked');
+  if (fingerprint === null || address === null)
+    return nobody('this node has no TLS listener, so it cannot query its peers');
+  if (user === null) return nobody('querying a peer requires a cluster user, and none exists');
   const { token } = sessions.begin(user);
   const port = address.slice(address.lastIndexOf(':') + 1);
   const asked = hostsOf(peer, told).map(async (host) => {
     const client = createApiClient({ url: urlOf(host, port), token, fingerprint });
     const status = await client.status();
-    if (status.seenBy !== peer.name) throw new Error('the address has gone to another node');
+    if (status.seenBy !== peer.name) throw new Error('the address now belongs to another node');
     return { client, status };
   });
-  let view = nobody('it does not answer');
+  let view = nobody('the node does not respond');
   const learned = Promise.any(asked).then(async ({ client, status }) => {
     view = { node: peer.name, status, reason: null };
     const { names = [] } = await client.certificate();
@@ -76,8 +77,8 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
     {
       schema: {
         operationId: 'getViews',
-        summary: 'What the other nodes say of the cluster',
-        description: 'Each is asked over every address that is known, for two seconds at most.',
+        summary: 'Get the cluster status as seen by each other node',
+        description: 'Queries each node on every known address, for at most two seconds.',
         tags: ['status'],
         response: { 200: Type.Array(Type.Ref('PeerView')) },
       },
@@ -90,8 +91,9 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
     {
       schema: {
         operationId: 'getAddresses',
-        summary: 'Every name and address that is known of the other nodes',
-        description: 'Their links, and what each has last told of itself. They are asked once a minute at most.',
+        summary: 'List all known names and addresses of the other nodes',
+        description:
+          'Includes their link addresses and the names that each node last reported. Nodes are queried at most once a minute.',
         tags: ['status'],
         response: { 200: Type.Array(PeerAddresses) },
       },

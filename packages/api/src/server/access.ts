@@ -34,7 +34,7 @@ const scopeNeeded = ({ method, routeOptions }: FastifyRequest): KnownCaller['sco
   routeOptions.config?.scope ?? (method === 'GET' ? 'read' : 'admin');
 
 /** True if the request is a remote one, forwarded by the proxy. */
-export const isHandedOn = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean =>
+export const isForwarded = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean =>
   headers[SCOPE_HEADER] !== undefined;
 
 /** Returns the caller's name and scope, and the session's expiry time if the caller has signed in. */
@@ -54,15 +54,15 @@ function checkScope(request: FastifyRequest): void {
   const { caller } = request;
   if (given === 'join' || needed === 'join') {
     const detail =
-      given === 'join' ? 'An invitation lets a host join, and do nothing else.' : 'This takes an invitation.';
+      given === 'join' ? 'An invitation can only be used to join the cluster.' : 'This request requires an invitation.';
     throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: 'Join with: nyxctl join ADDRESS' });
   }
-  throw new NyxError('NYX_API_FORBIDDEN', `${caller} may read only, and this request changes things.`, {
+  throw new NyxError('NYX_API_FORBIDDEN', `${caller} has read-only access, but this request makes a change.`, {
     data: { token: caller },
   });
 }
 
-const isOfStranger = ({ headers }: FastifyRequest): boolean => headers[SCOPE_HEADER] === 'open';
+const isAnonymous = ({ headers }: FastifyRequest): boolean => headers[SCOPE_HEADER] === 'open';
 
 /**
  * Authorizes each request before its body is read, and logs change requests with their caller. The query string is not
@@ -74,11 +74,11 @@ export function guardAccess(app: FastifyInstance, log: Log): void {
   app.addHook('onRequest', async (request) => {
     const name = request.headers[CALLER_HEADER];
     if (name !== undefined) request.caller = printable(String(name)).slice(0, CALLER_MAX);
-    if (isHandedOn(request)) checkScope(request);
+    if (isForwarded(request)) checkScope(request);
   });
   app.addHook('preValidation', async (request) => {
     const { caller, method, url } = request;
-    if (method === 'GET' || isOfStranger(request) || scopeNeeded(request) === 'read') return;
-    log.log('info', 'A change is asked for', { by: caller, method, path: pathOf(url) });
+    if (method === 'GET' || isAnonymous(request) || scopeNeeded(request) === 'read') return;
+    log.log('info', 'Change requested', { by: caller, method, path: pathOf(url) });
   });
 }

@@ -14,12 +14,14 @@ const WAIT_MAX_MS = 3_600_000;
 export const ChangeQuery = Type.Object(
   {
     wait: Type.Optional(
-      Type.Literal('settled', { description: 'Answer once what follows from the change is done or blocked.' }),
+      Type.Literal('settled', { description: 'Respond only when the resulting actions have finished or are blocked.' }),
     ),
     timeout: Type.Optional(
-      Type.String({ description: 'How long to wait at most, such as `60s` (the default) or `5min`; at most `1h`.' }),
+      Type.String({ description: 'The maximum time to wait, such as `60s` (the default) or `5min`; at most `1h`.' }),
     ),
-    reason: Type.Optional(Type.String({ maxLength: 1000, description: 'Why, for whoever reads the journal later.' })),
+    reason: Type.Optional(
+      Type.String({ maxLength: 1000, description: 'The reason for the change, for the event log.' }),
+    ),
   },
   { additionalProperties: false },
 );
@@ -27,7 +29,7 @@ export type ChangeQuery = Static<typeof ChangeQuery>;
 
 /** The body field of requests that move all resources off nodes. */
 export const StopServices = Type.Optional(
-  Type.Boolean({ default: false, description: 'Go on although a service would then run nowhere.' }),
+  Type.Boolean({ default: false, description: 'Proceed even if a service would then not run on any node.' }),
 );
 
 /** Makes a request body optional. Fastify passes null for a missing body, which is treated as an empty object. */
@@ -39,7 +41,8 @@ export const COMMAND_RESPONSES = {
   200: Type.Ref('CommandAnswer', { description: 'Done: the cluster has settled.' }),
   202: Type.Ref('CommandAnswer', {
     description:
-      'Accepted and durable; what follows from it goes on. `outcome` is null where the request did not wait.',
+      'Accepted and stored durably; the resulting actions may still be running. ' +
+      '`outcome` is null if the request did not wait.',
   }),
 };
 
@@ -50,12 +53,12 @@ function waitMs(query: ChangeQuery): number | null {
   if (milliseconds !== null && milliseconds > 0 && milliseconds <= WAIT_MAX_MS) return milliseconds;
   throw new NyxError(
     'NYX_API_INVALID_REQUEST',
-    `The query has timeout=${query.timeout}, which is no duration from 1ms to ${formatDuration(WAIT_MAX_MS)}.`,
+    `Invalid timeout=${query.timeout} in the query. Use a duration from 1ms to ${formatDuration(WAIT_MAX_MS)}.`,
   );
 }
 
 /** Submits the command to the cluster, waits if the query asks for it, and returns the result. */
-export async function carryOutCommand(
+export async function executeCommand(
   service: ClusterService,
   command: ClusterCommand,
   query: ChangeQuery,

@@ -32,12 +32,12 @@ import { trendRoutes } from '../routes/trend-routes.ts';
 import { userRoutes } from '../routes/user-routes.ts';
 import { viewRoutes } from '../routes/view-routes.ts';
 import * as schemas from '../schemas.ts';
-import { guardAccess, isHandedOn } from './access.ts';
+import { guardAccess, isForwarded } from './access.ts';
 import { cleanCallerTexts } from './caller-texts.ts';
 import { completeDocument, OPENAPI_BASE } from './openapi.ts';
 import { pathOf, sendProblem } from './problem.ts';
 import type { RouteOptions } from './route-options.ts';
-import { Turns } from './turns.ts';
+import { RequestThrottle } from './turns.ts';
 
 export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;
@@ -125,11 +125,14 @@ function refuseUnknownRoute(app: FastifyInstance, known: KnownRoutes): void {
     const methods = methodsOf(path, known);
     if (methods.length > 0) {
       reply.header('allow', methods.join(', '));
-      throw new NyxError('NYX_API_METHOD_NOT_ALLOWED', `${path} takes ${methods.join(', ')}, not ${request.method}.`);
+      throw new NyxError(
+        'NYX_API_METHOD_NOT_ALLOWED',
+        `${path} supports ${methods.join(', ')}, not ${request.method}.`,
+      );
     }
     const near = nearestWord(path, known.keys());
     const offer = near === null ? '' : ` Did you mean ${near}?`;
-    throw new NyxError('NYX_API_UNKNOWN_ROUTE', `There is no ${request.method} ${path}.${offer}`);
+    throw new NyxError('NYX_API_UNKNOWN_ROUTE', `There is no route ${request.method} ${path}.${offer}`);
   });
 }
 
@@ -151,7 +154,7 @@ function refuseUndescribed({ query, body, routeOptions, is404 }: FastifyRequest)
   ] as const) {
     const [key] = schema === undefined ? Object.keys(given ?? {}) : [];
     if (key === undefined) continue;
-    const detail = `The ${part} has an unknown key ${JSON.stringify(key)}. It takes none.`;
+    const detail = `The ${part} has an unknown key ${JSON.stringify(key)}. No keys are allowed.`;
     throw new NyxError('NYX_API_INVALID_REQUEST', detail);
   }
 }
@@ -159,11 +162,11 @@ function refuseUndescribed({ query, body, routeOptions, is404 }: FastifyRequest)
 /**
  * Throttles remote requests: parsing the body and handling the request each wait for their own event loop iteration.
  */
-function takeTurns(app: FastifyInstance): void {
-  const turns = new Turns();
+function throttleRemoteRequests(app: FastifyInstance): void {
+  const throttle = new RequestThrottle();
   const readJson = app.getDefaultJsonParser('error', 'error');
   const turn = async (request: FastifyRequest): Promise<void> => {
-    if (isHandedOn(request)) await turns.next();
+    if (isForwarded(request)) await throttle.next();
   };
   app.addHook('onRequest', turn);
   app.addContentTypeParser('application/json', { parseAs: 'string' }, (request, body, done) => {
@@ -186,7 +189,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   app.setErrorHandler((error, request, reply) =>
     sendProblem(error, request, reply, (fault) => {
       const text = fault instanceof Error ? (fault.stack ?? fault.message) : String(fault);
-      log.log('error', 'A request could not be answered', {
+      log.log('error', 'A request failed with an internal error', {
         method: request.method,
         path: pathOf(request.url),
         fault: text,
@@ -194,7 +197,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
     }),
   );
   guardAccess(app, log);
-  takeTurns(app);
+  throttleRemoteRequests(app);
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);

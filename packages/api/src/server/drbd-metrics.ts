@@ -8,19 +8,19 @@ const OF_VOLUMES = [
   ['read', 'read', 'KiB read from the volume.'],
   ['al-writes', 'al_writes', 'Updates of the activity log.'],
   ['bm-writes', 'bm_writes', 'Updates of the bitmap.'],
-  ['upper-pending', 'upper_pending', 'Requests that DRBD has not answered yet.'],
-  ['lower-pending', 'lower_pending', 'Requests that the disk has not answered DRBD yet.'],
+  ['upper-pending', 'upper_pending', 'Block I/O requests that DRBD has not completed yet.'],
+  ['lower-pending', 'lower_pending', 'DRBD requests that the backing device has not completed yet.'],
 ] as const;
-const OF_COPIES = [
-  ['received', 'connections_received', 'KiB received from the other host.'],
-  ['sent', 'connections_sent', 'KiB sent to the other host.'],
-  ['pending', 'connections_pending', 'Requests that the other host has not answered yet.'],
-  ['unacked', 'connections_unacked', 'Requests of the other host that were not answered yet.'],
+const OF_REPLICAS = [
+  ['received', 'connections_received', 'KiB received from the peer.'],
+  ['sent', 'connections_sent', 'KiB sent to the peer.'],
+  ['pending', 'connections_pending', 'Requests sent to the peer and not yet acknowledged.'],
+  ['unacked', 'connections_unacked', 'Requests received from the peer and not yet acknowledged.'],
 ] as const;
 
 type Counted = readonly [Labels, ReplicationCounters];
 
-const counterFamilies = (names: typeof OF_VOLUMES | typeof OF_COPIES, all: readonly Counted[]): readonly string[] =>
+const counterFamilies = (names: typeof OF_VOLUMES | typeof OF_REPLICAS, all: readonly Counted[]): readonly string[] =>
   names.map(([word, name, help]) => {
     const samples = all.flatMap(([labels, counters]): Sample[] => {
       const value = counters[word];
@@ -62,15 +62,15 @@ export function drbdMetrics(volumes: readonly ReplicatedVolume[]): readonly stri
   );
   return [
     family('ha_cluster_drbd_resources', 'gauge', 'The state of each volume; always 1.', states),
-    family('ha_cluster_drbd_quorum', 'gauge', 'Whether the volume has its quorum.', quorums),
+    family('ha_cluster_drbd_quorum', 'gauge', 'Whether the volume has DRBD quorum.', quorums),
     ...counterFamilies(
       OF_VOLUMES,
       volumes.map((volume) => [labelsOf(volume), volume.counters]),
     ),
-    family('ha_cluster_drbd_connections', 'gauge', 'The copies on other hosts; always 1.', connections),
-    family('ha_cluster_drbd_connections_sync', 'gauge', 'How much of a copy is the same, in per cent.', shares),
+    family('ha_cluster_drbd_connections', 'gauge', 'The state of each peer replica; always 1.', connections),
+    family('ha_cluster_drbd_connections_sync', 'gauge', 'Percentage of the replica that is in sync.', shares),
     ...counterFamilies(
-      OF_COPIES,
+      OF_REPLICAS,
       copies.map(({ copy, labels }) => [labels, copy.counters]),
     ),
   ];

@@ -107,7 +107,7 @@ interface FrameworkError {
   readonly validationContext?: string;
 }
 
-const PART_IN_WORDS: Readonly<Record<string, string>> = {
+const PART_NAMES: Readonly<Record<string, string>> = {
   body: 'The body',
   querystring: 'The query',
   params: 'The path',
@@ -145,7 +145,7 @@ const keysOf = ({ properties = {}, anyOf = [] }: SchemaWithKeys): readonly strin
 /**
  * Returns the message for one validation issue of a union variant; empty if another issue describes the error better.
  */
-function sayingOf(issue: ValidationIssue, _index: number, all: readonly ValidationIssue[]): readonly string[] {
+function messageOfIssue(issue: ValidationIssue, _index: number, all: readonly ValidationIssue[]): readonly string[] {
   if (issue.keyword === 'anyOf') return [];
   if (issue.keyword === 'const') return [`must be ${JSON.stringify(issue.params.allowedValue)}`];
   const isOfConstant =
@@ -154,7 +154,7 @@ function sayingOf(issue: ValidationIssue, _index: number, all: readonly Validati
 }
 
 function describeIssue(known: readonly string[], part: string, issues: readonly ValidationIssue[]): string {
-  const where = PART_IN_WORDS[part] ?? 'The request';
+  const where = PART_NAMES[part] ?? 'The request';
   // Use the per-key issue. The issue that lists all unknown keys comes later, and is dropped if there are many.
   const extra = issues.find((issue) => issue.schemaPath.endsWith('/additionalProperties'));
   const unknown = extra?.instancePath.split('/').at(-1)?.replaceAll('~1', '/').replaceAll('~0', '~');
@@ -167,8 +167,8 @@ function describeIssue(known: readonly string[], part: string, issues: readonly 
   const [first] = issues;
   if (first === undefined) return `${where} is invalid.`;
   const place = first.instancePath === '' ? '' : ` at ${first.instancePath}`;
-  const sayings = issues.filter((issue) => issue.instancePath === first.instancePath).flatMap(sayingOf);
-  return `${where} is invalid${place}: ${[...new Set(sayings)].join(', or ')}.`;
+  const messages = issues.filter((issue) => issue.instancePath === first.instancePath).flatMap(messageOfIssue);
+  return `${where} is invalid${place}: ${[...new Set(messages)].join(', or ')}.`;
 }
 
 const CODE_OF_FRAMEWORK: Readonly<Record<string, NyxErrorCode>> = {

@@ -2,7 +2,7 @@
  * Throttles remote requests on the manager's main thread. Only one request proceeds per event loop iteration, so the
  * manager's own work waits for at most one request.
  */
-export class Turns {
+export class RequestThrottle {
   readonly #waiting: (() => void)[] = [];
 
   /** Resolves when the caller may proceed, in call order. */

@@ -1,10 +1,10 @@
-import type { AlertDelivery, AlertNews } from '@nyx/agents/contract';
+import type { AlertDelivery, AlertEvent } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { AlertConfiguration } from '../../src/configuration/index.ts';
 import { Alerts, type AlertsOptions } from '../../src/io/alerts.ts';
 
-const NEWS: AlertNews = {
+const NEWS: AlertEvent = {
   cluster: 'nyx',
   kind: 'failure',
   event: 'failure',

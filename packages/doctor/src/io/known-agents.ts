@@ -21,7 +21,7 @@ export const agentsBy =
       if (isNyxError(metadata)) continue;
       // The metadata of systemd units and init scripts already includes this information.
       const isProgram = /^(ocf:|fence_)/.test(agent);
-      descriptions.set(agent, isProgram ? { ...metadata, ...(await catalogue.surroundings(agent)) } : metadata);
+      descriptions.set(agent, isProgram ? { ...metadata, ...(await catalogue.hostState(agent)) } : metadata);
     }
     return { resourceAgents, fenceAgents, descriptions };
   };
