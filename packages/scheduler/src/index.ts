@@ -1,4 +1,4 @@
-/** The public face of the scheduler: a pure function from a cluster model to a plan with its reasons. */
+/** The public API of the scheduler, a pure function that computes a plan and its explanations from a cluster model. */
 export { parseXml } from './cib/parse-xml.ts';
 export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
 export type { XmlElement } from './cib/xml-tree.ts';

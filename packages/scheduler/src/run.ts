@@ -1,6 +1,4 @@
-/**
- * Runs the phases one after the other on a working state. What each decides is told in its own file.
- */
+/** Runs the scheduler's phases in order on the working state. Each phase is documented in its own file. */
 
 import { addActions, addInternalOrders } from './actions/by-kind.ts';
 import { forgetRemovedFailures, handleConfigChanges } from './actions/config-changes.ts';
@@ -23,7 +21,7 @@ import { buildCluster } from './state/build-cluster.ts';
 import type { Cluster, PlacementRules } from './state/cluster.ts';
 import { forgetChangedFailures } from './state/history-replay.ts';
 
-/** Everything decided for the model: where resources go, what is done, in which order. */
+/** Runs all phases and returns the final working state, with assignments, actions and orderings. */
 export function run(model: ClusterModel, placementRules?: PlacementRules): Cluster {
   const cluster = buildCluster(model, placementRules);
   for (const node of cluster.nodes) {

@@ -1,5 +1,6 @@
 /**
- * The reference deployment's life, one expectation a situation: what is done, where, and in which order.
+ * Tests the plans for the two-node reference cluster in typical situations: which actions run, where, and in which
+ * order.
  */
 import { describe, expect, it } from 'vitest';
 import { dummy, MEMBERS, member, serviceOn, stoppedOn, twoNodes } from '../test/models.ts';
@@ -8,7 +9,7 @@ import { type ClusterModel, schedule, type TransitionGraph } from './index.ts';
 const operations = (graph: TransitionGraph): readonly string[] =>
   graph.actions.filter((action) => action.kind !== 'pseudo').map((action) => action.id);
 
-/** Whether `first` comes before `then` in every way to carry out the graph. */
+/** True if the graph has a path from `first` to `then`, so that `first` always runs earlier. */
 function isBefore(graph: TransitionGraph, first: string, then: string): boolean {
   const pending = [first];
   const seen = new Set<string>();

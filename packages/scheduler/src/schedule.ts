@@ -1,6 +1,4 @@
-/**
- * The pipeline from model to plan, and the plan's public shape. Decides nothing by itself.
- */
+/** The scheduler's entry point: runs the phases on a model and converts the working state to the public plan. */
 
 import { NyxError } from '@nyx/foundation';
 import { promotionOf } from './assign/promotable.ts';
@@ -17,18 +15,22 @@ import { type Cluster, outermost, type PlacementRules, primitivesOf, type Resour
 import { contributionsOf } from './state/node-scores.ts';
 
 /**
- * The plan for `model`. Deterministic: equal models give plans equal to the byte.
- * Throws `NYX_SCHEDULER_INVALID_MODEL` where the model contradicts itself or asks for more than can be planned, and
- * `NYX_SCHEDULER_UNSETTLED` where orders undo each other.
+ * Computes the plan for `model`. Deterministic: equal models give byte-identical plans.
  *
- * `placementRules` are for a comparison with another version of Pacemaker; without them Nyx decides by its own.
+ * Throws `NYX_SCHEDULER_INVALID_MODEL` if the model is inconsistent or exceeds a size limit, and
+ * `NYX_SCHEDULER_UNSETTLED` if orderings keep undoing each other.
+ *
+ * Pass `placementRules` only to compare plans with another version of Pacemaker. By default Nyx's own rules apply.
  */
 export function schedule(model: ClusterModel, placementRules?: PlacementRules): Schedule {
   checkModel(model);
   return withinStack(() => describe(run(model, placementRules)));
 }
 
-/** The result of `plan`. Chains of colocations are followed by recursion: one that is too long is the model's fault. */
+/**
+ * Calls `plan` and reports a stack overflow as an invalid model. Colocation chains are followed recursively, so a very
+ * long one overflows the stack.
+ */
 function withinStack(plan: () => Schedule): Schedule {
   try {
     return plan();
@@ -57,7 +59,7 @@ function describe(cluster: Cluster): Schedule {
   };
 }
 
-/** When something expires, or a condition about the time may hold otherwise. */
+/** Returns the earliest time at which something expires or a time-based rule may change its result. */
 function recheckAt({ model, nowMs, recheckAtMs }: Cluster): number | null {
   const conditions = [
     ...model.constraints.locations.flatMap(({ rules = [] }) => rules),
@@ -95,7 +97,10 @@ function describeAssignment(resource: Resource): ResourceAssignment {
   };
 }
 
-/** A group is promoted as a whole: its members have the promotion of the instance that they are in. */
+/**
+ * Returns the promotion details of the clone instance that contains the resource. A cloned group is promoted as a
+ * whole.
+ */
 function promotionOfMember(resource: Resource): Promotion | null {
   for (let each = resource; each.parent; each = each.parent) {
     if (each.parent.clone) return promotionOf(each.parent, each);

@@ -1,5 +1,6 @@
 /**
- * Decides which cluster node relays an action on a remote or guest node: the one that holds its connection.
+ * Determines which cluster node relays an action to a remote or guest node: the host of that node's connection
+ * resource.
  */
 import { type Action, isRemoteOrGuest, type Node } from '../state/cluster.ts';
 

@@ -1,12 +1,10 @@
-/**
- * Decides which actions are in the transition graph, and which orders between them count there.
- */
+/** Decides which actions and which orderings are included in the transition graph. */
 
 import { has } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
 import { type Action, isGuest, type Node, type Relation } from '../state/cluster.ts';
 
-/** Whether the action is to be carried out. */
+/** True if the action belongs in the transition graph. */
 export function isInGraph(action: Action): boolean {
   if (action.inFlight) return true;
   if (!has(action, ACTION.runnable)) return false;
@@ -15,15 +13,18 @@ export function isInGraph(action: Action): boolean {
   if (has(action, ACTION.pseudo) || action.task === 'stonith' || action.task === 'do_shutdown') return true;
   const node = action.node;
   if (!node) return false;
-  // The history of a node that is off is deleted, too, so that a shutdown lock ends although the node does not come back.
+  // History is deleted even for an offline node, so that a shutdown lock can end without the node coming back.
   if (action.task === 'lrm_delete') return true;
-  // The fail counts of a node are forgotten with its fencing, without an action of their own.
+  // Fencing a node clears its fail counts, so no separate action is needed for an unclean node.
   if (has(action, ACTION.onDc)) return !node.unclean && !goesWithGuest(action, node);
   if (isGuest(node) && !node.remoteRequiresReset) return true;
   return node.online && !node.unclean;
 }
 
-/** Whether the guest node is started anew, which forgets its fail counts; those of removed resources are cleared by the action. */
+/**
+ * True if the guest node is being restarted, which clears its fail counts. The fail counts of removed resources still
+ * need an explicit action.
+ */
 function goesWithGuest({ resource }: Action, node: Node): boolean {
   const runs = isGuest(node) && (node.remote?.container?.runningOn.length ?? 0) > 0;
   return runs && node.remoteRequiresReset && resource?.removed === false;
@@ -31,13 +32,13 @@ function goesWithGuest({ resource }: Action, node: Node): boolean {
 
 const ENTAILS_NOTHING = ORDER.ordered | ORDER.firstImpliesThenGraphed | ORDER.thenImpliesFirstGraphed;
 
-/** Whether `then` waits for the action of this relation. */
+/** True if `then` must wait for the other action of this ordering in the transition graph. */
 export function isInForce(then: Action, relation: Relation): boolean {
   const first = relation.action;
   const flags = relation.flags;
   if (flags === ORDER.none) return false;
   if (!(flags & ORDER.guestAllowed) && then.resource && first.resource && first.node && isGuest(first.node)) {
-    // A resource in a guest cannot be ordered against the resource that makes the guest.
+    // A resource on a guest node cannot be ordered before that guest's own container.
     if (first.node.remote?.container === then.resource) return false;
   }
   const runnable = has(first, ACTION.runnable);
@@ -65,8 +66,8 @@ export function isInForce(then: Action, relation: Relation): boolean {
 }
 
 /**
- * Whether the order only asks that a resource leaves its node before something else happens, while the resource migrates live. What
- * it migrates after may come first, so that the order is left out where it contradicts others.
+ * True if the ordering only waits for the stop of a resource that is being live-migrated. The migration may itself wait
+ * for the other action, so this ordering is dropped first if it is part of a cycle.
  */
 export const waitsForMigrated = ({ flags, action }: Relation): boolean =>
   flags === ORDER.ordered && action.task === 'stop' && has(action, ACTION.migratable);

@@ -1,10 +1,10 @@
 /**
- * Decides which order of a loop can be left out without harm: items get their turns so that as few as possible come
- * before something that they must wait for, and none before something vital unless a loop is vital all around.
+ * Chooses which orderings of a cycle can be dropped safely. It computes a topological order that violates few
+ * orderings, and violates a vital one only if the whole cycle is vital.
  */
 import type { Pair } from './pair.ts';
 
-/** The pairs that agree with such turns: they form no loop, and vital ones are among them wherever that is possible. */
+/** Returns an acyclic subset of the orderings that keeps the vital ones wherever possible. */
 export function withoutHarmlessOnes(count: number, pairs: readonly Pair[]): readonly Pair[] {
   const turns = new Turns(count, pairs);
   turns.takeReady();
@@ -15,7 +15,9 @@ export function withoutHarmlessOnes(count: number, pairs: readonly Pair[]): read
   return pairs.filter(({ first, then }) => turns.isBefore(first, then));
 }
 
-/** Gives every item its turn: when all before it had theirs, or when it is chosen although not all had. */
+/**
+ * A topological sort that can be forced: an item is taken once all its predecessors are, or earlier to break a cycle.
+ */
 class Turns {
   taken = 0;
   private readonly turn: number[];
@@ -42,7 +44,7 @@ class Turns {
   }
 
   takeReady(): void {
-    // Grows while it is read: an item is ready once everything before it has had its turn.
+    // The array grows during the iteration: an item is appended once all its predecessors have been taken.
     for (; this.read < this.ready.length; this.read += 1) this.take(this.ready[this.read] as number);
   }
 
@@ -57,7 +59,10 @@ class Turns {
     }
   }
 
-  /** The first item on a loop that waits for nothing vital; the first on a loop where all do; `null` at the end. */
+  /**
+   * Returns the item at which to break a cycle: the first one with no pending vital predecessor, otherwise the first
+   * one on any cycle. Returns `null` if no cycle is left.
+   */
   leastBound(): number | null {
     let first: number | null = null;
     for (let item = 0; item < this.count; item += 1) {

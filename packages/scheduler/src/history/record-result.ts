@@ -1,44 +1,54 @@
 /**
- * What the result of an operation does to the records and to the fail counts: the same in the live cluster, which keeps
- * them in its replicated state, and in a simulated one.
+ * Updates the operation history and fail counts with the result of an operation. The live cluster, which stores them in
+ * its replicated state, and the simulator share this code.
  *
- * Kept is the latest record of each operation and interval. An operation that changes the resource ends its recurring
- * monitors, so their records go with it; that of a failed one outlives a demotion, and a stop too where its `on-fail` asks for more
- * than a recovery. A failed start or stop counts so much that the node may not run the resource again before the failure is forgotten.
+ * Only the latest record of each operation and interval is kept. An operation that changes the resource's state ends
+ * its recurring monitors and removes their records. The record of a failed monitor survives a demotion, and also
+ * survives a stop if its `on-fail` is `stop` or `standby`. A failed stop or a fatal start failure sets the fail count
+ * to INFINITY, which bans the resource from the node until the failure is cleared.
  */
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
 import type { OperationModel, ResourceAgent } from '../model/resource.ts';
 import { addScores, INFINITY } from '../model/score.ts';
 import { changesResource, judgeResult } from './result.ts';
 
-/** What is on record of operations. Every cluster model has it. */
+/** The operation history and fail counts, as contained in every cluster model. */
 export interface OperationHistory {
   readonly history: readonly ResourceHistory[];
   readonly failCounts: readonly FailCount[];
 }
 
-/** One operation that has ended, with the name under which history knows the resource. */
+/** A finished operation. `resource` is the name under which the history records the resource. */
 export interface EndedOperation extends Omit<OperationRecord, 'id' | 'callId' | 'lastChangeMs'> {
-  /** The name of this run, or of this series of runs of a recurring monitor. Made from resource and operation where absent. */
+  /**
+   * The ID of this execution, or of this series of executions of a recurring monitor. Defaults to an ID built from the
+   * resource and operation.
+   */
   readonly id?: string;
   readonly node: string;
   readonly resource: string;
   readonly agent: ResourceAgent | null;
 }
 
-/** What holds when a result is recorded. */
+/** The context in which a result is recorded. */
 export interface RecordingRules {
   readonly nowMs: number;
-  /** Higher than that of all operations that ended before. */
+  /** Must be higher than the call ID of every operation that finished earlier. */
   readonly callId: number;
   readonly startFailureIsFatal: boolean;
-  /** Whether the resource is managed. Nobody was asked to keep an unmanaged one alive, so its failures do not count. */
+  /** Whether the resource is managed. Failures of an unmanaged resource do not increase its fail count. */
   readonly managed: boolean;
-  /** The resource's operations. No stop makes good the failure of a monitor with `on-fail` stop or standby: it stays on record until it is forgotten. */
+  /**
+   * The resource's configured operations. The failure of a monitor with `on-fail=stop` or `standby` stays in the
+   * history after a stop, until it is cleared.
+   */
   readonly operations?: readonly OperationModel[];
 }
 
-/** `known` with the operation's result as the latest of its resource there, and its failure counted. */
+/**
+ * Returns `known` with the result recorded as the resource's latest on that node, and with the fail count increased if
+ * the operation failed.
+ */
 export function recordResult<Known extends OperationHistory>(
   known: Known,
   ended: EndedOperation,
@@ -49,8 +59,9 @@ export function recordResult<Known extends OperationHistory>(
 }
 
 /**
- * Whether the result says again what is on record: a recurring monitor goes on while its resource is being recovered, and
- * finds the same failure each time. Such a result is to be passed over: one failure counts once.
+ * True if the result repeats a monitor failure that is already recorded. A recurring monitor keeps running during
+ * recovery and reports the same failure each time. Callers should skip such a result, so that one failure counts only
+ * once.
  */
 export const isRepeated = (known: OperationHistory, ended: EndedOperation): boolean =>
   ended.intervalMs > 0 &&
@@ -98,20 +109,23 @@ const outlivesStop = (configured: readonly OperationModel[], intervalMs: number)
 
 const KEPT_FAILURE = '_last_failure_0';
 
-/** Whether the record is Pacemaker's duplicate of the last failure, which outlives what is run once afterwards. */
+/**
+ * True for Pacemaker's `_last_failure_0` record, a copy of the last failure that later one-time operations do not
+ * replace.
+ */
 const isKeptFailure = (record: OperationRecord): boolean => record.id.endsWith(KEPT_FAILURE);
 
-/** Whether the record is Pacemaker's single place for the latest one-off operation. */
+/** True for Pacemaker's `_last_0` record, which holds the latest one-time operation. */
 const isLatestOneOff = (record: OperationRecord): boolean => record.id.endsWith('_last_0');
 
 function isReplaced(record: OperationRecord, by: EndedOperation): boolean {
   const isSame = record.operation === by.operation && record.intervalMs === by.intervalMs;
   if (isKeptFailure(record)) return isSame && by.intervalMs > 0;
-  // What was begun before has ended, or its end will not be heard of any more.
+  // An earlier pending operation has either finished by now, or its result will never arrive.
   if (record.status === 'pending' && by.operation !== 'monitor') return true;
   if (isSame) return true;
   if (by.intervalMs === 0 && isLatestOneOff(record)) return true;
-  // A demotion makes no failure good: the resource has yet to be stopped for it.
+  // A demotion does not clear a failure, because the resource must still be stopped.
   if (by.operation === 'demote' && judgeResult(record) === 'failed') return false;
   return changesResource(by.operation) && record.intervalMs > 0;
 }
@@ -132,15 +146,15 @@ function countFailure<Known extends OperationHistory>(
   return { ...known, failCounts };
 }
 
-/** Which failures are meant: those of one resource or of all, on one node or everywhere. */
+/** Selects failures by resource and node. An omitted field matches everything. */
 export interface FailureSelection {
   readonly resource?: string;
   readonly node?: string;
 }
 
 /**
- * `known` without the selected failures: they count no more. The records that tell where the resource is stay, failed or not,
- * because what a failed start has left behind is still there.
+ * Returns `known` with the selected fail counts and last-failure records cleared. The records that determine the
+ * resource's state are kept even if they failed, because a failed start may have left the resource partly active.
  */
 export function forgetFailures<Known extends OperationHistory>(known: Known, selection: FailureSelection): Known {
   const isSelected = (entry: { readonly resource: string; readonly node: string }): boolean =>

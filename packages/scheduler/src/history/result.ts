@@ -1,8 +1,8 @@
 /**
- * What the result of one operation means: whether it was expected, found something out, or is a failure; and when a failure
- * has expired.
+ * Classifies the result of an operation as expected, a probe finding or a failure, and checks whether a failure has
+ * expired.
  *
- * Decides nothing about the resource: `state/history-replay.ts` says which role it is in then, `record-result.ts` what is counted.
+ * `state/history-replay.ts` derives the resource's role from results, and `record-result.ts` updates the fail counts.
  */
 import type { OperationRecord } from '../model/history.ts';
 
@@ -22,19 +22,19 @@ export const OCF = {
   degradedPromoted: 191,
 } as const;
 
-/** The part of a record that tells how the operation ended. */
+/** The fields of a history record that describe the operation's result. */
 export type OperationEnd = Pick<
   OperationRecord,
   'operation' | 'intervalMs' | 'status' | 'exitCode' | 'expectedExitCode'
 >;
 
 /**
- * What a result tells.
+ * The classification of an operation result.
  *
- * - `nothing`: the operation has not ended, or was called off.
- * - `expected`: it ended as the plan had it.
- * - `found`: a probe found the resource in another state than was assumed. That is what probes are for.
- * - `cannot-run`: a probe says that the node lacks what the resource needs.
+ * - `nothing`: the operation is still pending or was canceled.
+ * - `expected`: the operation returned the expected exit code.
+ * - `found`: a probe found the resource in a different state than assumed. This is not a failure.
+ * - `cannot-run`: a probe reported that the resource's software is not installed on the node.
  * - `failed`: anything else.
  */
 export type ResultMeaning = 'nothing' | 'expected' | 'found' | 'cannot-run' | 'failed';
@@ -44,10 +44,12 @@ export const isProbe = ({ operation, intervalMs }: Pick<OperationRecord, 'operat
 
 const CHANGES_RESOURCE = new Set(['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from']);
 
-/** Whether the operation changes what the resource does. Recurring monitors end with it. */
+/**
+ * True if the operation changes the resource's state. Such an operation also ends the resource's recurring monitors.
+ */
 export const changesResource = (operation: string): boolean => CHANGES_RESOURCE.has(operation);
 
-/** The exit code with a degraded resource taken for what it is: one that runs. Only a monitor can find it so. */
+/** Returns the exit code with the OCF "degraded" codes, which monitors report, mapped to their healthy equivalents. */
 export function plainExitCode({ operation, exitCode }: Pick<OperationRecord, 'operation' | 'exitCode'>): number {
   if (exitCode === OCF.degraded && operation === 'monitor') return OCF.ok;
   return exitCode === OCF.degradedPromoted ? OCF.promoted : exitCode;
@@ -65,6 +67,6 @@ export function judgeResult(end: OperationEnd): ResultMeaning {
   return isProbe(end) && FOUND_BY_PROBES.includes(exitCode) ? 'found' : 'failed';
 }
 
-/** Whether something that happened at `atMs` is too old to count. A timeout of 0 never ends. */
+/** True if a failure at `atMs` is older than the failure timeout. A timeout of 0 means that failures never expire. */
 export const hasExpired = (atMs: number, failureTimeoutMs: number, nowMs: number): boolean =>
   failureTimeoutMs > 0 && nowMs > atMs + failureTimeoutMs;

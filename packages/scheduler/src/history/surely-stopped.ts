@@ -1,16 +1,19 @@
 /**
- * Whether a resource has surely stopped on a node: the question that safety asks before the resource starts elsewhere.
+ * Checks whether a resource is confirmed stopped on a node. This safety check runs before the resource is started
+ * elsewhere.
  *
- * It is stricter than the question where the resource is active (`resource-activity.ts`), which goes by the configuration too:
- * there a failure can be ignored or be too old to count. Here nothing counts but the word of an agent that was asked for
- * just this: a stop that succeeded, or a probe that found nothing. A recurring monitor that finds a resource dead does not
- * suffice, since parts of the resource may live on until it is stopped.
+ * It is stricter than `resource-activity.ts`, where the configuration can make a failure ignored or expired. Only a
+ * successful stop, or a probe that found the resource inactive, counts as confirmation. A recurring monitor that
+ * returns "not running" is not enough, because parts of the resource may remain active until it is stopped.
  */
 import type { OperationRecord } from '../model/history.ts';
 import { sortRecords } from '../state/history-index.ts';
 import { changesResource, isProbe, judgeResult, OCF, plainExitCode } from './result.ts';
 
-/** The latest that is known of a resource from its agent. A monitor that was to find nothing and did so adds nothing to that. */
+/**
+ * Returns the latest record that gives information about the resource's state. Skips `role=Stopped` monitors that found
+ * it stopped as expected.
+ */
 const latestOf = (records: readonly OperationRecord[]): OperationRecord | undefined =>
   sortRecords(records).findLast(
     (record) =>
@@ -22,8 +25,8 @@ const confirmsAbsence = ({ intervalMs, expectedExitCode, exitCode, status }: Ope
   intervalMs > 0 && expectedExitCode === OCF.notRunning && exitCode === OCF.notRunning && status === 'done';
 
 /**
- * Whether the resource is surely not promoted there: it has stopped, or its agent had it run unpromoted, or found it so, after all else that
- * was done. Safety asks this before another instance is promoted.
+ * True if the resource is confirmed not promoted on the node: it is confirmed stopped, or its latest operation started,
+ * demoted or found it unpromoted. This safety check runs before another instance is promoted.
  */
 export function isSurelyUnpromoted(records: readonly OperationRecord[]): boolean {
   const latest = latestOf(records);
@@ -33,7 +36,7 @@ export function isSurelyUnpromoted(records: readonly OperationRecord[]): boolean
 
 const LEAVES_UNPROMOTED = new Set(['start', 'demote', 'monitor']);
 
-/** Judges the records of one resource on one node. Without any record nothing is sure. */
+/** True if the records of one resource on one node confirm that it is stopped. False if there are no records. */
 export function hasSurelyStopped(records: readonly OperationRecord[]): boolean {
   const latest = latestOf(records);
   if (latest === undefined) return false;

@@ -1,16 +1,22 @@
 /**
- * Refuses models that contradict themselves. What merely refers to nothing (a constraint on a resource that is not
- * configured) is no contradiction: it has no effect.
+ * Rejects inconsistent cluster models. A dangling reference, such as a constraint on a resource that is not configured,
+ * is not an error: it just has no effect.
  */
 import { NyxError } from '@nyx/foundation';
 import type { ClusterModel } from './cluster-model.ts';
 import type { ConstraintsModel, ResourceSet } from './constraint.ts';
 import type { ResourceModel } from './resource.ts';
 
-/** Pairs of resources that sets may bind in all: far more than anybody means, and what can still be planned for. */
+/**
+ * The maximum total number of resource pairs that resource sets may expand to. Far above any real configuration, but
+ * still feasible to schedule.
+ */
 const PAIRS_MAX = 100_000;
 
-/** Throws `NYX_SCHEDULER_INVALID_MODEL` where two nodes have one name, two resources one id, or sets bind too many pairs. */
+/**
+ * Throws `NYX_SCHEDULER_INVALID_MODEL` if a node name or resource ID is duplicated, or if resource sets expand to too
+ * many pairs.
+ */
 export function checkModel(model: ClusterModel): void {
   refuseTwice(
     model.nodes.map((node) => node.name),
@@ -41,8 +47,9 @@ function refuseManyPairs({ orders, colocations }: ConstraintsModel): void {
 }
 
 /**
- * How many pairs of resources the sets make, within each set and between one set and the next. In a chain each member makes a pair only
- * with the one before it. `isOneForAll` tells whether a single member of the set makes the pairs with the next set.
+ * Counts the resource pairs that the sets expand to, within each set and between adjacent sets. If `isChain` is true,
+ * each member is paired only with the previous member. `isOneForAll` is true if a single member represents the set
+ * toward adjacent sets.
  */
 function pairsOf(sets: readonly ResourceSet[], isChain: boolean, isOneForAll: (set: ResourceSet) => boolean): number {
   return sets.reduce((count, set, index) => {

@@ -1,7 +1,8 @@
 /**
- * The scheduler's whole input: configuration, status and the present time. Nothing else influences a plan.
+ * The scheduler's complete input: configuration, status and the current time. Nothing else influences a plan.
  *
- * `docs/internals/scheduler/model.md` tells how to fill it. Lists keep the configured order, because it breaks ties.
+ * `docs/internals/scheduler/model.md` explains how to build a model. Lists must be in configuration order, which breaks
+ * ties.
  */
 import type { ConstraintsModel, TicketModel } from './constraint.ts';
 import type { FailCount, InFlightAction, ResourceHistory } from './history.ts';
@@ -16,94 +17,105 @@ import type {
   ResourceModel,
 } from './resource.ts';
 
-/** A device that can fence nodes and is not itself managed as a resource. */
+/** A fence device that is not managed as a cluster resource. */
 export interface FenceDeviceModel {
   readonly id: string;
   readonly agent: string;
-  /** Names of the nodes it can fence; absent means all. */
+  /** The names of the nodes that the device can fence. Defaults to all nodes. */
   readonly targets?: readonly string[];
-  /** It cuts nodes off and leaves them running, so each has to be unfenced before it runs what needs that. */
+  /**
+   * Set for fabric fencing, which leaves the node running. A node must then be unfenced before it runs resources that
+   * require unfencing.
+   */
   readonly provides?: 'unfencing';
 }
 
-/** Devices tried for a target, level by level. */
+/** One level of a fencing topology: the devices to use for a target node. Levels are tried in order. */
 export interface FencingLevel {
   readonly target: string;
   readonly level: number;
   readonly devices: readonly string[];
 }
 
-/** What the implied resources of an agent have by default. */
+/** The defaults for implicit resources that use the given agent. */
 export interface AgentDefaults {
   readonly agent: ResourceAgent;
   readonly meta: MetaAttributes;
-  /** Their operations, where defaults depend on the agent or the operation. */
+  /** The operations of those resources, if the operation defaults depend on the agent or the operation. */
   readonly operations?: readonly OperationModel[];
 }
 
-/** A constraint that names a resource which does not exist: a name that was misspelt, or a resource that is gone. */
+/** A constraint's reference to a resource that does not exist, because it is misspelled or was removed. */
 export interface UnknownReference {
   readonly constraint: string;
   readonly name: string;
-  /** The resources that the constraint names beside it. */
+  /** The other resources that the constraint refers to. */
   readonly others: readonly string[];
 }
 
-/** What somebody has asked of the cluster beside its configuration, and who. */
+/** An override: a runtime request that applies on top of the configuration, with who made it, when and why. */
 export interface HoldModel {
   /**
-   * - `maintenance`: the resource, the node, or with neither the whole cluster is left alone.
+   * The kind of override:
+   * - `maintenance`: the resource, the node or, if neither is given, the whole cluster is in maintenance mode.
    * - `stop`: the resource is kept stopped.
-   * - `promotion`: the resource is promoted on the node alone, which has the latest data.
+   * - `promotion`: the resource may be promoted only on the given node, which has the up-to-date data.
    */
   readonly kind: 'maintenance' | 'stop' | 'promotion';
   readonly node: string | null;
   readonly resource: string | null;
-  /** Since when, as `2026-01-01T12:00:00.000Z`. */
+  /** When the override was set, such as `2026-01-01T12:00:00.000Z`. */
   readonly at: string;
   readonly by: string;
-  /** In the words of whoever asked; may be empty. */
+  /** The reason that the requester gave. May be empty. */
   readonly reason: string;
 }
 
 export interface ClusterModel {
-  /** The present time, milliseconds since 1970-01-01T00:00:00Z. */
+  /** The current time in milliseconds since the Unix epoch. */
   readonly nowMs: number;
-  /** Whether this partition has quorum, that is, whether it may act on behalf of the cluster. */
+  /** True if this partition has quorum and may therefore act on behalf of the cluster. */
   readonly quorate: boolean;
   readonly options: ClusterOptions;
   readonly nodes: readonly NodeModel[];
-  /** The cluster's name, as the node attribute `#cluster-name` gives it to rules. */
+  /** The cluster name, available to rules as the node attribute `#cluster-name`. */
   readonly clusterName?: string;
-  /** The name of the designated controller, which is shut down last. */
+  /** The name of the designated controller (DC), which is shut down last. */
   readonly dc?: string;
-  /** Unmanaged fence devices. Devices that are resources (`stonith:*` primitives) are in `resources`. */
+  /** The fence devices that are not resources. Those that are (`stonith:*` primitives) are listed in `resources`. */
   readonly fenceDevices: readonly FenceDeviceModel[];
   readonly fencingLevels?: readonly FencingLevel[];
-  /** In configured order. Ids are unique over the whole tree. */
+  /** In configuration order. IDs are unique across the whole resource tree. */
   readonly resources: readonly ResourceModel[];
-  /** Meta attributes for whatever neither a resource nor what contains it sets. */
+  /** The default meta attributes, used if neither a resource nor its parents set them. */
   readonly resourceDefaults?: MetaAttributes;
   readonly conditionalDefaults?: readonly ConditionalMeta[];
-  /** What holds beside them for resources of an agent, needed for those that the configuration implies alone. */
+  /** Additional defaults per agent. Needed only for implicit resources, such as the parts of a bundle. */
   readonly agentDefaults?: readonly AgentDefaults[];
-  /** Settings for operations that do not set them. */
+  /** The default settings for operations. */
   readonly operationDefaults?: Omit<Partial<OperationModel>, 'name' | 'intervalMs' | 'id'>;
-  /** What failures lead to by default where that differs by operation or agent: the first whose condition holds. */
+  /**
+   * The `on-fail` defaults, if they depend on the operation or agent. The first entry whose condition matches applies.
+   */
   readonly conditionalOnFail?: readonly ConditionalOnFail[];
   readonly constraints: ConstraintsModel;
-  /** What constraints name in vain. No plan looks at it; people are told. */
+  /** References in constraints to resources that do not exist. Used only for warnings, not for scheduling. */
   readonly unknownReferences?: readonly UnknownReference[];
   /**
-   * What people have asked for. The settings and constraints of the model have it already, and no plan looks at this; people are told who
-   * asked. Absent where the model is not of a cluster that `nyxctl` can ask for anything.
+   * The active overrides. The model's settings and constraints already reflect them, so this list is used only to
+   * explain who requested what. Absent if the model does not come from a live Nyx cluster.
    */
   readonly holds?: readonly HoldModel[];
-  /** Resources that are stopped for a restart: they are started again by themselves. No plan looks at this either. */
+  /**
+   * The resources that are stopped as part of a restart and will start again automatically. Used only for explanations.
+   */
   readonly restarting?: readonly string[];
   readonly tickets: readonly TicketModel[];
   readonly history: readonly ResourceHistory[];
-  /** Where resources were started of which the history has nothing, by their names on record. They are probed there, whatever `discovery` says. */
+  /**
+   * Resources, by their recorded names, that were started on a node but have no history there. They are probed on that
+   * node regardless of `discovery`.
+   */
   readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
   readonly failCounts: readonly FailCount[];
   readonly inFlight: readonly InFlightAction[];

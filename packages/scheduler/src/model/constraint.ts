@@ -1,21 +1,19 @@
-/**
- * Constraints between resources and nodes, and among resources, as configured.
- */
+/** The configured location, colocation, ordering and ticket constraints. */
 import type { Condition } from './rule.ts';
 
 export type ConstraintRole = 'Started' | 'Unpromoted' | 'Promoted' | 'Stopped';
 
-/** A rule of a location constraint: the nodes for which `condition` holds get the score. */
+/** A rule of a location constraint. The nodes that match `condition` get the score. */
 export interface LocationRule {
   readonly id: string;
   readonly score: number;
-  /** The node attribute that holds the score instead. */
+  /** The name of a node attribute whose value is used instead of `score`. */
   readonly scoreAttribute?: string;
   readonly role?: ConstraintRole;
   readonly condition: Condition;
 }
 
-/** "This resource is wanted (or refused) on these nodes." Either `node` with `score`, or `rules`. */
+/** Makes a resource prefer or avoid certain nodes. Has either `node` and `score`, or `rules`. */
 export interface LocationConstraint {
   readonly id: string;
   readonly resource: string;
@@ -23,11 +21,11 @@ export interface LocationConstraint {
   readonly node?: string;
   readonly score?: number;
   readonly rules?: readonly LocationRule[];
-  /** Whether the resource is probed on the nodes that the constraint names; `always` by default. */
+  /** Whether the resource is probed on the nodes that the constraint matches. Defaults to `always`. */
   readonly discovery?: 'always' | 'never' | 'exclusive';
 }
 
-/** "The dependent runs where the primary runs" (or, for a negative score, does not). */
+/** Places the dependent on the same node as the primary or, with a negative score, on a different node. */
 export interface ColocationConstraint {
   readonly id: string;
   readonly dependent: string;
@@ -35,9 +33,12 @@ export interface ColocationConstraint {
   readonly primary: string;
   readonly primaryRole?: ConstraintRole;
   readonly score: number;
-  /** Same value of this node attribute instead of same node; `#uname` by default. */
+  /** Colocate on nodes with the same value of this attribute instead of on the same node. Defaults to `#uname`. */
   readonly nodeAttribute?: string;
-  /** Whether the dependent's failures may move the primary; by default the dependent's `critical`. */
+  /**
+   * Whether the dependent's preferences and failures may move an active primary. Defaults to the dependent's `critical`
+   * meta attribute.
+   */
   readonly influence?: boolean;
 }
 
@@ -46,17 +47,20 @@ export interface ResourceSet {
   readonly resources: readonly string[];
   readonly sequential: boolean;
   /**
-   * Orders only: which members are ordered against the sets before and after this one. With `outermost` the next set waits for the last
-   * member alone, which has waited for the others; with `all`, the default, for every member, so that the order also holds while the last
-   * one is stopped.
+   * For ordering constraints: the members that are ordered against the adjacent sets. With `outermost`, the next set
+   * waits only for the last member, which has waited for the others. With `all` (the default), it waits for every
+   * member, so the ordering also applies while the last member is stopped.
    */
   readonly orderedMembers?: 'outermost' | 'all';
-  /** Orders only: false where the next set waits for one member of this set, whichever it is. */
+  /** For ordering constraints: if false, the next set waits for any one member of this set instead of all. */
   readonly requireAll: boolean;
   readonly role?: ConstraintRole;
   readonly action?: OrderedOperation;
   readonly score?: number;
-  /** How a sequential set of a colocation reads: `group` means each with its predecessor. */
+  /**
+   * The direction of a sequential colocation set: `group` colocates each member with the previous one, `listed` with
+   * the next one.
+   */
   readonly ordering?: 'group' | 'listed';
 }
 
@@ -71,7 +75,7 @@ export interface ColocationSetConstraint {
 export type OrderedOperation = 'start' | 'stop' | 'promote' | 'demote';
 export type OrderKind = 'mandatory' | 'optional' | 'serialize';
 
-/** "First this, then that." */
+/** Runs `firstAction` of the resource `first` before `thenAction` of the resource `then`. */
 export interface OrderConstraint {
   readonly id: string;
   readonly first: string;
@@ -79,9 +83,9 @@ export interface OrderConstraint {
   readonly then: string;
   readonly thenAction: OrderedOperation;
   readonly kind: OrderKind;
-  /** Whether the reverse holds for the reverse operations; true by default, false for `serialize`. */
+  /** Whether the opposite operations run in reverse order. Defaults to true, and is always false for `serialize`. */
   readonly symmetrical?: boolean;
-  /** At least so many instances of the first, a clone, are enough. */
+  /** If false and `first` is a clone, `then` waits for just one instance instead of all. */
   readonly requireAll?: boolean;
 }
 
@@ -92,7 +96,7 @@ export interface OrderSetConstraint {
   readonly sets: readonly ResourceSet[];
 }
 
-/** "This resource may be active only while the ticket is granted." */
+/** Allows a resource to be active only while the ticket is granted. */
 export interface TicketConstraint {
   readonly id: string;
   readonly ticket: string;
@@ -108,7 +112,7 @@ export interface TicketModel {
   readonly lastGranted?: number;
 }
 
-/** All constraints, each kind in configured order. */
+/** All constraints by kind, each in configuration order. */
 export interface ConstraintsModel {
   readonly locations: readonly LocationConstraint[];
   readonly colocations: readonly (ColocationConstraint | ColocationSetConstraint)[];

@@ -1,9 +1,7 @@
-/**
- * What has happened to resources on nodes: results of operations, fail counts, operations in flight.
- */
+/** The history of resources on nodes: operation results, fail counts and in-flight operations. */
 import type { ResourceAgent } from './resource.ts';
 
-/** How an operation ended, apart from its exit code. `pending` has not ended. */
+/** The execution status of an operation, separate from its exit code. `pending` means that it has not finished. */
 export type RecordStatus =
   | 'pending'
   | 'done'
@@ -17,80 +15,87 @@ export type RecordStatus =
   | 'not-connected'
   | 'invalid';
 
-/** The digests of the parameters with which an operation ran, as the graph's action gave them. */
+/** The digests of the parameters that an operation ran with, copied from its action in the transition graph. */
 export interface ParameterDigests {
   readonly all?: string;
-  /** Of the parameters whose change needs a restart, where the agent can reload. */
+  /** The digest of the parameters whose change requires a restart. Present if the agent supports reload. */
   readonly restart?: string;
-  /** Names of the parameters whose change needs a restart. */
+  /** The names of the parameters whose change requires a restart. */
   readonly restartParameters?: readonly string[];
-  /** Of all but the private parameters. */
+  /** The digest of all parameters except the private ones. */
   readonly secure?: string;
   readonly secureParameters?: readonly string[];
 }
 
-/** One operation of one resource on one node: the latest of its name and interval. */
+/** The latest execution of an operation with a given name and interval, for one resource on one node. */
 export interface OperationRecord {
   readonly id: string;
   /** `start`, `stop`, `monitor`, `promote`, `demote`, `migrate_to`, `migrate_from`, `notify`, `reload`. */
   readonly operation: string;
-  /** Milliseconds; 0 for a one-off operation. A `monitor` with 0 is a probe. */
+  /** In milliseconds; 0 for a one-time operation. A `monitor` with interval 0 is a probe. */
   readonly intervalMs: number;
-  /** Rises with each operation that the node's executor began; -1 where it is not known yet. Gives the order of events. */
+  /**
+   * Increases with each operation that the node's executor starts, and thus orders the records. -1 if not known yet.
+   */
   readonly callId: number;
   readonly status: RecordStatus;
-  /** The agent's exit code (OCF): 0 ok, 7 not running, 8 running promoted, ... */
+  /** The agent's OCF exit code: 0 success, 7 not running, 8 running promoted, ... */
   readonly exitCode: number;
-  /** The exit code that means "as expected": 0 by default, 7 for a probe of what should be stopped, 8 for a promoted monitor. */
+  /**
+   * The exit code that counts as success: normally 0, but 7 for a probe of a resource assumed to be stopped, and 8 for
+   * a monitor of a promoted resource.
+   */
   readonly expectedExitCode: number;
   readonly exitReason?: string;
-  /** When the operation last changed its result, milliseconds since 1970. Needed for `failure-timeout`. */
+  /** When the operation's result last changed, in milliseconds since the Unix epoch. Required for `failure-timeout`. */
   readonly lastChangeMs?: number;
   readonly lastRunMs?: number;
   readonly digests?: ParameterDigests;
-  /** Whether the digests are of an earlier version that must not be compared. */
+  /** For a live migration: the source node. `migrateTarget` is the target node. */
   readonly migrateSource?: string;
   readonly migrateTarget?: string;
-  /** Which transition began it; breaks ties between records with equal call ids. */
+  /** The transition that started the operation. Used to order records that their call IDs cannot order. */
   readonly transition?: { readonly uuid: string; readonly transition: number; readonly action: number };
 }
 
 /**
- * The history of one resource on one node, in any order.
+ * The history of one resource on one node. The records may be in any order.
  *
- * A resource with any record on a node whose operation is `start`, `stop`, `monitor`, `migrate_*`, `promote` or
- * `demote` and that is not pending is *known* there, and is not probed there again.
+ * The resource's state is *known* on the node, and is not probed again, if there is a finished `start`, `stop`,
+ * `monitor`, `migrate_*`, `promote` or `demote` record.
  */
 export interface ResourceHistory {
   readonly node: string;
-  /** The id of the primitive; for an instance of a clone the base id with or without `:N`. */
+  /** The ID of the primitive. For a clone instance, the base ID with or without `:N`. */
   readonly resource: string;
   readonly agent?: ResourceAgent;
-  /** For a resource in a container that is no longer configured. */
+  /** The container that the resource ran in. Used only if the resource is no longer configured. */
   readonly container?: string;
   readonly operations: readonly OperationRecord[];
-  /** The resource is locked to this node since that moment (seconds since 1970), because the node shut down cleanly. */
+  /**
+   * If set, the resource has been locked to this node by a graceful shutdown since this time (Unix time in seconds).
+   */
   readonly shutdownLock?: number;
 }
 
-/** How often one operation of a resource failed on a node since the last cleanup. */
+/** The number of times that one operation of a resource has failed on a node since the last cleanup. */
 export interface FailCount {
   readonly node: string;
   readonly resource: string;
-  /** Absent in old formats: then it counts for the whole resource. */
+  /** Absent in older CIB formats, where the count applies to the whole resource. */
   readonly operation?: string;
   readonly intervalMs?: number;
   /** From 0 to INFINITY (1000000). */
   readonly count: number;
-  /** Milliseconds since 1970, 0 where unknown. */
+  /** The time of the last failure in milliseconds since the Unix epoch, or 0 if unknown. */
   readonly lastFailureMs: number;
 }
 
 /**
- * An operation that is being carried out now.
+ * An operation that is currently executing.
  *
- * The plan takes it into account: where the plan wants the same action, that action is marked `inFlight` and must
- * not be begun again; where it does not, the action still appears in the graph, so that what must wait for it does.
+ * If the plan contains the same action, that action is marked `inFlight` and must not be started again. Otherwise the
+ * operation is still added to the graph, so that dependent actions wait for it.
  */
 export interface InFlightAction {
   readonly kind:
@@ -109,13 +114,16 @@ export interface InFlightAction {
   readonly node: string;
   /** Absent for `fence`. */
   readonly resource?: string;
-  /** It has ended and its result is in the history: only what comes after it still waits, for something that belongs to it. */
+  /**
+   * True if the operation has finished and its result is in the history, but dependent actions must still wait for
+   * related work to complete.
+   */
   readonly hasEnded?: boolean;
-  /** For `monitor` and `cancel`. */
+  /** The interval of a `monitor` or `cancel` action. */
   readonly intervalMs?: number;
   /** For `fence`: `reboot`, `off` or `on`. */
   readonly fenceOperation?: string;
-  /** For a migration. */
+  /** The source node of a live migration. */
   readonly migrateSource?: string;
   readonly migrateTarget?: string;
 }

@@ -1,23 +1,21 @@
-/**
- * The agents of resources that the configuration implies: connections to guests, and the parts of bundles.
- */
+/** The agents of implicit resources: guest node connections, and the containers and IP addresses of bundles. */
 import type { ResourceAgent } from './resource.ts';
 
 export const CONNECTION_AGENT: ResourceAgent = { class: 'ocf', provider: 'pacemaker', type: 'remote' };
 export const ADDRESS_AGENT: ResourceAgent = { class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' };
 
-/** The agent that runs containers of that technology. */
+/** Returns the agent for a container technology (`docker` or `podman`). */
 export const containerAgent = (technology: string): ResourceAgent => ({
   class: 'ocf',
   provider: 'heartbeat',
   type: technology,
 });
 
-/** How often a resource of one of these agents is monitored. */
+/** Returns the monitor interval of an implicit resource with the given agent. */
 export const impliedMonitorMs = (agent: ResourceAgent): number =>
   isSameAgent(agent, CONNECTION_AGENT) ? 30_000 : 60_000;
 
-/** All of them. */
+/** All agents that implicit resources can use. */
 export const IMPLIED_AGENTS: readonly ResourceAgent[] = [
   CONNECTION_AGENT,
   ADDRESS_AGENT,

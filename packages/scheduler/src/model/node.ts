@@ -1,70 +1,88 @@
 /**
- * A node as the scheduler is told of it. What follows from it (whether the node may run anything, whether
- * it must be fenced) is decided in `state/`.
+ * A node as input to the scheduler. The code in `state/` derives whether it may run resources and whether it must be
+ * fenced.
  */
 
 /**
- * What is known of a node's presence.
+ * The membership state of a node.
  *
- * - `member`: in the membership, its manager has joined. It may run resources.
- * - `joining`: in the membership, its manager has not joined yet. It gets nothing, and no probe.
- * - `failed`: in the membership, but its manager is gone or was refused. It must be fenced.
- * - `lost`: it was there, has left without a clean stop, and has not been fenced since. Whatever ran on it
- *   counts as running until it is fenced.
- * - `left`: stopped cleanly, or fenced since it was lost. Nothing runs on it. Drop its history.
- * - `neverSeen`: configured but not seen since the cluster started. It must be fenced before anything starts
- *   that needs fencing, unless the option `startupFencing` is false.
+ * - `member`: the node is in the membership and its cluster manager has joined. It may run resources.
+ * - `joining`: the node is in the membership but its cluster manager has not joined yet. It gets no resources or
+ *   probes.
+ * - `failed`: the node is in the membership but its cluster manager has died or was rejected. It must be fenced.
+ * - `lost`: the node left without a graceful shutdown and has not been fenced since. Its resources count as running
+ *   until it is fenced.
+ * - `left`: the node shut down cleanly or was fenced, so it runs nothing. The caller should drop its history.
+ * - `neverSeen`: the node is configured but has not been seen since the cluster started. Unless `startupFencing` is
+ *   false, it must be fenced before any resource that requires fencing starts.
  */
 export type NodePresence = 'member' | 'joining' | 'failed' | 'lost' | 'left' | 'neverSeen';
 
 export type NodeKind = 'member' | 'remote' | 'ping';
 
 export interface NodeModel {
-  /** Unique; for Nyx the number of the node as text, in Pacemaker the `id` of the node. */
+  /** Unique. In Nyx this is the node number as a string; in Pacemaker it is the node's `id`. */
   readonly id: string;
-  /** Unique; every other part of the model names nodes by it. */
+  /** Unique. The rest of the model refers to nodes by this name. */
   readonly name: string;
-  /** `member` by default. Guest and remote nodes are made by their connection resource; see the resource's meta attributes. */
+  /** Defaults to `member`. Remote and guest nodes are created by their connection resource; see its meta attributes. */
   readonly kind?: NodeKind;
   readonly presence: NodePresence;
   /**
-   * Not listed as a node but made by a resource: until it has been seen, rules know its kind and its own attributes, none of
-   * the built-in ones (`#uname`, `#id`, `#is_dc`, `#site-name`).
+   * True if the node is not configured as a node but created by a resource. Until it has been seen, rules can read its
+   * kind and its own attributes, but not `#uname`, `#id`, `#is_dc` or `#site-name`.
    */
   readonly implied?: boolean;
-  /** For a remote node: whether its history says it was fenced or cleanly shut down. Unused for members. */
+  /** The recorded state of a remote node, such as whether it was fenced. Unused for cluster nodes. */
   readonly remoteState?: {
     readonly fenced: boolean;
     readonly maintenance: boolean;
     readonly seen: boolean;
     readonly connectionHost?: string;
   };
-  /** Resources that run here move away and nothing starts here. */
+  /** If true, resources move off this node and none start on it. */
   readonly standby?: boolean;
-  /** Resources here are neither started, stopped nor monitored. */
+  /** If true, resources on this node are not started, stopped or monitored. */
   readonly maintenance?: boolean;
-  /** The node asked for leave: resources move away and then its manager is told to stop. */
+  /** True if the node requested a graceful shutdown: its resources move away, then its cluster manager is stopped. */
   readonly shutdownRequested?: boolean;
-  /** Why the node must be fenced although nothing else says so (an operator's request, a failed stop). */
+  /**
+   * If set, the node must be fenced regardless of its state, for this reason (such as an operator's request or a failed
+   * stop).
+   */
   readonly fenceRequested?: string;
-  /** When (seconds) the node asked for its shutdown; used by `shutdownLock`. */
+  /** When the node requested its shutdown, in milliseconds since the Unix epoch. Used by `shutdownLock`. */
   readonly shutdownSinceMs?: number;
-  /** The node became a member at this moment but its manager has not joined; used by `nodePendingTimeoutMs`. */
+  /**
+   * When the node entered the membership, if its cluster manager has not joined yet. Used by `nodePendingTimeoutMs`.
+   */
   readonly joiningSinceMs?: number;
-  /** Permanent attributes. `standby` and `maintenance` are not read from here. */
+  /** The permanent node attributes. The scheduler does not read `standby` and `maintenance` from here. */
   readonly attributes: Readonly<Record<string, string>>;
-  /** Attributes that vanish with the node's manager, promotion scores (`master-RESOURCE`) among them. They win over permanent ones. */
+  /**
+   * Attributes that are lost when the node's cluster manager stops, including promotion scores (`master-RESOURCE`).
+   * They override permanent attributes.
+   */
   readonly transientAttributes: Readonly<Record<string, string>>;
-  /** The score of the node for every resource, added to that of its constraints; 0 by default. */
+  /** A base score that is added to every resource's score for this node. Defaults to 0. */
   readonly score?: number;
-  /** Capacity for `placementStrategy` other than `default`. */
+  /** The node's capacity. Ignored if `placementStrategy` is `default`. */
   readonly utilization?: Readonly<Record<string, number>>;
-  /** Tie-break of `priorityFencingDelay`; filled by the scheduler itself, not an input. */
+  /**
+   * The digests of the fence device parameters with which the node was last unfenced (`#digests-all`,
+   * `#digests-secure`).
+   */
   readonly digests?: { readonly unfencing?: string; readonly unfencingSecure?: string };
-  /** When the node was last unfenced, in seconds since 1970 (`#node-unfenced`), where it was. */
+  /** When the node was last unfenced (`#node-unfenced`), as Unix time in seconds. Absent if it never was. */
   readonly unfencedAt?: number;
-  /** Why nothing that requires unfencing may run there, although the node takes part: its unfencing failed, or cannot be begun yet. */
+  /**
+   * If set, the node is online but still fabric-fenced, because its unfencing failed or cannot start yet. The value is
+   * the reason. Resources that require unfencing are banned from the node.
+   */
   readonly cutOff?: string;
-  /** True where discovery and placement must treat the node as able to run resources; false for `resource-discovery-enabled=false`. */
+  /**
+   * False if the node has `resource-discovery-enabled=false`, which disables probes on a remote or guest node. Defaults
+   * to true.
+   */
   readonly discovery?: boolean;
 }

@@ -1,31 +1,29 @@
-/**
- * Cluster options, in the scheduler's own names. `DEFAULT_OPTIONS` are Pacemaker's defaults.
- */
+/** The cluster options that affect scheduling. `DEFAULT_OPTIONS` holds Pacemaker's defaults. */
 
 export type NoQuorumPolicy = 'stop' | 'freeze' | 'ignore' | 'demote' | 'fence';
 export type PlacementStrategy = 'default' | 'utilization' | 'minimal' | 'balanced';
 export type NodeHealthStrategy = 'none' | 'migrate-on-red' | 'only-green' | 'progressive' | 'custom';
 
 export interface ClusterOptions {
-  /** What a partition without quorum does with its resources. */
+  /** How a partition without quorum treats its resources. */
   readonly noQuorumPolicy: NoQuorumPolicy;
-  /** Whether resources may run anywhere unless a constraint forbids it. */
+  /** If true, resources may run on any node unless a constraint bans them (an opt-out cluster). */
   readonly symmetricCluster: boolean;
   readonly maintenanceMode: boolean;
   readonly stopAllResources: boolean;
-  /** Whether lost nodes are fenced. Without it a lost node counts as cleanly gone. */
+  /** Whether lost nodes are fenced. If false, a lost node is assumed to have shut down cleanly. */
   readonly fencingEnabled: boolean;
   readonly fencingAction: 'reboot' | 'off';
   readonly fencingTimeoutMs: number;
   readonly concurrentFencing: boolean;
-  /** Whether nodes that were never seen are fenced. */
+  /** Whether nodes that have not been seen since the cluster started are fenced. */
   readonly startupFencing: boolean;
-  /** A watchdog device counts as a fence device (its timeout, 0 where there is none). */
+  /** The timeout for watchdog-based self-fencing, or 0 if it is not used. */
   readonly watchdogTimeoutMs: number;
   readonly haveWatchdog: boolean;
   readonly priorityFencingDelayMs: number;
   readonly fenceRemoteWithoutQuorum: boolean;
-  /** How long a node may be `joining` before it is fenced; 0 means for ever. */
+  /** How long a node may stay `joining` before it is fenced. 0 means no limit. */
   readonly nodePendingTimeoutMs: number;
   readonly startFailureIsFatal: boolean;
   readonly stopRemovedResources: boolean;
@@ -40,7 +38,7 @@ export interface ClusterOptions {
   readonly nodeHealthGreen: number;
   readonly nodeHealthYellow: number;
   readonly nodeHealthRed: number;
-  /** Timeout of an operation that names none. */
+  /** The timeout for operations that do not configure one. */
   readonly defaultOperationTimeoutMs: number;
 }
 

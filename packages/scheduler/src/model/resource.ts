@@ -1,11 +1,11 @@
 /**
- * Resources as configured: a tree of primitives, groups, clones and bundles.
+ * The configured resources: a tree of primitives, groups, clones and bundles.
  *
- * Meta attributes keep the field's own names (`target-role`, `is-managed`, `migration-threshold`,
- * `failure-timeout`, `resource-stickiness`, `priority`, `multiple-active`, `requires`, `allow-migrate`,
- * `critical`, `maintenance`; for clones `clone-max`, `clone-node-max`, `clone-min`, `promoted-max`,
- * `promoted-node-max`, `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`; for guest nodes
- * `remote-node`, `remote-addr`, ...), because that is what people write. Durations in them are text with a unit.
+ * Meta attributes keep their Pacemaker names, which operators know: `target-role`, `is-managed`, `migration-threshold`,
+ * `failure-timeout`, `resource-stickiness`, `priority`, `multiple-active`, `requires`, `allow-migrate`, `critical`,
+ * `maintenance`; for clones `clone-max`, `clone-node-max`, `clone-min`, `promoted-max`, `promoted-node-max`,
+ * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`; for guest nodes `remote-node`, `remote-addr`, ...
+ * Durations in meta attributes are strings with a unit.
  */
 
 export type Role = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
@@ -21,42 +21,57 @@ export interface ResourceAgent {
   readonly type: string;
 }
 
-/** A configured operation. `intervalMs` 0 gives the settings of the one-off operation of that name. */
+/** A configured operation. An entry with `intervalMs` 0 holds the settings for the one-time operation of that name. */
 export interface OperationModel {
   readonly id?: string;
   readonly name: string;
   readonly intervalMs: number;
   readonly timeoutMs?: number;
   readonly startDelayMs?: number;
-  /** When the recurring operation's clock began (`interval-origin`), milliseconds since 1970. */
+  /**
+   * The reference time for a recurring operation's interval (`interval-origin`), in milliseconds since the Unix epoch.
+   */
   readonly intervalOriginMs?: number;
   readonly onFail?: OnFail;
-  /** Whether `onFail` is among the operation's meta attributes: a demotion does not follow such a monitor. */
+  /**
+   * True if `onFail` was set in the operation's meta attributes. A demote operation does not inherit `on-fail` from
+   * such a monitor.
+   */
   readonly onFailInMeta?: boolean;
-  /** The role in which a recurring monitor runs; by default wherever the resource is active and not promoted. */
+  /**
+   * The role in which a recurring monitor runs. By default it runs wherever the resource is active and not promoted.
+   */
   readonly role?: Role;
-  /** False switches a recurring operation off. */
+  /** Set to false to disable a recurring operation. */
   readonly enabled?: boolean;
   readonly requires?: string;
-  /** Further meta attributes of the operation, passed to the agent. */
+  /** Additional meta attributes of the operation, which are passed to the agent. */
   readonly meta?: MetaAttributes;
-  /** Parameters for this operation alone (`OCF_CHECK_LEVEL`). */
+  /** Parameters that apply only to this operation, such as `OCF_CHECK_LEVEL`. */
   readonly parameters?: Parameters;
 }
 
-/** Parameters that hold only on some nodes or at some times: the first of the blocks whose condition holds wins for each name. */
+/**
+ * Parameters that apply only on certain nodes or at certain times. For each name, the first block whose condition
+ * matches wins.
+ */
 export interface ConditionalParameters {
   readonly parameters: Parameters;
   readonly condition: import('./rule.ts').Condition;
 }
 
-/** Meta attributes that hold while a condition about the time does. They win over the others; of several, the first has the say. */
+/**
+ * Meta attributes that apply while a time-based condition matches. They override the unconditional ones, and the first
+ * matching block wins.
+ */
 export interface ConditionalMeta {
   readonly meta: MetaAttributes;
   readonly condition: import('./rule.ts').Condition;
 }
 
-/** What a failure leads to, for operations for which the condition holds (without one: for every operation). */
+/**
+ * An `on-fail` default for the operations that match the condition, or for all operations if the condition is `null`.
+ */
 export interface ConditionalOnFail {
   readonly onFail: OnFail;
   readonly condition: import('./rule.ts').Condition | null;
@@ -66,16 +81,16 @@ export interface PrimitiveModel {
   readonly kind: 'primitive';
   readonly id: string;
   readonly agent: ResourceAgent;
-  /** Whether a template alone names the agent: a remote connection then makes no node. */
+  /** True if the agent comes only from a template. A remote connection defined that way does not create a node. */
   readonly agentInherited?: boolean;
   readonly parameters: Parameters;
-  /** Parameters that depend on the node or the time. They win over `parameters`. */
+  /** Parameters that depend on the node or the time. They override `parameters`. */
   readonly conditionalParameters?: readonly ConditionalParameters[];
   readonly meta: MetaAttributes;
   readonly conditionalMeta?: readonly ConditionalMeta[];
   readonly operations: readonly OperationModel[];
   readonly utilization?: Readonly<Record<string, number>>;
-  /** What the agent's metadata says: whether it can reload (`reload-agent`), which parameters are reloadable or private. */
+  /** From the agent's metadata: whether it supports `reload-agent`, and which parameters are reloadable or private. */
   readonly agentFeatures?: {
     readonly reload?: boolean;
     readonly reloadable?: readonly string[];
@@ -91,7 +106,10 @@ export interface GroupModel {
   readonly members: readonly PrimitiveModel[];
 }
 
-/** A clone; promotable where its meta attribute `promotable` is true. What it copies may have the same id: then that id means both. */
+/**
+ * A clone, which is promotable if its `promotable` meta attribute is true. The cloned resource may have the same ID as
+ * the clone; that ID then refers to both.
+ */
 export interface CloneModel {
   readonly kind: 'clone';
   readonly id: string;
@@ -100,7 +118,7 @@ export interface CloneModel {
   readonly child: PrimitiveModel | GroupModel;
 }
 
-/** Containers, each with an optional address and an optional primitive that runs inside. */
+/** A bundle: a set of containers, each with an optional IP address and an optional primitive that runs inside it. */
 export interface BundleModel {
   readonly kind: 'bundle';
   readonly id: string;

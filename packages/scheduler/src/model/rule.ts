@@ -1,26 +1,37 @@
 /**
- * Conditions: what a rule asks of a node, of the present time, or of the resource at hand.
+ * The conditions of rules, which test a node's attributes, the current time, or a resource or operation.
  *
- * These types are data. `rules/evaluate.ts` decides whether a condition holds.
+ * These types are plain data. `rules/evaluate.ts` evaluates them.
  */
 
-/** How an attribute is compared with a value. `defined` and `notDefined` look at presence alone. */
+/**
+ * The operator that compares an attribute with a value. `defined` and `notDefined` test only whether the attribute is
+ * set.
+ */
 export type AttributeComparison = 'lt' | 'gt' | 'lte' | 'gte' | 'eq' | 'ne' | 'defined' | 'notDefined';
 
-/** Holds where a node's attribute compares as told. `#uname`, `#id`, `#kind`, `#is_dc`, `#ra-version` are built in. */
+/**
+ * Compares a node attribute with a value. `#uname`, `#id`, `#kind`, `#is_dc` and `#ra-version` are built-in attributes.
+ */
 export interface AttributeCondition {
   readonly kind: 'attribute';
   readonly attribute: string;
   readonly comparison: AttributeComparison;
-  /** The value, or the name of the parameter or meta attribute that holds it (`valueSource`). */
+  /**
+   * The value to compare with or, depending on `valueSource`, the name of the parameter or meta attribute that contains
+   * it.
+   */
   readonly value?: string;
-  /** How values are compared; by default as numbers where both are numbers for the ordering comparisons, else as text. */
+  /**
+   * The type as which values are compared. By default, `lt`, `lte`, `gt` and `gte` compare numerically if both values
+   * are numbers; everything else compares as strings.
+   */
   readonly valueType?: 'string' | 'integer' | 'number' | 'version';
-  /** `param` and `meta` take the value from the resource's parameter or meta attribute called `value`. */
+  /** With `param` or `meta`, `value` names the resource parameter or meta attribute to compare with. */
   readonly valueSource?: 'literal' | 'param' | 'meta';
 }
 
-/** A range of one calendar field, both ends included; a missing end is open. */
+/** An inclusive range for one calendar field. A missing bound means no limit. */
 export interface CalendarRange {
   readonly from?: number;
   readonly to?: number;
@@ -54,7 +65,10 @@ export const CALENDAR_FIELDS = [
   'weekyears',
 ] as const satisfies readonly (keyof DateSpec)[];
 
-/** Holds while the present time compares as told with the two moments (milliseconds since 1970, UTC). */
+/**
+ * Compares the current time with a start time, an end time (both in milliseconds since the Unix epoch) or a date
+ * specification.
+ */
 export interface DateCondition {
   readonly kind: 'date';
   readonly operation: 'lt' | 'gt' | 'in-range' | 'date-spec';
@@ -63,7 +77,7 @@ export interface DateCondition {
   readonly spec?: DateSpec;
 }
 
-/** Holds for resources of the named agent; a missing part matches any. */
+/** Matches resources by agent. An omitted field matches anything. */
 export interface ResourceCondition {
   readonly kind: 'resource';
   readonly class?: string;
@@ -71,14 +85,14 @@ export interface ResourceCondition {
   readonly type?: string;
 }
 
-/** Holds for operations of that name and, where given, that interval. */
+/** Matches operations by name and, if given, by interval. */
 export interface OperationCondition {
   readonly kind: 'operation';
   readonly name: string;
   readonly intervalMs?: number;
 }
 
-/** All (`and`) or at least one (`or`) of the parts hold. */
+/** Matches if all (`and`) or at least one (`or`) of its parts match. */
 export interface CombinedCondition {
   readonly kind: 'and' | 'or';
   readonly parts: readonly Condition[];

@@ -1,14 +1,14 @@
 /**
- * Scores: how strongly a resource prefers or avoids a node. Decides how they add up and nothing else.
+ * Arithmetic, parsing and formatting of scores, which express how strongly a resource prefers or avoids a node.
  *
- * A score is a whole number from -{@link INFINITY} to {@link INFINITY}. Plus infinity means "must",
- * minus infinity "never"; and "never" beats "must".
+ * A score is an integer from -{@link INFINITY} to {@link INFINITY}. INFINITY means "must" and -INFINITY means "must
+ * not", which takes precedence.
  */
 
-/** The largest score. A sum never leaves the range from `-INFINITY` to `INFINITY`. */
+/** The largest score. Sums are clamped to the range from `-INFINITY` to `INFINITY`. */
 export const INFINITY = 1_000_000;
 
-/** The sum of two scores: it saturates at either infinity, and minus infinity beats plus infinity. */
+/** Adds two scores. The sum saturates at either infinity, and -INFINITY overrides INFINITY. */
 export function addScores(left: number, right: number): number {
   if (left <= -INFINITY || right <= -INFINITY) return -INFINITY;
   if (left >= INFINITY || right >= INFINITY) return INFINITY;
@@ -28,7 +28,7 @@ const SYMBOLIC = new Map<string, number>(
   }),
 );
 
-/** The score that `text` writes (`INFINITY`, `-INFINITY`, a whole number), or `null` where it writes none. */
+/** Parses `INFINITY`, `-INFINITY` or an integer as a score. Returns `null` if the text is not a score. */
 export function parseScore(text: string): number | null {
   const trimmed = text.trim();
   const symbolic = SYMBOLIC.get(trimmed);
@@ -37,7 +37,7 @@ export function parseScore(text: string): number | null {
   return match ? clampScore(Number(match[0])) : null;
 }
 
-/** The score as people write it. */
+/** Formats a score as an integer, `INFINITY` or `-INFINITY`. */
 export function formatScore(score: number): string {
   if (score >= INFINITY) return 'INFINITY';
   if (score <= -INFINITY) return '-INFINITY';

@@ -1,4 +1,7 @@
-/** Puts clones of a Pacemaker cluster under the name of what they copy, as Nyx has them, so that the plans of both can be compared. */
+/**
+ * Renames each clone of a Pacemaker cluster to the ID of its cloned resource, as in Nyx, so that the plans of both can
+ * be compared.
+ */
 import type { ClusterModel } from './cluster-model.ts';
 
 const NAMES_OF_RESOURCES: ReadonlySet<string> = new Set(['resource', 'dependent', 'primary', 'first', 'then']);

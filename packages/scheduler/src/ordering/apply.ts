@@ -1,6 +1,4 @@
-/**
- * Turns orders between operations of resources into relations between the actions that exist.
- */
+/** Resolves orderings between resource operations to orderings between the actual actions. */
 
 import { actionsWithKey, clearFlag, operationKey, orderActions } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
@@ -17,7 +15,7 @@ export function applyOrderings(cluster: Cluster): void {
   }
 }
 
-/** The actions that an end of an order means. */
+/** Returns the actions that one side of an ordering refers to. */
 export function actionsAt({ action, resource, task, intervalMs }: OrderedEnd): readonly Action[] {
   if (action) return [action];
   if (!resource || task === null) return [];
@@ -46,7 +44,7 @@ function applyThen(ordering: Ordering, first: Action | null, then: Resource): vo
   const actions = actionsAt(ordering.then);
   let flags = ordering.flags;
   if (first?.resource === then && first.task === 'stop' && first.node && then.dangling.includes(first.node)) {
-    // After a live migration the resource is stopped on its source. That stop must not restart the resource at the target.
+    // The stop that cleans up the source of a live migration must not restart the resource on the target.
     flags &= ~ORDER.firstImpliesThen;
   }
   for (const action of actions) {

@@ -1,6 +1,4 @@
-/**
- * Decides which resources stay down because a resource with which they must be colocated cannot start or be promoted.
- */
+/** Blocks the dependents of a mandatory colocation when its primary cannot start or be promoted. */
 
 import { clearFlag, findAction, has } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
@@ -13,9 +11,10 @@ export function blockColocated(propagation: Propagation, action: Action): void {
   const { resource, task } = action;
   const starting = task === 'start';
   if (!resource || (!starting && task !== 'promote') || has(action, ACTION.runnable)) return;
-  // An unmanaged resource stays active on its node. Its start without a node is only there to be ordered, and blocks nobody.
+  // An active unmanaged resource stays on its node. Its start without a node exists only for ordering and must not
+  // block dependents.
   if (resource.kind === 'primitive' && !resource.managed && resource.runningOn.length > 0 && !action.node) return;
-  // The dependents of a collective resource are blocked only where none of its parts can do it.
+  // The dependents of a group, clone or bundle are blocked only if the action is unrunnable for all its children.
   const primary = outermost(resource);
   for (const child of primary.children) {
     const own = findAction(child.actions, null, task, null);
@@ -30,8 +29,9 @@ export function blockColocated(propagation: Propagation, action: Action): void {
 }
 
 /**
- * Blocks the operation of the resource and of all its parts, and the actions after it. A monitor that ran although the start is blocked
- * would fail, so that the next plan stops the resource and begins the same monitor anew, for ever.
+ * Makes the operation unrunnable for the resource and its children, and propagates that to later actions. Otherwise a
+ * monitor could run despite the blocked start and fail, and every following plan would stop the resource and start the
+ * same monitor again.
  */
 function markBlocked(propagation: Propagation, resource: Resource, task: string, cause: Resource): void {
   for (const action of [...resource.actions]) {

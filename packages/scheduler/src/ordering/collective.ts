@@ -1,6 +1,6 @@
 /**
- * Decides how the state of a collective resource's marker follows from its members' actions, and which marker stands
- * for an action of a collective resource when something else is ordered against it.
+ * Derives the flags of a group's, clone's or bundle's pseudo-action from the actions of its members, and selects the
+ * pseudo-action that other resources are ordered against.
  */
 
 import { clearFlag, findAction, notifyKey, operationKey } from '../actions/action.ts';
@@ -28,16 +28,18 @@ const BEGIN = new Map<string, string>(
 
 const PROMOTION = new Set(['promote', 'promoted', 'demote', 'demoted', 'notify', 'notified']);
 
-/** The member's operation for which the task of a collective resource stands. */
+/** Returns the member operation that a pseudo-action's task represents, such as `start` for `running`. */
 export const memberTask = (task: string): string => BEGIN.get(task) ?? task;
 
-/** The operation of the instances for which an action of a clone stands, its notifications included. */
+/** Returns the instance operation that a clone's pseudo-action or notification represents. */
 export function originalTask(action: Action): string {
   const operation = action.notify?.operation ?? action.task;
   return memberTask(operation);
 }
 
-/** The flags of an action as others see it: for a collective resource, as its members make it. */
+/**
+ * Returns the effective flags of an action. For a group, clone or bundle they are derived from its members' actions.
+ */
 export function flagsOf(action: Action, node: Node | null): number {
   const resource = action.resource;
   switch (resource?.kind) {
@@ -51,7 +53,10 @@ export function flagsOf(action: Action, node: Node | null): number {
   }
 }
 
-/** The instances that carry the operation out. Only those inside a bundle are promoted or demoted; all else is done by its containers. */
+/**
+ * Returns the instances that execute the operation. In a bundle, the bundled instances are promoted and demoted, and
+ * the containers do everything else.
+ */
 function instancesFor(action: Action, collective: Resource): readonly Resource[] {
   const inner = PROMOTION.has(action.task) ? collective.bundle?.inner : null;
   return inner?.children ?? instancesOf(collective);
@@ -77,7 +82,7 @@ function groupFlags(action: Action, group: Resource, node: Node | null): number 
   return flags;
 }
 
-/** Whether the action says, or tells the instances, that an operation has come to its end. */
+/** True if the action marks the completion of an operation or is a post-notification. */
 const isDone = ({ task, notify }: Action): boolean => (notify ? notify.type === 'post' : BEGIN.has(task));
 
 function collectiveFlags(action: Action, instances: readonly Resource[], node: Node | null): number {
@@ -86,7 +91,7 @@ function collectiveFlags(action: Action, instances: readonly Resource[], node: N
   const task = originalTask(action);
   for (const instance of instances) {
     const instanceNode = instance.kind === 'primitive' ? node : null;
-    // A group has started only once all of its members have, and so on.
+    // For a cloned group, use its completion pseudo-action: a group is started only when all its members are.
     const own = instance.kind === 'group' && isDone(action) ? (DONE.get(task) ?? task) : task;
     const instanceAction = findAction(instance.actions, null, own, instanceNode);
     if (!instanceAction) continue;
@@ -104,7 +109,10 @@ function collectiveFlags(action: Action, instances: readonly Resource[], node: N
   return flags;
 }
 
-/** Flags for an order against something on `node`: whether a clone can do it anywhere is what counts. */
+/**
+ * Returns an action's flags for an ordering against an action on `node`. A clone's action counts as runnable if it is
+ * runnable on any node.
+ */
 export function flagsForOrdering(action: Action, node: Node | null): number {
   if (!action.resource) return action.flags;
   const flags = flagsOf(action, null);
@@ -114,8 +122,8 @@ export function flagsForOrdering(action: Action, node: Node | null): number {
 }
 
 /**
- * Whether nothing is left meanwhile of what a resource on `node` needs: the clone has no instance there, so that any of them will do, and
- * each of them is begun anew.
+ * True if a resource on `node` loses the clone that it depends on for a while: the clone has no instance on that node,
+ * so any instance would do, and all instances are being restarted or promoted again.
  */
 export function isBegunAnewEverywhere(done: Action, node: Node): boolean {
   const collective = done.resource;
@@ -133,7 +141,9 @@ export function isBegunAnewEverywhere(done: Action, node: Node): boolean {
   return isAnyActive;
 }
 
-/** The action for which others wait: for a start of a group the marker `group_running_0`. */
+/**
+ * Returns the action that dependents wait for. For the start of a group, that is the pseudo-action `group_running_0`.
+ */
 export function actionForOrdering(action: Action): Action {
   const resource = action.resource;
   if (!resource || resource.kind === 'primitive' || action.notify) return action;

@@ -1,7 +1,4 @@
-/**
- * Decides which actions of other resources wait for a probe: those that would restart or stop a resource because the probe finds another
- * one active.
- */
+/** Orders the actions of other resources after a probe whose result could make their restart or stop unnecessary. */
 
 import { has, orderActions } from '../actions/action.ts';
 import { ACTION, ORDER } from '../actions/flags.ts';
@@ -26,7 +23,10 @@ export function orderProbes(cluster: Cluster): void {
 const probesOf = (resource: Resource): readonly Action[] =>
   resource.actions.filter((action) => action.task === 'monitor' && action.intervalMs === 0 && action.node !== null);
 
-/** Follows the orders from the probe on, as far as they can have something restarted. */
+/**
+ * Follows the orderings from the probe to every action that could force a restart, and makes that restart wait for the
+ * probe.
+ */
 function orderRestarts(cluster: Cluster, probe: Action): void {
   const visited = new Set<Action>();
   const ahead = probe.after.map((relation) => relation.action).reverse();
@@ -38,7 +38,10 @@ function orderRestarts(cluster: Cluster, probe: Action): void {
   }
 }
 
-/** A resource that would be restarted with `after` is stopped only after the probe, which may show that it need not be. */
+/**
+ * If `after` would restart a resource, orders that resource's stop after the probe, which may show that no restart is
+ * needed.
+ */
 function orderBeforeStop(probe: Action, after: Action): void {
   const resource = after.resource;
   if (resource?.kind !== 'primitive' || probe.resource === resource) return;
@@ -48,7 +51,7 @@ function orderBeforeStop(probe: Action, after: Action): void {
   }
 }
 
-/** The actions ordered after `after` that depend on the result of the probe. */
+/** Returns the successors of `after` that depend on the result of the probe. */
 function concernedAfter(cluster: Cluster, probe: Action, after: Action): Action[] {
   const resource = after.resource;
   const interleave = resource?.kind === 'clone' && resource.clone?.interleave === true;
@@ -69,7 +72,7 @@ function concernedAfter(cluster: Cluster, probe: Action, after: Action): Action[
 const isStop = ({ action, task, intervalMs }: OrderedEnd): boolean =>
   action ? action.task === 'stop' : task === 'stop' && intervalMs === 0;
 
-/** An action that waits for the stop of a resource waits for its probes, too, which may find it active. */
+/** Makes every action that waits for a resource's stop also wait for its probes, which may find the resource active. */
 function orderStops(cluster: Cluster): void {
   for (const ordering of cluster.orderings) {
     const { first, then } = ordering;
@@ -80,7 +83,7 @@ function orderStops(cluster: Cluster): void {
     const exclusive = ordering.flags === ORDER.ifRequiredOnSameNode || ordering.flags === ORDER.ifOnSameNodeOrTarget;
     const flags = exclusive ? ordering.flags : ORDER.ordered | kept;
     for (const action of actionsAt(then)) {
-      // A node is probed after its unfencing, never before, and a shutdown waits for stops alone.
+      // A node is probed only after it is unfenced, and a shutdown waits only for stops.
       if (action.task === 'stonith' || action.task === 'do_shutdown') continue;
       for (const probe of probesOf(stopped)) orderActions(probe, action, flags);
     }

@@ -1,4 +1,6 @@
-/** That what orders entail is followed to its end, however far that is, and that there is one. */
+/**
+ * Tests that the effects of orderings propagate through chains of any length, and that propagation always terminates.
+ */
 import { isNyxError } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { did, planOf, STARTED, smallCib } from '../../test/small-cib.ts';

@@ -1,6 +1,6 @@
 /**
- * Applies all orders until no action changes any more: an action becomes required because another one is, or cannot run because
- * another one cannot.
+ * Applies all orderings until the action flags reach a fixed point. An ordering can make one action required or
+ * unrunnable because another action is.
  */
 import { NyxError } from '@nyx/foundation';
 import { clearFlag, has, orderActions, setFlag } from '../actions/action.ts';
@@ -13,8 +13,8 @@ import { type Propagation, revisitAfter } from './propagation.ts';
 import { type Changes, updateOrdered } from './update.ts';
 
 /**
- * Begins with the last action, as Pacemaker does. That matters only where orders contradict each other: then the order that is applied
- * first wins.
+ * Propagates all orderings, starting with the last action as Pacemaker does. The starting point matters only for
+ * conflicting orderings, where the one applied first wins.
  */
 export function propagateOrders(cluster: Cluster): void {
   const propagation = new DepthFirst(cluster);
@@ -26,16 +26,19 @@ export function propagateOrders(cluster: Cluster): void {
   }
 }
 
-/** How deep one change is followed into the next before the rest is put off: enough for a reason to be the nearest one. */
+/**
+ * The recursion depth at which further changes are deferred. It is deep enough that an action's recorded reason is its
+ * nearest cause.
+ */
 const DEPTH_MAX = 100;
-/** Evaluations for each action and relation. Two are what the worst clusters need. */
+/** The allowed number of evaluations per action and ordering. The worst known clusters need two. */
 const EVALUATIONS_MAX = 100;
 
 /**
- * Follows each change at once, so that the first cause becomes the reason, and puts off what lies too deep: however
- * long a chain of orders is, it is followed to its end.
+ * Propagates each change immediately, so that its first cause is recorded as the reason. Changes beyond the depth limit
+ * are deferred, so chains of any length are handled.
  *
- * Throws `NYX_SCHEDULER_UNSETTLED` where orders undo each other's effects again and again.
+ * Throws `NYX_SCHEDULER_UNSETTLED` if orderings keep undoing each other's effects.
  */
 class DepthFirst implements Propagation {
   readonly cluster: Cluster;
@@ -60,7 +63,7 @@ class DepthFirst implements Propagation {
     this.#depth -= 1;
   }
 
-  /** Does what was put off, and what that puts off. */
+  /** Processes the deferred actions, including those deferred along the way. */
   finish(): void {
     for (const action of this.#putOff) {
       this.#putOff.delete(action);
@@ -68,7 +71,10 @@ class DepthFirst implements Propagation {
     }
   }
 
-  /** Raises the limit to what the actions and relations of now allow; they may have become more on the way. */
+  /**
+   * Recomputes the evaluation limit, because propagation may have added actions and orderings. Throws if the limit is
+   * still exceeded.
+   */
   #extend(action: Action): void {
     const { actions } = this.cluster;
     this.#evaluationsMax = EVALUATIONS_MAX * actions.reduce((count, { before }) => count + 1 + before.length, 0);
@@ -86,7 +92,7 @@ function contains(outer: Resource, inner: Resource): boolean {
   return false;
 }
 
-/** Evaluates `then` against everything ordered before it, and goes on to whatever that changes. */
+/** Evaluates all orderings in which the action is `then`, and propagates any resulting changes. */
 function update(propagation: Propagation, then: Action): void {
   const before = then.flags;
   const changes: Changes = { first: false, then: false };
@@ -110,9 +116,10 @@ function update(propagation: Propagation, then: Action): void {
     }
   }
   if (counting) changes.then = before !== then.flags;
-  // A marker takes on by itself that none of its instances can be promoted any more; what waits for it must learn that.
+  // A clone's pseudo-action becomes unrunnable as a side effect when no instance can be promoted any more. Propagate
+  // that to its successors.
   if (before & ~then.flags & ACTION.runnable && originalTask(then) === 'promote') changes.then = true;
-  // So it does that one of its instances begins anew.
+  // Likewise, a `running` pseudo-action becomes required as a side effect when an instance restarts.
   if (before & ~then.flags & ACTION.optional && then.task === 'running') changes.then = true;
   if (changes.then) {
     blockColocated(propagation, then);
@@ -122,8 +129,8 @@ function update(propagation: Propagation, then: Action): void {
 }
 
 /**
- * What an order entails depends on its two resources alone, so that it entails nothing new while neither has changed since it was
- * evaluated. `null` where an action has no resource, whose changes would be counted.
+ * Returns the combined revision of the two resources of an ordering. The ordering need not be evaluated again while
+ * that is unchanged. Returns `null` if either action has no resource, and so has no revision counter.
  */
 function revisionOf({ action: first }: Relation, then: Action): number | null {
   if (!first.resource || !then.resource) return null;
@@ -133,7 +140,7 @@ function revisionOf({ action: first }: Relation, then: Action): number | null {
 const nodeOf = (action: Action): Action['node'] =>
   action.resource?.kind === 'group' && action.task === 'start' ? locationOf(action.resource, false) : action.node;
 
-/** Evaluates one relation; returns the action that in fact stands first. */
+/** Evaluates one ordering. Returns the effective `first` action, or `null` if the ordering does not apply. */
 function evaluate(propagation: Propagation, then: Action, relation: Relation, changes: Changes): Action | null {
   let first = relation.action;
   const firstNode = nodeOf(first);
@@ -163,7 +170,7 @@ function evaluate(propagation: Propagation, then: Action, relation: Relation, ch
   return first;
 }
 
-/** Applies everything that the relation's flags entail. */
+/** Applies the effect of each flag of the ordering. */
 function entail(
   propagation: Propagation,
   first: Action,
@@ -247,7 +254,7 @@ function graphBoth(first: Action, then: Action, firstFlags: number, thenFlags: n
   if (flags & ORDER.thenImpliesFirstGraphed && !(thenFlags & ACTION.optional)) setFlag(first, ACTION.alwaysInGraph);
 }
 
-/** An action that must wait for a blocked stop cannot run. */
+/** Makes an action unrunnable if it must wait for a blocked stop. */
 function blockAfterBlockedStop(first: Action, then: Action, flags: number, changes: Changes): void {
   const binding = ORDER.firstImpliesThen | ORDER.thenImpliesFirst | ORDER.intermediateStop;
   const resource = first.resource;

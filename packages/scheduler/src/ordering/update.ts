@@ -1,6 +1,6 @@
 /**
- * Decides what an order does to the two actions, by the kind of resource that `then` belongs to: primitives directly,
- * groups and clones also through their members, interleaved clones pair by pair.
+ * Applies an ordering to its two actions, depending on the kind of resource that `then` belongs to: directly for
+ * primitives, also to the members for groups and clones, and pairwise for interleaved clones.
  */
 
 import { clearFlag, findAction, has, orderActions } from '../actions/action.ts';
@@ -20,11 +20,11 @@ export interface Changes {
 export interface OrderStep {
   readonly first: Action;
   readonly then: Action;
-  /** Limits instances of a clone to that node. */
+  /** If set, only the clone instances on this node are affected. */
   readonly node: Node | null;
-  /** State of `first` for this purpose. */
+  /** The action flags of `first` to use for this step. */
   readonly flags: number;
-  /** The part of the state that is concerned. */
+  /** A mask of the action flags that this step may change. */
   readonly filter: number;
   readonly type: number;
 }
@@ -121,7 +121,10 @@ function updateInterleaved(propagation: Propagation, step: OrderStep, changes: C
 
 const PROMOTION = new Set(['promote', 'promoted', 'demote', 'demoted']);
 
-/** The action of a bundle's instance: of its container or, for promotions and demotions, of the primitive inside. */
+/**
+ * Returns the action of a clone instance or bundle replica. For a replica, that is the action of either the container
+ * or the bundled primitive, depending on the operation.
+ */
 function instanceAction(
   action: Action,
   instance: Resource,
@@ -138,7 +141,7 @@ function instanceAction(
   return findAction((contained ?? instance).actions, null, task, contained ? null : node);
 }
 
-/** What the order does to the two actions themselves. */
+/** Applies the ordering to the two actions themselves, without descending into members. */
 function updateOne(propagation: Propagation, step: OrderStep, changes: Changes): void {
   const { first, then } = step;
   const firstBefore = first.flags;
@@ -206,7 +209,10 @@ function applyDown(step: OrderStep): void {
 
 const whyBlocked = (first: Action): string => `unrunnable ${first.resource?.id ?? first.key} ${first.task}`;
 
-/** Updates each member of a group by itself: some may be started already, and stay so. */
+/**
+ * Applies an asymmetric ordering. Groups are skipped because their members are handled individually: those already
+ * running must stay running.
+ */
 function applyAsymmetric(first: Action, then: Action): void {
   const resource = then.resource;
   if (!resource || resource.kind === 'group' || has(first, ACTION.runnable)) return;

@@ -1,10 +1,11 @@
 /**
- * What the scheduler gives: the assignment, the transition graph, a summary of what changes, and the reasons.
+ * The scheduler's output: the node assignments, the transition graph, a summary of the changes, and the reasons for
+ * them.
  */
 
 export type AssignedRole = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
 
-/** One named part of a score. `source` is the id of the constraint, or what else it comes from. */
+/** One contribution to a score, labeled with its origin. */
 export interface ScoreContribution {
   readonly kind:
     | 'location'
@@ -24,7 +25,7 @@ export interface ScoreContribution {
     | 'asymmetric'
     | 'node-unavailable'
     | 'other';
-  /** In the configuration's own names: a constraint id, a resource id, an option. */
+  /** The origin of the contribution under its configured name: a constraint ID, a resource ID or an option. */
   readonly source: string;
   readonly score: number;
 }
@@ -32,26 +33,26 @@ export interface ScoreContribution {
 /** A node that was considered for a resource. */
 export interface Candidate {
   readonly node: string;
-  /** The sum of the contributions, saturating. */
+  /** The sum of the contributions, saturating at either infinity. */
   readonly score: number;
   readonly contributions: readonly ScoreContribution[];
-  /** Whether the node can run resources now at all. */
+  /** True if the node can currently run resources. */
   readonly available: boolean;
 }
 
-/** What decided whether an instance of a promotable clone is promoted on the node that it has. */
+/** The promotion score of a clone instance on its assigned node, and the contributions to that score. */
 export interface Promotion {
   readonly node: string;
-  /** The instances with the highest scores are promoted, none with a score below 0. */
+  /** The instances with the highest scores are promoted. An instance with a negative score is never promoted. */
   readonly score: number;
-  /** A `promotion` part without a source means that no promotion score was ever set there. */
+  /** A `promotion` contribution with an empty source means that no promotion score is set on the node. */
   readonly contributions: readonly ScoreContribution[];
 }
 
-/** Where one primitive (or instance of a clone, `id:N`) runs and shall run. */
+/** The current and assigned node and role of one primitive or clone instance (`id:N`). */
 export interface ResourceAssignment {
   readonly resource: string;
-  /** The id of the outermost resource that contains it; its own id otherwise. */
+  /** The ID of the outermost group, clone or bundle that contains the resource, or its own ID if there is none. */
   readonly top: string;
   readonly managed: boolean;
   readonly blocked: boolean;
@@ -60,11 +61,11 @@ export interface ResourceAssignment {
   readonly nextRole: AssignedRole;
   readonly nextNode: string | null;
   readonly candidates: readonly Candidate[];
-  /** `null` for what is no instance of a promotable clone, or has no node. */
+  /** `null` unless the resource is an assigned instance of a promotable clone. */
   readonly promotion: Promotion | null;
 }
 
-/** Which node runs each primitive, in the order of the configuration. */
+/** The assignment of every primitive, in configuration order. */
 export interface Assignment {
   readonly resources: readonly ResourceAssignment[];
 }
@@ -87,60 +88,81 @@ export type ActionKind =
   | 'shutdown'
   | 'pseudo';
 
-/** One step of a transition. */
+/** One action of a transition. */
 export interface GraphAction {
-  /** Stable for equal input and unique in the graph, e.g. `web_start_0@node1`, `fence_reboot@node2`, `grp_running_0`. */
+  /**
+   * Unique within the graph and stable for equal input, such as `web_start_0@node1`, `fence_reboot@node2` or
+   * `grp_running_0`.
+   */
   readonly id: string;
   readonly kind: ActionKind;
-  /** The operation as agents know it: `start`, `stop`, `monitor`, `promote`, `demote`, `notify`, `migrate_to`, `reload-agent`, ...; for `fence`: `reboot`, `off` or `on`. */
+  /**
+   * The agent action: `start`, `stop`, `monitor`, `promote`, `demote`, `notify`, `migrate_to`, `reload-agent`, ... For
+   * `fence` it is `reboot`, `off` or `on`.
+   */
   readonly operation: string;
-  /** The primitive or instance (`id:N`); for a pseudo-action perhaps a collective resource. */
+  /** The primitive or instance (`id:N`). A pseudo-action may belong to a group, clone or bundle instead. */
   readonly resource: string | null;
-  /** The name under which history knows the resource there: an instance of an anonymous clone has no number, unless it has one on record. */
+  /**
+   * The name under which the node's history records the resource. An anonymous clone instance has no instance number
+   * unless it is already recorded with one.
+   */
   readonly recordedAs: string | null;
-  /** The node that carries it out; for `fence` the target. `null` for most pseudo-actions. */
+  /** The node that executes the action, or the target node for `fence`. `null` for most pseudo-actions. */
   readonly node: string | null;
-  /** The cluster node that relays an action on a remote or guest node. */
+  /** The cluster node that relays the action to a remote or guest node. */
   readonly via: string | null;
-  /** For recurring monitors and `cancel` the interval; else 0. */
+  /** The interval of a recurring monitor or of the monitor to `cancel`; otherwise 0. */
   readonly intervalMs: number;
   readonly timeoutMs: number;
-  /** Exit code that means success: 0, for a probe of what should be stopped 7, for a monitor of a promoted resource 8. */
+  /**
+   * The exit code that counts as success: normally 0, but 7 for a probe of a resource assumed to be stopped, and 8 for
+   * a monitor of a promoted resource.
+   */
   readonly expectedExitCode: number;
   readonly onFail: string | null;
   readonly startDelayMs: number;
-  /** For notify: `pre` or `post`, and of which operation. */
+  /** For a notification: whether it is sent before or after, and for which operation. */
   readonly notify: { readonly type: 'pre' | 'post'; readonly operation: string } | null;
-  /** For migrateTo/migrateFrom and the stop that ends a migration. */
+  /** The source node of a live migration, set for `migrateTo` and `migrateFrom`. */
   readonly migrateSource: string | null;
   readonly migrateTarget: string | null;
   /** The resource's parameters for this operation on this node. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** Meta attributes that the agent sees as `OCF_RESKEY_CRM_meta_*` (dashes become underscores there). */
+  /** The meta attributes that the agent receives as `OCF_RESKEY_CRM_meta_*`, with dashes replaced by underscores. */
   readonly meta: Readonly<Record<string, string>>;
-  /** To be recorded with the result (`OperationRecord.digests`), so that later plans see changed parameters. */
+  /**
+   * The digests to record with the result (`OperationRecord.digests`), so that later plans can detect parameter
+   * changes.
+   */
   readonly digests: import('../model/history.ts').ParameterDigests | null;
-  /** The action is being carried out already and must not be begun again; it ends when that operation ends. */
+  /**
+   * True if the operation is already executing and must not be started again. The action completes when that operation
+   * does.
+   */
   readonly inFlight: boolean;
-  /** The action was not asked for; it is in the graph because it is in flight and others must wait for it. */
+  /**
+   * True if the plan does not require the action. It is in the graph only because it is in flight and other actions
+   * must wait for it.
+   */
   readonly awaited: boolean;
-  /** If it fails the transition goes on as if it had succeeded. */
+  /** If true, the transition continues after a failure of this action as if it had succeeded. */
   readonly failureIgnored: boolean;
   readonly priority: number;
   readonly reason: string | null;
 }
 
-/** `first` must have ended (or be known to be moot) before `then` begins. Both are ids of actions in the graph. */
+/** A dependency between two action IDs: `first` must have finished, or become unnecessary, before `then` starts. */
 export interface GraphEdge {
   readonly first: string;
   readonly then: string;
 }
 
-/** Acyclic. An action may begin once all of its predecessors have succeeded. */
+/** An acyclic graph of actions. An action may start once all its predecessors have succeeded. */
 export interface TransitionGraph {
   readonly actions: readonly GraphAction[];
   readonly edges: readonly GraphEdge[];
-  /** Orders that would close a loop and are therefore not kept; empty unless the configuration contradicts itself or nodes exchange what they run. */
+  /** The orderings that were dropped to break cycles. Empty unless the constraints conflict or resources swap nodes. */
   readonly leftOut: readonly GraphEdge[];
 }
 
@@ -157,24 +179,24 @@ export type SummaryVerb =
   | 'Re-promote'
   | 'Fence';
 
-/** One line of what changes, as people know it. */
+/** One line of the transition summary. */
 export interface SummaryEntry {
   readonly verb: SummaryVerb;
   /** `null` for `Fence`. */
   readonly resource: string | null;
-  /** For `Fence`: the target. */
+  /** The target node of a `Fence` entry. */
   readonly node: string | null;
   readonly fenceOperation: string | null;
   readonly fromRole: string | null;
   readonly fromNode: string | null;
   readonly toRole: string | null;
   readonly toNode: string | null;
-  /** The action is wanted but cannot be carried out now. */
+  /** True if the action is required but not runnable. */
   readonly blocked: boolean;
   readonly reason: string | null;
 }
 
-/** A node as the scheduler judged it. */
+/** The state of a node as determined by the scheduler. */
 export interface NodeVerdict {
   readonly node: string;
   readonly online: boolean;
@@ -182,18 +204,21 @@ export interface NodeVerdict {
   readonly standby: boolean;
   readonly pending: boolean;
   readonly maintenance: boolean;
-  /** Why it is unclean. */
+  /** The reason why the node is unclean. */
   readonly reason: string | null;
 }
 
-/** A whole plan. */
+/** The complete result of a scheduler run (the plan). */
 export interface Schedule {
   readonly assignment: Assignment;
   readonly graph: TransitionGraph;
   readonly summary: readonly SummaryEntry[];
   readonly nodes: readonly NodeVerdict[];
-  /** When the plan should be made anew although nothing happened (a failure or a shutdown lock expires), or `null`. */
+  /**
+   * When the scheduler must run again even if nothing happens, for example because a failure or shutdown lock expires.
+   * `null` if never.
+   */
   readonly recheckAtMs: number | null;
-  /** Whether anything is kept from happening: resource ids with what would unblock them. */
+  /** The resources that have a required but unrunnable action, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly reason: string }[];
 }

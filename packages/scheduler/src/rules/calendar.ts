@@ -1,6 +1,4 @@
-/**
- * Calendar arithmetic in UTC and ISO 8601: moments, durations, calendar fields. It reads no clock.
- */
+/** Calendar arithmetic in UTC, and parsing of ISO 8601 timestamps and durations. Does not read the clock. */
 
 const DAY_MS = 86_400_000;
 
@@ -18,7 +16,7 @@ export interface CalendarFields {
   readonly weekYear: number;
 }
 
-/** Days from 1970-01-01 to the given day of the proleptic Gregorian calendar. */
+/** Returns the number of days from 1970-01-01 to the given date in the proleptic Gregorian calendar. */
 export function daysFromCivil(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
@@ -44,7 +42,7 @@ function civilFromDays(days: number): { year: number; month: number; day: number
 
 const weekdayOf = (days: number): number => ((((days + 3) % 7) + 7) % 7) + 1;
 
-/** Monday of the first ISO week of a year, in days since 1970. */
+/** Returns the Monday of the year's first ISO week, in days since 1970-01-01. */
 function firstWeekStart(year: number): number {
   const fourth = daysFromCivil(year, 1, 4);
   return fourth - (weekdayOf(fourth) - 1);
@@ -97,7 +95,10 @@ function parseTimeMs(text: string): number | null {
   return (seconds - offsetMinutes * 60) * 1000;
 }
 
-/** Milliseconds since 1970 of an ISO 8601 moment (calendar, ordinal or week date; time and offset optional), or `null`. */
+/**
+ * Parses an ISO 8601 calendar, ordinal or week date, with optional time and offset. Returns milliseconds since the Unix
+ * epoch, or `null` if the text is invalid.
+ */
 export function parseMoment(text: string): number | null {
   const trimmed = text.trim();
   if (trimmed === 'epoch') return 0;
@@ -118,7 +119,10 @@ export interface CalendarDuration {
   readonly seconds?: number;
 }
 
-/** `epochMs` plus a duration; months keep the day of the month where the target month has it, else its last day. */
+/**
+ * Adds a duration to a timestamp. Adding months keeps the day of the month, limited to the last day of the resulting
+ * month.
+ */
 export function addDuration(epochMs: number, duration: CalendarDuration): number {
   const fields = calendarFields(epochMs);
   const months = fields.year * 12 + fields.month - 1 + (duration.years ?? 0) * 12 + (duration.months ?? 0);
@@ -137,7 +141,10 @@ export function addDuration(epochMs: number, duration: CalendarDuration): number
 
 const ISO_DURATION = /^P(?:(\d+)Y)?(?:(\d+)M)?(?:(\d+)W)?(?:(\d+)D)?(?:T?(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?)?$/;
 
-/** Milliseconds of a duration as people and Pacemaker write it: `10`, `10s`, `500ms`, `2min`, `1h`, `PT30S`, or `null`. */
+/**
+ * Parses a duration in Pacemaker's syntax (`10`, `10s`, `500ms`, `2min`, `1h`, `PT30S`). Returns milliseconds, or
+ * `null` if the text is invalid.
+ */
 export function parseIntervalMs(text: string): number | null {
   const trimmed = text.trim();
   const iso = ISO_DURATION.exec(trimmed);

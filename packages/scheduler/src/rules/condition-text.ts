@@ -1,8 +1,9 @@
 /**
- * Conditions as people write them: `rack = a and (pingd >= 1000 or not defined pingd)`, `hours 9-17 and weekdays 1-5`.
+ * Parses and formats the text syntax of rule conditions, such as `rack = a and (pingd >= 1000 or not defined pingd)` or
+ * `hours 9-17 and weekdays 1-5`.
  *
- * `docs/reference/configuration.md` describes the language. A name or value with spaces or signs of the language stands in double quotes, and so does an
- * attribute whose name is one of its words.
+ * `docs/reference/configuration.md` describes the syntax. Double quotes are needed around a name or value that contains
+ * spaces or operator characters, and around an attribute name that is a keyword.
  */
 import {
   type AttributeComparison,
@@ -16,7 +17,10 @@ import { calendarFields, parseMoment } from './calendar.ts';
 
 export type ConditionReading =
   | { readonly ok: true; readonly condition: Condition }
-  /** `expected` continues "there must be". `found` is the text that stands there, empty at the end. */
+  /**
+   * `expected` is a noun phrase for the missing token. `found` is the text at that position, or empty at the end of the
+   * input.
+   */
   | { readonly ok: false; readonly expected: string; readonly found: string };
 
 const OPERATORS: Readonly<Record<string, AttributeComparison>> = {
@@ -29,13 +33,13 @@ const OPERATORS: Readonly<Record<string, AttributeComparison>> = {
 };
 const SIGNS = new Map(Object.entries(OPERATORS).map(([sign, comparison]) => [comparison, sign]));
 
-/** The words for attributes that every node has. */
+/** Keywords that stand for built-in node attributes. */
 const BUILT_IN: Readonly<Record<string, string>> = { node: '#uname' };
 
 const VALUE_TYPES = ['text', 'integer', 'number', 'version'] as const;
 const VALUE_SOURCES = ['parameter', 'meta'] as const;
 
-/** A moment's place in a comparison: `from` and `until` include it. */
+/** The keywords that compare the current time with a date. `from` and `until` are inclusive. */
 const MOMENTS = ['from', 'until', 'after', 'before'] as const;
 
 interface Token {
@@ -44,10 +48,10 @@ interface Token {
 }
 
 const TOKEN = /\s*(?:"([^"]*)"|([()]|!=|<=|>=|[=<>])|([^\s()"=<>!]+))/y;
-/** Deeper than anybody reads. */
+/** The maximum nesting depth of parentheses. */
 const DEPTH_MAX = 20;
 
-/** Reads a condition, or tells what does not fit. */
+/** Parses a condition. On a syntax error, returns what was expected and what was found instead of throwing. */
 export function readCondition(text: string): ConditionReading {
   const tokens: Token[] = [];
   TOKEN.lastIndex = 0;
@@ -66,7 +70,7 @@ export function readCondition(text: string): ConditionReading {
   }
 }
 
-/** Ends the reading of one condition; never leaves `readCondition`. */
+/** A syntax error. It aborts the parser and is always caught in `readCondition`. */
 class Misfit extends Error {
   readonly expected: string;
   readonly found: string;
@@ -91,7 +95,7 @@ class ConditionReader {
     return condition;
   }
 
-  /** `and` binds more closely than `or`. */
+  /** `and` has higher precedence than `or`. */
   #combined(kind: 'and' | 'or', depth: number): Condition {
     const part = (): Condition => (kind === 'or' ? this.#combined('and', depth) : this.#part(depth));
     const first = part();
@@ -121,7 +125,10 @@ class ConditionReader {
     return this.#misfit('one of =, !=, <, <=, >, >=');
   }
 
-  /** An attribute may have the name of any word of the language. */
+  /**
+   * True if the token after the next one is a comparison operator. Checking this first lets an attribute have the same
+   * name as a keyword.
+   */
   #isComparison(): boolean {
     const after = this.#tokens[this.#next + 1];
     return after !== undefined && !after.isQuoted && Object.hasOwn(OPERATORS, after.text);
@@ -207,14 +214,17 @@ const WORDS: ReadonlySet<string> = new Set([
   ...VALUE_SOURCES,
 ]);
 
-/** A name or value, in quotes where it could be read as something else. */
+/** Formats a name or value, with quotes if it could be parsed as something else. */
 const plainWord = (text: string): string =>
   /^[^\s()"=<>!#][^\s()"=<>!]*$/.test(text) && !WORDS.has(text) ? text : `"${text}"`;
 
 const attributeName = (name: string): string =>
   Object.keys(BUILT_IN).find((word) => BUILT_IN[word] === name) ?? plainWord(name);
 
-/** A condition in the words of {@link readCondition}. What people cannot write (the class of an agent, the name of an operation) is told in the same manner. */
+/**
+ * Formats a condition in the syntax of {@link readCondition}. Agent and operation conditions, which that syntax lacks,
+ * are printed in a similar style.
+ */
 export function conditionText(condition: Condition): string {
   switch (condition.kind) {
     case 'and':

@@ -1,16 +1,16 @@
 /**
- * Decides whether a condition holds: for a node's attributes, a moment, a resource, an operation.
- * What follows from it (a score, a parameter) is decided by whoever asks.
+ * Evaluates a rule condition against node attributes, the time, a resource and an operation. The caller applies the
+ * outcome, such as a score or a parameter.
  */
 import { assertNever } from '@nyx/foundation';
 import type { ResourceAgent } from '../model/resource.ts';
 import type { AttributeCondition, CalendarRange, Condition, DateCondition } from '../model/rule.ts';
 import { calendarFields } from './calendar.ts';
 
-/** What conditions may ask about. A missing part makes every condition on it false. */
+/** The data that conditions are evaluated against. A condition on a missing field is false. */
 export interface RuleContext {
   readonly nowMs: number;
-  /** The value of a node attribute, built-in ones (`#uname`) included; `null` where it is unset. */
+  /** Returns the value of a node attribute, including built-in ones such as `#uname`, or `null` if it is not set. */
   readonly nodeAttribute?: (name: string) => string | null;
   readonly agent?: ResourceAgent;
   readonly operation?: { readonly name: string; readonly intervalMs: number };
@@ -49,13 +49,13 @@ export function holds(condition: Condition, context: RuleContext): boolean {
   }
 }
 
-/** Whether the condition's truth can differ from node to node. */
+/** True if the result of the condition can differ between nodes. */
 export function dependsOnNode(condition: Condition): boolean {
   if (condition.kind === 'attribute') return true;
   return (condition.kind === 'and' || condition.kind === 'or') && condition.parts.some(dependsOnNode);
 }
 
-/** Whether the condition's truth changes with the time, and with nothing but the time and the node. */
+/** True if the condition depends on the time, and not on the resource or operation. */
 export function dependsOnTime(condition: Condition): boolean {
   const kinds = new Set(kindsIn(condition));
   return kinds.has('date') && !kinds.has('resource') && !kinds.has('operation');

@@ -1,4 +1,6 @@
-/** Tells when a condition about the time may hold otherwise than now, so that a plan is made anew then. */
+/**
+ * Computes when the result of a time-based condition may next change, so that the scheduler can run again at that time.
+ */
 import type { Condition, DateCondition, DateSpec } from '../model/rule.ts';
 
 const SECOND = 1000;
@@ -6,7 +8,10 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** The first moment after `nowMs` at which the condition may change, milliseconds since 1970, or `null` where time changes nothing. */
+/**
+ * Returns the first time after `nowMs` at which the condition's result may change, in milliseconds since the Unix
+ * epoch, or `null` if it never will.
+ */
 export function nextChange(condition: Condition, nowMs: number): number | null {
   const moments = momentsOf(condition, nowMs).filter((moment) => moment > nowMs);
   return moments.length === 0 ? null : Math.min(...moments);
@@ -24,7 +29,7 @@ function momentsOf(condition: Condition, nowMs: number): readonly number[] {
   }
 }
 
-/** Comparisons are made in whole seconds: what includes the last one changes with the next. */
+/** Dates are compared in whole seconds, so a bound that includes a second changes the result one second later. */
 function momentsOfDate({ operation, startMs, endMs, spec }: DateCondition, nowMs: number): readonly number[] {
   if (operation === 'date-spec') return spec ? [nextOf(stepOf(spec), nowMs)] : [];
   const second = (moment: number | undefined, after: number): readonly number[] =>
@@ -36,7 +41,10 @@ function momentsOfDate({ operation, startMs, endMs, spec }: DateCondition, nowMs
 
 const nextOf = (step: number, nowMs: number): number => (Math.floor(nowMs / step) + 1) * step;
 
-/** How often calendar fields can change: all are in UTC, whose days have the same length. */
+/**
+ * Returns the shortest interval at which the fields of a date specification can change. In UTC all days have the same
+ * length.
+ */
 function stepOf({ seconds, minutes, hours }: DateSpec): number {
   if (seconds) return SECOND;
   if (minutes) return MINUTE;

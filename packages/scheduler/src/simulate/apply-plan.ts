@@ -1,8 +1,8 @@
 /**
- * Carries a plan out on the model: what would be known of the cluster if every action ended as it should, or as given.
+ * Simulates the execution of a plan on the model. Every action succeeds unless the options say otherwise.
  *
- * Actions are carried out in an order that the graph allows. What follows an action that failed is not begun;
- * independent work goes on. Time stands still. Pure; the plan must be one of the same model.
+ * Actions run in an order that the graph allows. Actions that depend on a failed action are skipped, and independent
+ * ones continue. The model's time does not advance. The function is pure, and the plan must belong to the given model.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { GraphAction, Schedule, TransitionGraph } from '../plan/schedule.ts';
@@ -11,22 +11,22 @@ import type { OperationOutcome } from './injection.ts';
 import { endPending } from './simulated-results.ts';
 
 export interface ApplyOptions {
-  /** Operations that end otherwise than expected, as often as they are run. */
+  /** Operations that return the given result instead of the expected one, every time they run. */
   readonly failures?: readonly OperationOutcome[];
-  /** Targets whose fencing fails. */
+  /** The nodes whose fencing fails. */
   readonly fencingFails?: readonly string[];
   /**
-   * Whether events without an action of their own have happened, too: nodes that were told to leave have left, guests have ended with
-   * their containers, pending operations have succeeded. True by default; `false` shows the cluster at the moment when the last action
-   * ended.
+   * Whether to also apply the effects that have no action of their own: nodes that were shut down leave, guest nodes go
+   * down with their containers, and pending operations succeed. Defaults to true. Use `false` to get the state just as
+   * the last action finishes.
    */
   readonly aftermath?: boolean;
 }
 
-/** What became of one action of the plan. */
+/** The outcome of one simulated action. */
 export interface Execution {
   readonly action: GraphAction;
-  /** `skipped`: something before it failed. */
+  /** `skipped` means that a prerequisite failed. */
   readonly outcome: 'done' | 'failed' | 'skipped';
 }
 
@@ -34,11 +34,11 @@ export interface Applied {
   readonly model: ClusterModel;
   /** Every action of the plan, in the order of execution. */
   readonly executions: readonly Execution[];
-  /** Those of the given failures that happened. */
+  /** The injected failures that actually occurred. */
   readonly failures: readonly OperationOutcome[];
 }
 
-/** The model after the plan: the given one itself where nothing has changed. Deterministic. */
+/** Returns the model after the plan is executed, or the same model object if nothing changed. Deterministic. */
 export function applyPlan(model: ClusterModel, plan: Schedule, options: ApplyOptions = {}): Applied {
   const executions: Execution[] = [];
   const happened: OperationOutcome[] = [];
@@ -71,7 +71,7 @@ function predecessors(graph: TransitionGraph): ReadonlyMap<string, readonly stri
   return before;
 }
 
-/** The actions, each after all that it waits for; else in the order of the graph. */
+/** Returns the actions in topological order. Ties keep the order of the graph. */
 function inOrder(graph: TransitionGraph): readonly GraphAction[] {
   const waiting = new Map(graph.actions.map((action) => [action.id, 0]));
   const after = new Map<string, string[]>();

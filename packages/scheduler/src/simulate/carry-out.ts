@@ -1,6 +1,4 @@
-/**
- * What one action of a plan leaves behind, by its kind.
- */
+/** Simulates the effect of a single action on the model. */
 import { type EndedOperation, forgetFailures } from '../history/record-result.ts';
 import { judgeResult } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -15,7 +13,7 @@ import { endOperation } from './simulated-results.ts';
 export interface Carried {
   readonly model: ClusterModel;
   readonly failed: boolean;
-  /** The outcome that was given for the operation. */
+  /** The injected result that was used for the operation, if any. */
   readonly given?: OperationOutcome;
 }
 
@@ -25,7 +23,7 @@ interface Assumptions {
   readonly aftermath?: boolean;
 }
 
-/** The model after the action, and whether it failed. */
+/** Returns the model after the action, and whether the action failed. */
 export function carryOut(model: ClusterModel, action: GraphAction, assumptions: Assumptions): Carried {
   switch (action.kind) {
     case 'pseudo':
@@ -63,13 +61,19 @@ function fence(model: ClusterModel, { node: target, operation }: GraphAction, fa
   return { model: leave(model, target), failed: false };
 }
 
-/** A guest is fenced by the stop of its container. The action itself is a marker, after which no resource is active on the guest. */
+/**
+ * Clears the state of a guest node after its fencing pseudo-action. Stopping its container has stopped all its
+ * resources.
+ */
 const forgetGuest = (model: ClusterModel, { operation, node }: GraphAction): ClusterModel =>
   node !== null && FENCING_MARKERS.has(operation) ? withoutNodeState(model, node) : model;
 
 const FENCING_MARKERS = new Set(['stonith', 'reboot', 'off']);
 
-/** The model with a node changed; one that a resource makes has no entry of its own until something is to be remembered of it. */
+/**
+ * Applies a change to a node. A remote node that is defined only by a resource gets its entry in the model on the first
+ * change.
+ */
 function remember(model: ClusterModel, name: string, change: (node: NodeModel) => NodeModel): ClusterModel {
   if (model.nodes.some((node) => node.name === name)) return withNode(model, name, change);
   const made: NodeModel = {
@@ -84,7 +88,7 @@ function remember(model: ClusterModel, name: string, change: (node: NodeModel) =
   return { ...model, nodes: [...model.nodes, change(made)] };
 }
 
-/** The model with the node gone for good: stopped cleanly, or known to be off. */
+/** Marks the node as cleanly down, after a shutdown or successful fencing, and clears its state. */
 function leave(model: ClusterModel, name: string | null): ClusterModel {
   if (name === null) return model;
   return remember(withoutNodeState(model, name), name, (node) => {
@@ -119,7 +123,10 @@ const withoutRecurring = (model: ClusterModel, action: GraphAction): ClusterMode
   ),
 });
 
-/** After a reload the resource runs with the present parameters, whichever operation started it. */
+/**
+ * Updates the recorded digests after a reload: the resource now runs with the current parameters, whichever operation
+ * started it.
+ */
 const withDigests = (model: ClusterModel, action: GraphAction): ClusterModel => ({
   ...model,
   history: model.history.map((entry) =>
@@ -160,6 +167,6 @@ function operate(model: ClusterModel, action: GraphAction, failures: readonly Op
     ...(action.migrateSource === null ? {} : { migrateSource: action.migrateSource }),
     ...(action.migrateTarget === null ? {} : { migrateTarget: action.migrateTarget }),
   };
-  // What a probe finds is no failure, but what waits for it was planned for something else.
+  // An unexpected probe result is not a resource failure, but it invalidates the actions that depend on the probe.
   return { model: endOperation(model, ended), failed: judgeResult(ended) !== 'expected', ...(given ? { given } : {}) };
 }

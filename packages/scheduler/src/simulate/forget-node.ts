@@ -1,9 +1,7 @@
-/**
- * Forgets what was known of a node's present life: a node that has left, or was fenced, runs nothing.
- */
+/** Clears the runtime state of a node that has shut down or was fenced, and therefore runs nothing. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 
-/** The model without history, fail counts, transient attributes and operations in flight of the node. */
+/** Returns the model without the node's history, fail counts, transient attributes and in-flight operations. */
 export function withoutNodeState(model: ClusterModel, name: string): ClusterModel {
   return {
     ...model,

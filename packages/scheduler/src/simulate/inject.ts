@@ -1,5 +1,6 @@
 /**
- * Changes a cluster model by what a person assumes. Pure; decides nothing about what follows from it.
+ * Injects simulated events, such as a node failure, into a cluster model. The functions are pure and do not run the
+ * scheduler.
  */
 import { assertNever } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -13,8 +14,8 @@ import { recordedName } from './recorded-name.ts';
 import { cleanUp, endOperation } from './simulated-results.ts';
 
 /**
- * The model as it would be if all of it were so, in the given order.
- * Throws `NYX_SCHEDULER_UNKNOWN_NAME` where an injection names a node, resource or ticket that the model has not.
+ * Returns the model with the injections applied in order. Throws `NYX_SCHEDULER_UNKNOWN_NAME` if an injection refers to
+ * a node, resource or ticket that is not in the model.
  */
 export const inject = (model: ClusterModel, injections: readonly Injection[]): ClusterModel =>
   injections.reduce(injectOne, model);
@@ -56,7 +57,8 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
   switch (state) {
     case 'up': {
       const was = model.nodes.find((node) => node.name === name)?.presence;
-      // A node that left cleanly or was fenced comes back with nothing active; on a lost node resources may still be active.
+      // A node that shut down cleanly or was fenced rejoins with no active resources. A lost node may still be running
+      // some.
       const base = was === 'left' || was === 'neverSeen' ? withoutNodeState(model, name) : model;
       return withNode(base, name, (node) => ({ ...present(node), presence: 'member' }));
     }
@@ -79,7 +81,7 @@ function injectNode(model: ClusterModel, name: string, state: InjectedNodeState)
   }
 }
 
-/** The node without what held only while it was coming or going. */
+/** Returns the node without any pending join, shutdown or fencing request. */
 function present(node: NodeModel): NodeModel {
   const { fenceRequested: _request, joiningSinceMs: _joining, shutdownSinceMs: _shutdown, ...rest } = node;
   return { ...rest, shutdownRequested: false };
@@ -160,7 +162,10 @@ function injectOutcome(model: ClusterModel, outcome: OperationOutcome): ClusterM
   });
 }
 
-/** The exit code of a success: 7 for a probe (not running), 8 for the monitor of a promoted resource, else 0. */
+/**
+ * Returns the exit code that counts as success: 7 (not running) for a probe, 8 for a monitor of the promoted role,
+ * otherwise 0.
+ */
 function expectedExitCode(model: ClusterModel, { resource, operation, intervalMs }: OperationOutcome): number {
   if (operation !== 'monitor') return 0;
   if (intervalMs === 0) return 7;

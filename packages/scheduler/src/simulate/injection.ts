@@ -1,50 +1,53 @@
 /**
- * What a person may assume of a cluster before asking for its plan: a node is lost, a monitor failed, a ticket is
- * gone. The shapes only; `inject.ts` changes the model accordingly.
+ * The types of events that can be injected into a simulation, such as a lost node, a failed monitor or a revoked
+ * ticket. `inject.ts` applies them to the model.
  */
 import type { RecordStatus } from '../model/history.ts';
 
-/** How a node is assumed to be. */
+/** The simulated state of a node. */
 export type InjectedNodeState =
-  /** In the membership and able to run resources; a node that was away comes back empty. */
+  /** The node is online and can run resources. A node that was down rejoins with no active resources. */
   | 'up'
-  /** Stopped cleanly: nothing runs there. */
+  /** The node has shut down cleanly and runs nothing. */
   | 'down'
-  /** Gone without a word: what ran there counts as running until the node is fenced. */
+  /** The node is lost. Its resources count as running until it is fenced. */
   | 'unclean'
-  /** Resources move away and none starts there. */
+  /** The node is in standby: resources move away and none start there. */
   | 'standby'
-  /** No longer in standby. */
+  /** The node is taken out of standby. */
   | 'online'
-  /** Its resources are left alone. */
+  /** The node is in maintenance mode, so its resources are unmanaged. */
   | 'maintenance'
-  /** No longer in maintenance. */
+  /** The node is taken out of maintenance mode. */
   | 'managed'
-  /** It asks to leave in good order. */
+  /** The node requests a graceful shutdown. */
   | 'shutdown'
-  /** Its fencing is asked for, whatever its state. */
+  /** Fencing of the node is requested, regardless of its state. */
   | 'fence';
 
-/** Names one operation of one resource on one node. */
+/** Identifies one operation of one resource on one node. */
 export interface OperationName {
-  /** A primitive's id; for an instance of a globally unique clone with `:N`. */
+  /** The ID of a primitive, with `:N` for an instance of a globally unique clone. */
   readonly resource: string;
-  /** As agents know it: `start`, `stop`, `monitor`, `promote`, `demote`, `migrate_to`, `migrate_from`. */
+  /** The agent action: `start`, `stop`, `monitor`, `promote`, `demote`, `migrate_to` or `migrate_from`. */
   readonly operation: string;
-  /** 0 for a one-off operation; a `monitor` with 0 is a probe. */
+  /** 0 for a one-time operation. A `monitor` with interval 0 is a probe. */
   readonly intervalMs: number;
   readonly node: string;
 }
 
-/** How an operation is assumed to end. */
+/** The simulated result of an operation. */
 export interface OperationOutcome extends OperationName {
-  /** The agent's exit code (OCF). */
+  /** The agent's OCF exit code. */
   readonly exitCode: number;
-  /** `done` by default: the agent answered with the exit code. `timed-out` and `not-installed` need no exit code that means something. */
+  /**
+   * Defaults to `done`, meaning that the agent returned the exit code. With `timed-out` or `not-installed` the exit
+   * code is irrelevant.
+   */
   readonly status?: RecordStatus;
 }
 
-/** One assumption about the cluster. */
+/** One simulated event or state change. */
 export type Injection =
   | { readonly kind: 'node'; readonly node: string; readonly state: InjectedNodeState }
   | { readonly kind: 'quorum'; readonly quorate: boolean }
@@ -59,17 +62,20 @@ export type Injection =
       readonly name: string;
       /** `null` removes the attribute. */
       readonly value: string | null;
-      /** Transient attributes, the default, vanish with the node's manager and win over permanent ones. */
+      /**
+       * Defaults to false. A transient attribute overrides a permanent one and is lost when the node's cluster manager
+       * stops.
+       */
       readonly permanent?: boolean;
     }
   | {
       readonly kind: 'utilization';
-      /** A node (its capacity) or a primitive (its need). */
+      /** The name of a node (to set its capacity) or of a primitive (to set its utilization). */
       readonly of: string;
       readonly name: string;
       readonly value: number;
     }
-  /** The operation is assumed to have ended so already; a failure raises the fail count. */
+  /** Records the operation as already finished with this result. A failure increases the fail count. */
   | ({ readonly kind: 'operation' } & OperationOutcome)
-  /** Failures and fail counts of the resource are forgotten, on one node or everywhere. */
+  /** Clears the resource's failures and fail counts, on one node or on all nodes. */
   | { readonly kind: 'cleanup'; readonly resource: string; readonly node?: string };

@@ -1,18 +1,16 @@
-/**
- * Finds what a name means in a cluster model, and refuses names that mean nothing there.
- */
+/** Looks up nodes, resources and tickets by name in a cluster model, and rejects unknown names. */
 import { NyxError, nearestWord } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { CloneModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { stripInstance } from '../state/names.ts';
 
-/** A primitive as configured, with the clone that copies it, where one does. */
+/** A configured primitive, and the clone that contains it, if any. */
 export interface ConfiguredPrimitive {
   readonly primitive: PrimitiveModel;
   readonly clone: CloneModel | null;
 }
 
-/** All configured primitives, in order. What a bundle runs inside counts; its containers are no configuration. */
+/** Returns all configured primitives in order. Includes bundled primitives, but not the implicit containers. */
 export function configuredPrimitives(model: ClusterModel): readonly ConfiguredPrimitive[] {
   return model.resources.flatMap((resource) => primitivesBelow(resource, null));
 }
@@ -30,14 +28,14 @@ function primitivesBelow(resource: ResourceModel, clone: CloneModel | null): rea
   }
 }
 
-/** The primitive of that id, with or without an instance number, or `null`. */
+/** Returns the primitive with the given ID, which may have an instance number, or `null`. */
 export function findPrimitive(model: ClusterModel, id: string): ConfiguredPrimitive | null {
   const all = configuredPrimitives(model);
   const base = stripInstance(id);
   return all.find(({ primitive }) => primitive.id === id) ?? all.find(({ primitive }) => primitive.id === base) ?? null;
 }
 
-/** Names of all nodes: cluster nodes, and those that resources make. */
+/** Returns the names of all nodes, including guest and bundle nodes. */
 export function nodeNames(model: ClusterModel): readonly string[] {
   const made = configuredPrimitives(model).flatMap(({ primitive }) => primitive.meta['remote-node'] ?? []);
   const inBundles = model.resources.flatMap((resource) =>
@@ -48,7 +46,7 @@ export function nodeNames(model: ClusterModel): readonly string[] {
   return [...new Set([...model.nodes.map((node) => node.name), ...made, ...inBundles])];
 }
 
-/** The error for a name that means nothing: it offers the nearest of those that do, or lists them. */
+/** Creates the error for an unknown name. It suggests the closest known name or lists the known names. */
 export function unknownName(what: string, name: string, known: readonly string[]): NyxError {
   const nearest = nearestWord(name, known);
   const listed = known.length === 0 ? 'there is none' : `known: ${known.slice(0, 20).join(', ')}`;
@@ -58,19 +56,22 @@ export function unknownName(what: string, name: string, known: readonly string[]
   });
 }
 
-/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` where the model has no such node. */
+/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the model has no such node. */
 export function requireNode(model: ClusterModel, name: string): void {
   const known = nodeNames(model);
   if (!known.includes(name)) throw unknownName('node', name, known);
 }
 
-/** As {@link requireNode}, for a node that is configured by itself: a guest has no state of its own to change. */
+/**
+ * Like {@link requireNode}, but accepts only nodes that have their own entry in the model. A guest node has no state to
+ * change.
+ */
 export function requireClusterNode(model: ClusterModel, name: string): void {
   const known = model.nodes.map((node) => node.name);
   if (!known.includes(name)) throw unknownName('node', name, known);
 }
 
-/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` where neither the configuration nor any history knows the primitive. */
+/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the primitive is neither configured nor in the history. */
 export function requirePrimitive(model: ClusterModel, id: string): void {
   if (findPrimitive(model, id)) return;
   if (model.history.some((entry) => entry.resource === id)) return;
@@ -81,7 +82,7 @@ export function requirePrimitive(model: ClusterModel, id: string): void {
   );
 }
 
-/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` where no constraint and no state names the ticket. */
+/** Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the ticket appears in no constraint and has no recorded state. */
 export function requireTicket(model: ClusterModel, id: string): void {
   const known = [
     ...new Set([...model.tickets.map((ticket) => ticket.id), ...model.constraints.tickets.map(({ ticket }) => ticket)]),

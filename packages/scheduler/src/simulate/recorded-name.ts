@@ -1,6 +1,6 @@
 /**
- * Decides under which name history knows a resource on a node: instances of anonymous clones are known without their
- * number, unless something is on record under a numbered name already.
+ * Determines the name under which a node's history records a resource. Anonymous clone instances are recorded without
+ * an instance number, unless the history already uses a numbered name.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { isUniqueClone } from '../state/build-resources.ts';

@@ -1,32 +1,35 @@
 /**
- * Plans and carries out, again and again, until a plan has nothing left to do: what would become of the cluster if
- * nothing else happened to it.
+ * Repeatedly schedules and simulates transitions until a plan is empty, to find the state that the cluster would reach
+ * without further events.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import { type ApplyOptions, applyPlan, type Execution } from './apply-plan.ts';
 
-/** One plan, and what became of it. */
+/** One plan and the outcomes of its actions. */
 export interface Round {
   readonly plan: Schedule;
   readonly executions: readonly Execution[];
 }
 
 export interface Settled {
-  /** The cluster after the last round. */
+  /** The cluster model after the last round. */
   readonly model: ClusterModel;
-  /** Every plan that had something to do. */
+  /** Every non-empty plan, in order. */
   readonly rounds: readonly Round[];
-  /** Whether nothing is left to do. `false`: there still is, and more rounds are not allowed or would not help. */
+  /**
+   * True if the cluster reached a stable state. False if actions remain but the round limit was reached or further
+   * rounds would change nothing.
+   */
   readonly settled: boolean;
 }
 
-/** Whether the plan asks for work. Pseudo-actions and notifications change nothing by themselves. */
+/** True if the plan has real actions. Pseudo-actions and notifications do not count, because they change nothing. */
 export const hasWork = (plan: Schedule): boolean =>
   plan.graph.actions.some(({ kind }) => kind !== 'pseudo' && kind !== 'notify');
 
-/** The cluster after at most `roundsMax` plans. Each of the given failures happens once, the first time it can. */
+/** Simulates at most `roundsMax` transitions. Each injected failure occurs once, the first time its operation runs. */
 export function settle(model: ClusterModel, options: ApplyOptions = {}, roundsMax = 10): Settled {
   const rounds: Round[] = [];
   let now = model;
@@ -37,7 +40,7 @@ export function settle(model: ClusterModel, options: ApplyOptions = {}, roundsMa
     const applied = applyPlan(now, plan, { ...options, failures: left });
     rounds.push({ plan, executions: applied.executions });
     left = left.filter((failure) => !applied.failures.includes(failure));
-    // A plan that changes nothing, as where a fencing fails, would change nothing the next time either.
+    // If the plan changed nothing, for example because fencing failed, another round would give the same result.
     if (applied.model === now) break;
     now = applied.model;
   }

@@ -1,6 +1,4 @@
-/**
- * Injections and the application of plans, on a group of three on two nodes.
- */
+/** Tests event injection and simulated plan execution, using a group of three resources on two nodes. */
 import { expect, it } from 'vitest';
 import { dummy, MEMBERS, serviceOn, twoNodes } from '../../test/models.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';

@@ -1,6 +1,6 @@
 /**
- * Answers "what would happen if": assumes changes, plans, and on request carries the plans out until nothing is left
- * to do. The answer is plain data for people and programs; it holds no parameters of resources, which may be secrets.
+ * Runs a simulation: injects events, computes the plan and optionally executes plans until the cluster is stable. The
+ * result is plain data and omits resource parameters, which may contain secrets.
  */
 
 import { Survey } from '../explain/diagnosis/survey.ts';
@@ -17,23 +17,23 @@ import { requireNode, requirePrimitive } from './model-names.ts';
 import { hasWork, settle } from './settle.ts';
 
 export interface SimulationInput {
-  /** What is assumed before the plan, in order. */
+  /** The events to inject before scheduling, in order. */
   readonly changes: readonly Injection[];
-  /** Operations that fail when they are run, each once. */
+  /** Operations that fail once, the first time they run. */
   readonly failures: readonly OperationOutcome[];
-  /** Nodes whose fencing fails. */
+  /** The nodes whose fencing fails. */
   readonly fencingFails: readonly string[];
-  /** Whether plans are carried out, until nothing is left to do. */
+  /** If true, plans are executed until no actions remain. If false, only the first plan is computed. */
   readonly run: boolean;
 }
 
-/** One action of a plan, without what its agent would be given. */
+/** One action of a plan, without the parameters and meta attributes for its agent. */
 export interface SimulatedAction
   extends Pick<
     GraphAction,
     'id' | 'kind' | 'operation' | 'resource' | 'node' | 'via' | 'intervalMs' | 'notify' | 'reason'
   > {
-  /** `planned` where plans are not carried out, or the action was under way already. */
+  /** `planned` if the plan was not executed, or if the action was already in flight. */
   readonly outcome: Execution['outcome'] | 'planned';
 }
 
@@ -45,29 +45,29 @@ export interface SimulatedScore {
 
 export interface SimulatedTransition {
   readonly summary: readonly SummaryEntry[];
-  /** In the order of execution where it was carried out, else in the order of the graph. */
+  /** In execution order if the plan was executed, otherwise in graph order. */
   readonly actions: readonly SimulatedAction[];
   readonly edges: readonly GraphEdge[];
-  /** What each node counted for each primitive. */
+  /** The score of each node for each primitive. */
   readonly scores: readonly SimulatedScore[];
 }
 
 export interface Simulation {
-  /** The cluster with all that is assumed, before any plan. */
+  /** The cluster status after the injections and before any plan. */
   readonly before: ClusterStatus;
-  /** Constraints that have no effect, and why, in a sentence each. */
+  /** One sentence for each constraint that has no effect, with the reason. */
   readonly remarks: readonly string[];
-  /** The plan; where plans are carried out, each one that had something to do, at least one. */
+  /** The first plan or, if plans are executed, every non-empty plan. There is always at least one entry. */
   readonly transitions: readonly [SimulatedTransition, ...SimulatedTransition[]];
-  /** Whether nothing is left to do at the end; `null` where plans are not carried out. */
+  /** True if the cluster reached a stable state. `null` if plans are not executed. */
   readonly settled: boolean | null;
-  /** The cluster at the end; `null` where plans are not carried out. */
+  /** The final cluster status. `null` if plans are not executed. */
   readonly after: ClusterStatus | null;
 }
 
 /**
- * The answer for `model`. Throws `NYX_SCHEDULER_UNKNOWN_NAME` where the request names what the cluster has not,
- * and what `schedule` throws.
+ * Runs a simulation on `model`. Throws `NYX_SCHEDULER_UNKNOWN_NAME` if the request uses a name that is not in the
+ * model, and any error that `schedule` throws.
  */
 export function simulate(model: ClusterModel, request: SimulationInput): Simulation {
   for (const { resource, node } of request.failures) {

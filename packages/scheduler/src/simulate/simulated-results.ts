@@ -1,13 +1,14 @@
-/**
- * Ends operations in a model that stands for the live cluster, at the model's own time, and forgets their failures.
- */
+/** Records simulated operation results in a model, using the model's own time, and simulates cleanups. */
 import { type EndedOperation, type FailureSelection, forgetFailures, recordResult } from '../history/record-result.ts';
 import { judgeResult } from '../history/result.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { OperationRecord } from '../model/history.ts';
 import { findPrimitive } from './model-names.ts';
 
-/** The model with the operation's result as the latest of its resource there, and its failure counted. */
+/**
+ * Returns the model with the result recorded as the resource's latest on that node, and with the fail count increased
+ * if the operation failed.
+ */
 export const endOperation = (model: ClusterModel, ended: EndedOperation): ClusterModel =>
   recordResult(model, ended, {
     nowMs: model.nowMs,
@@ -17,14 +18,17 @@ export const endOperation = (model: ClusterModel, ended: EndedOperation): Cluste
     operations: findPrimitive(model, ended.resource)?.primitive.operations ?? [],
   });
 
-/** One more than the latest call on any node, so that what is recorded now is later than all before. */
+/** Returns a call ID higher than any in the history, so that a new record sorts after all existing ones. */
 const nextCallId = (model: ClusterModel): number =>
   model.history.reduce(
     (highest, entry) => entry.operations.reduce((most, { callId }) => Math.max(most, callId), highest),
     0,
   ) + 1;
 
-/** The model with every pending operation ended as expected: where nothing overtook it, as the latest of its node. */
+/**
+ * Returns the model with every pending operation completed successfully. One that has no call ID yet becomes the latest
+ * on its node.
+ */
 export function endPending(model: ClusterModel): ClusterModel {
   const isPending = ({ status }: OperationRecord): boolean => status === 'pending';
   if (!model.history.some(({ operations }) => operations.some(isPending))) return model;
@@ -48,8 +52,8 @@ export function endPending(model: ClusterModel): ClusterModel {
 }
 
 /**
- * The model after a cleanup of the resource. The live cluster asks its agents anew; here nobody can be asked, so what was
- * known before the failures holds again.
+ * Returns the model after a cleanup of the resource. A live cluster would probe the resource again. A simulation
+ * cannot, so it drops the failed records and falls back to the state before them.
  */
 export function cleanUp(model: ClusterModel, failures: FailureSelection & { readonly resource: string }): ClusterModel {
   const forgotten = forgetFailures(model, failures);

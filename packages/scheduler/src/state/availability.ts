@@ -1,17 +1,15 @@
-/**
- * Whether a node can run resources now.
- */
+/** Checks whether a node can currently run resources. */
 import { isGuest, type Node, type NodeScores } from './cluster.ts';
 
-/** Whether the node can run resources. */
+/** True if the node is online and is not shutting down, unclean, in standby or in maintenance mode. */
 export const isAvailable = (node: Node): boolean =>
   node.online && !node.shutdown && !node.unclean && !node.standby && !node.maintenance;
 
-/** Whether the node can run resources, taking into account that a guest needs its container to have a place. */
+/** Like `isAvailable`, but a guest node also needs its container to be assigned to a host. */
 export const isAvailableWithGuest = (node: Node): boolean =>
   isAvailable(node) && !(isGuest(node) && !node.remote?.container?.assignedTo);
 
-/** Whether any node of the table can run the resource whose scores these are. */
+/** True if at least one available node has a non-negative score. */
 export function anyAvailable(scores: NodeScores): boolean {
   for (const [node, score] of scores) if (score.value >= 0 && isAvailable(node)) return true;
   return false;

@@ -1,6 +1,6 @@
 /**
- * Expands a bundle: for each replica a container, an address and a connection where it has them, and one clone of the
- * primitive that runs inside, whose instances live on the replicas' guest nodes.
+ * Expands a bundle into implicit resources. Each replica gets a container and, if needed, an IP address and a
+ * connection. The bundled primitive becomes a clone whose instances run on the replicas' guest nodes.
  */
 import { ADDRESS_AGENT, containerAgent, impliedMonitorMs } from '../model/implied-agents.ts';
 import type { BundleModel, PrimitiveModel } from '../model/resource.ts';
@@ -16,7 +16,7 @@ import type { BundleReplica, BundleState, Cluster, Node, Resource } from './clus
 import { metaFlag, metaNumber } from './meta.ts';
 import { applyTarget } from './target.ts';
 
-/** The node that holds the container of a bundle's guest node; any other node is its own host. */
+/** Returns the node that hosts a bundle node's container. For any other node, returns the node itself. */
 export function hostOfBundleNode(node: Node): Node {
   if (!node.ofBundle) return node;
   const container = node.remote?.container;
@@ -56,11 +56,14 @@ export function buildBundle(cluster: Cluster, model: BundleModel): Resource {
 const hasNetwork = (model: BundleModel): boolean =>
   model.network.ipRangeStart !== undefined || model.network.controlPort !== undefined;
 
-/** A control port is a port of the host, on which only one container can listen. */
+/**
+ * Returns the maximum number of replicas per host. A control port is bound on the host, so only one container there can
+ * use it.
+ */
 const perHostOf = (model: BundleModel): number =>
   hasInside(model) && model.network.controlPort !== undefined ? 1 : model.container.replicasPerHost;
 
-/** Meta attributes of the bundle that its parts share. */
+/** Returns the bundle's meta attributes that its implicit resources inherit. */
 function sharedMeta(model: BundleModel): Record<string, string> {
   return { ...model.meta };
 }
@@ -115,7 +118,7 @@ function buildReplica(
   const inner = bundle.bundle?.inner ?? null;
   const child = inner ? createInstance(cluster, inner) : null;
   if (!child) return { offset, container, ip, remote: null, child, node: null, address };
-  // What runs inside takes its capacity from the container's host, not from the node that the container makes.
+  // The bundled resource uses capacity of the container's host, not of the bundle node.
   container.utilization = child.utilization;
   child.utilization = new Map();
   const name = `${model.id}-${offset}`;
@@ -185,7 +188,7 @@ interface Mount {
   readonly source: string;
   readonly target: string;
   readonly options: string | undefined;
-  /** Whether each replica has a directory of its own below the configured one. */
+  /** True if each replica gets its own subdirectory of the configured directory. */
   readonly own: boolean;
 }
 
@@ -206,7 +209,10 @@ function mountsOf(model: BundleModel, offset: number): readonly Mount[] {
   ];
 }
 
-/** Options with which the container is run, as agents and recorded digests know them. */
+/**
+ * Builds the container's `run_opts` parameter. The exact text matters, because it is part of the recorded parameter
+ * digests.
+ */
 function runOptions(model: BundleModel, offset: number, address: string | null): string {
   const { container, network } = model;
   const options = container.options ?? '';
@@ -233,7 +239,7 @@ function runOptions(model: BundleModel, offset: number, address: string | null):
   return `${parts.map((part) => ` ${part}`).join('')} ${hostEntries(model)}`;
 }
 
-/** Every replica knows the others by name. */
+/** Returns the `--add-host` options that let each replica resolve the others by name. */
 function hostEntries(model: BundleModel): string {
   let address = model.network.ipRangeStart;
   if (address === undefined || !model.network.addHost) return '';
@@ -245,7 +251,7 @@ function hostEntries(model: BundleModel): string {
   return entries;
 }
 
-/** The address after this one. */
+/** Returns the next IPv4 address by incrementing the last octet. */
 function nextAddress(address: string): string {
   const match = /^(.*\.)(\d+)$/.exec(address);
   return match ? `${match[1]}${Number(match[2]) + 1}` : address;

@@ -1,6 +1,4 @@
-/**
- * Builds the working state from the model: nodes, resources, history, in that order.
- */
+/** Builds the scheduler's working state from the model: first nodes, then resources, then history. */
 import { withPendingRecords } from '../actions/in-flight.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { PrimitiveModel, ResourceModel } from '../model/resource.ts';
@@ -28,7 +26,7 @@ function primitivesIn(resource: ResourceModel): readonly PrimitiveModel[] {
   }
 }
 
-/** Unfencing is in use where a device offers it or anything configured requires it. */
+/** True if any fence device provides unfencing or any resource requires it. */
 function usesUnfencing(model: ClusterModel, fenceDevices: readonly PrimitiveModel[]): boolean {
   const requires = (resource: ResourceModel): boolean =>
     resource.meta.requires === 'unfencing' ||
@@ -56,7 +54,7 @@ function buildResource(cluster: Cluster, model: ResourceModel): Resource {
   }
 }
 
-/** The working state with everything that the configuration and the history tell, and no decision yet. */
+/** Returns the working state with the configuration and history applied, before any resource is assigned. */
 export function buildCluster(written: ClusterModel, placementRules: PlacementRules = PLACEMENT_RULES): Cluster {
   const model = withPresentSettings(written);
   const primitives = model.resources.flatMap(primitivesIn);
@@ -70,7 +68,7 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
       fenceDevices.length > 0 ||
       model.fenceDevices.length > 0 ||
       model.options.haveWatchdog ||
-      // A removed fence device counts until its history is deleted.
+      // A removed fence device still counts until its history is deleted.
       model.history.some((entry) => entry.agent?.class === 'stonith' && entry.operations.length > 0),
     haveUnfencing: usesUnfencing(model, fenceDevices),
     nodes: [],

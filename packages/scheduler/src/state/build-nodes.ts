@@ -1,6 +1,4 @@
-/**
- * Judges nodes from what the model tells of them: whether each is online, unclean, pending, able to run anything.
- */
+/** Builds the working state of each node from the model, and determines whether it is online, unclean or pending. */
 import type { NodeModel } from '../model/node.ts';
 import type { Cluster, Node } from './cluster.ts';
 import { fenceNode } from './fencing-need.ts';
@@ -47,7 +45,7 @@ export function addNode(cluster: Cluster, model: NodeModel, kind: Node['kind']):
 
 const KIND_WORDS = { member: 'cluster', ping: 'cluster', remote: 'remote', guest: 'container' } as const;
 
-/** The node's own attributes and the built-in ones: what rules see of it. */
+/** Returns the node attributes that rules can read: the node's own and the built-in ones. */
 export function attributesOf(
   cluster: Pick<Cluster, 'model'>,
   model: NodeModel,
@@ -59,7 +57,7 @@ export function attributesOf(
   return attributes;
 }
 
-/** What rules know of a node beside its own attributes. */
+/** Adds the built-in node attributes, such as `#uname`. */
 export function addBuiltIn(cluster: Pick<Cluster, 'model'>, model: NodeModel, attributes: Map<string, string>): void {
   attributes.set('#uname', model.name);
   attributes.set('#id', model.id);
@@ -70,7 +68,7 @@ export function addBuiltIn(cluster: Pick<Cluster, 'model'>, model: NodeModel, at
   if (site !== undefined) attributes.set('#site-name', site);
 }
 
-/** Adds the configured nodes. A node that has only a status exists if a resource makes it. */
+/** Adds the configured nodes. A remote node that appears only in the status is added later if a resource defines it. */
 export function buildNodes(cluster: Cluster): void {
   for (const model of cluster.model.nodes) {
     if (model.implied && model.kind === 'remote') continue;
@@ -79,7 +77,10 @@ export function buildNodes(cluster: Cluster): void {
   }
 }
 
-/** Applies each cluster node's presence. Remote and guest nodes follow later, from their connections. */
+/**
+ * Applies the membership state of each cluster node. The state of remote and guest nodes is derived later from their
+ * connections.
+ */
 export function judgeNodes(cluster: Cluster): void {
   const { options } = cluster.model;
   for (const node of cluster.nodes) {
@@ -128,7 +129,10 @@ function judgePresence(cluster: Cluster, node: Node): void {
   }
 }
 
-/** Marks a node of which no status tells. A remote node is seen again as soon as its connection gets a place. */
+/**
+ * Marks a node that has no status as unseen, and as unclean if startup fencing is enabled. A remote node becomes clean
+ * again once its connection is assigned.
+ */
 export function neverSeen(cluster: Cluster, node: Node): void {
   node.unseen = true;
   const { fencingEnabled, startupFencing } = cluster.model.options;

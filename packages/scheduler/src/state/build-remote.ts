@@ -1,5 +1,6 @@
 /**
- * Remote and guest nodes: which resources make them, and the connection resource that a guest's container implies.
+ * Creates remote and guest nodes from the resources that define them, and the implicit connection resource of each
+ * guest node.
  */
 
 import { CONNECTION_AGENT, impliedMonitorMs, isSameAgent } from '../model/implied-agents.ts';
@@ -24,7 +25,7 @@ function primitivesIn(resource: ResourceModel): readonly PrimitiveModel[] {
   }
 }
 
-/** The implied connection of a guest node, as a primitive of its own. */
+/** Returns the implicit connection resource of a guest node as a primitive. */
 export function impliedConnection(
   id: string,
   container: string,
@@ -64,10 +65,10 @@ const remoteModel = (name: string): NodeModel => ({
 });
 
 /**
- * Adds the nodes that resources make, and returns the connections that must be added to the resources.
+ * Adds the nodes that resources define, and returns the implicit connections that the caller must add as resources.
  *
- * A remote connection primitive makes a node of its own id; a primitive with the meta attribute `remote-node` makes
- * a guest node of that name.
+ * A remote connection primitive defines a remote node named after its ID. A primitive with the meta attribute
+ * `remote-node` defines a guest node of that name.
  */
 export function addRemoteNodes(cluster: Cluster): readonly PrimitiveModel[] {
   const connections: PrimitiveModel[] = [];
@@ -99,7 +100,9 @@ export function ensureRemoteNode(cluster: Cluster, name: string, kind: 'remote' 
   return node;
 }
 
-/** Joins connections with their nodes and containers with what they contain, once all resources exist. */
+/**
+ * Links connections to their nodes, and containers to the resources inside them. Call it after all resources are built.
+ */
 export function linkConnections(cluster: Cluster, resource: Resource): void {
   for (const child of resource.children) linkConnections(cluster, child);
   if (resource.remoteConnection) {

@@ -1,6 +1,6 @@
 /**
- * Builds working primitives, groups and clones from the configured tree: flags, inheritance, instances of clones.
- * Bundles and guest nodes are expanded in `build-bundle.ts` and `build-remote.ts`.
+ * Builds the working state of primitives, groups and clones from the configuration: flags, inherited meta attributes
+ * and clone instances. Bundles and guest nodes are expanded in `build-bundle.ts` and `build-remote.ts`.
  */
 import { NyxError } from '@nyx/foundation';
 import { isSameAgent } from '../model/implied-agents.ts';
@@ -30,7 +30,7 @@ interface Shape {
   readonly parent: Resource | null;
 }
 
-/** A resource with everything that does not depend on its kind; nothing is known of its state yet. */
+/** Creates a resource with the fields that all kinds share. Its history is not applied yet. */
 export function newResource(cluster: Cluster, { id, kind, model, meta, parent }: Shape): Resource {
   const { options } = cluster.model;
   const agent = model?.agent ?? null;
@@ -62,16 +62,16 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
         : kind !== 'clone' && !(parent && !parent.unique && kind === 'primitive' && parent.kind !== 'group'),
     notify: metaFlag(meta, 'notify', false),
     critical: metaFlag(meta, 'critical', true),
-    // A guest's connection ends with its container: it moves alive only where that is asked for.
+    // A guest node's connection ends with its container, so it is live-migrated only if that is explicitly allowed.
     migratable: metaFlag(meta, 'allow-migrate', remoteConnection && meta.container === undefined),
     fenceDevice: agent?.class === 'stonith',
     ...requirements(cluster, meta, agent?.class === 'stonith', remoteConnection),
     remoteConnection,
     priority: metaScore(meta, 'priority', 0),
-    // With a negative stickiness the resource would leave each node as soon as it is there, for ever.
+    // With negative stickiness, the resource would leave every node as soon as it started there, forever.
     stickiness: Math.max(0, metaScore(meta, 'resource-stickiness', 0)),
     migrationThreshold: readThreshold(meta),
-    // A failed connection with a reconnect interval is tried anew after it, and its failure expires at that moment.
+    // With a reconnect interval, a failed connection is retried after that interval, so its failure expires then.
     failureTimeoutMs: reconnectMs > 0 ? reconnectMs : metaDurationMs(meta, 'failure-timeout'),
     reconnectMs,
     multipleActive: MULTIPLE_ACTIVE.find((word) => word === meta['multiple-active']) ?? 'stop_start',
@@ -80,11 +80,14 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
   };
 }
 
-/** Far more than any cluster has. Instances of an ordered clone are ordered two by two. */
+/**
+ * Limits far above any real cluster. The instance limit is lower because an ordered clone needs an ordering for every
+ * pair of instances.
+ */
 const RESOURCES_MAX = 100_000;
 const INSTANCES_MAX = 1000;
 
-/** Refuses a number of instances that can only be a mistake. */
+/** Throws if the number of instances is so large that it must be a configuration error. */
 export function checkInstances(resource: string, count: number): void {
   if (count > INSTANCES_MAX)
     refuse(resource, `"${resource}" is to have ${count} instances, more than ${INSTANCES_MAX}`);
@@ -152,7 +155,10 @@ function blankState() {
   };
 }
 
-/** What must be true before the resource starts: quorum, and that nodes where it may run are fenced or unfenced. */
+/**
+ * Resolves the `requires` meta attribute: whether a start needs quorum, fencing of unclean nodes, or unfencing of its
+ * node.
+ */
 function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boolean, connection: boolean) {
   const { options } = cluster.model;
   let requires = meta.requires?.toLowerCase();
@@ -160,7 +166,8 @@ function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boole
   if (requires === undefined || !known.includes(requires)) {
     if (fenceDevice) requires = 'quorum';
     else if (cluster.haveUnfencing && !connection) requires = 'unfencing';
-    // A connection to a remote node can be started elsewhere before its former host is fenced: two of them do no harm.
+    // A remote connection may start elsewhere before its previous host is fenced, because a duplicate connection is
+    // harmless.
     else if (options.fencingEnabled && !connection) requires = 'fencing';
     else requires = 'quorum';
   }
@@ -199,7 +206,7 @@ export function buildPrimitive(
   return resource;
 }
 
-/** A primitive that the configuration implies, with the defaults for what its operations do not set themselves. */
+/** Returns an implicit primitive with the operation defaults filled in where its operations set nothing. */
 export function withOperationDefaults({ model }: Cluster, implied: PrimitiveModel): PrimitiveModel {
   const defaults = model.agentDefaults?.find((each) => isSameAgent(each.agent, implied.agent))?.operations;
   if (!defaults) return implied;
@@ -223,13 +230,15 @@ export function buildGroup(
   return group;
 }
 
-/** Resource classes whose instances cannot be told apart. */
+/**
+ * True if the clone contains a resource class whose instances cannot be distinguished, so it cannot be globally unique.
+ */
 const onlyAnonymous = (model: CloneModel): boolean => {
   const primitives = model.child.kind === 'group' ? model.child.members : [model.child];
   return primitives.some((primitive) => primitive.agent.class !== 'ocf' && primitive.agent.class !== 'stonith');
 };
 
-/** Whether the clone's instances are told apart. `meta` are its effective meta attributes. */
+/** True if the clone is globally unique rather than anonymous. `meta` must be its effective meta attributes. */
 export const isUniqueClone = (model: CloneModel, meta: MetaAttributes = model.meta): boolean =>
   metaFlag(meta, 'globally-unique', metaNumber(meta, 'clone-node-max', 1) > 1) && !onlyAnonymous(model);
 
@@ -246,7 +255,7 @@ export function buildClone(
   clone.clone = readCloneState(cluster, model, meta, clone.unique);
   applyTarget(clone);
   cluster.byId.set(clone.id, clone);
-  // A clone with `clone-max=0` has one instance all the same, to which its history belongs.
+  // A clone with `clone-max=0` still gets one instance, to hold its history.
   const count = Math.max(1, clone.clone.max);
   checkInstances(clone.id, count);
   for (let index = 0; index < count; index += 1) createInstance(cluster, clone);
@@ -258,7 +267,7 @@ function readCloneState(cluster: Cluster, model: CloneModel, meta: MetaAttribute
   const nodeMax = metaNumber(meta, 'clone-node-max', 1);
   return {
     model,
-    // By default one instance for each node, the guest nodes of bundles that are configured before the clone included.
+    // The default is one instance per node, including the guest nodes of bundles that are configured before the clone.
     max: metaNumber(meta, 'clone-max', Math.max(1, cluster.nodes.filter((node) => node.configured).length)),
     nodeMax: unique ? nodeMax : Math.min(nodeMax, 1),
     min: metaNumber(meta, 'clone-min', 0),
@@ -273,7 +282,7 @@ function readCloneState(cluster: Cluster, model: CloneModel, meta: MetaAttribute
   };
 }
 
-/** One more instance of a clone; beyond the configured number it is a removed one. */
+/** Adds an instance to a clone. An instance beyond `clone-max` is marked as removed. */
 export function createInstance(cluster: Cluster, clone: Resource): Resource {
   const state = clone.clone as CloneState;
   const { model } = state;
@@ -294,7 +303,10 @@ export function createInstance(cluster: Cluster, clone: Resource): Resource {
   return instance;
 }
 
-/** Gives every resource its nodes: all of them in a symmetric cluster, else none until a constraint names them. */
+/**
+ * Initializes the resource's allowed nodes: all nodes in a symmetric cluster, otherwise none until a constraint adds
+ * them.
+ */
 export function giveInitialNodes(cluster: Cluster, resource: Resource): void {
   const { symmetricCluster } = cluster.model.options;
   if (symmetricCluster || (resource.remoteConnection && resource.meta.container !== undefined)) {

@@ -1,8 +1,8 @@
 /**
- * The working state of one scheduling run: nodes, resources, actions and relations between them.
+ * The working state of one scheduler run: nodes, resources, actions and orderings.
  *
- * It is built from the cluster model (`build-cluster.ts`, `history-*.ts`), the phases change it in the order that
- * `schedule.ts` gives, and nothing of it leaves the run. Lists keep an order that is meant: it breaks ties.
+ * It is built from the cluster model (`build-cluster.ts`, `history-*.ts`), is modified by the phases in `run.ts`, and
+ * never escapes the run. The order of each list is significant because it breaks ties.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { TicketModel } from '../model/constraint.ts';
@@ -12,18 +12,18 @@ import type { BundleModel, CloneModel, MetaAttributes, PrimitiveModel, ResourceA
 import { INFINITY } from '../model/score.ts';
 import type { ScoreContribution } from '../plan/schedule.ts';
 
-/** Roles in rising order, so that they compare as numbers. */
+/** Roles in ascending order, so that they can be compared numerically. */
 export const ROLE = { unknown: 0, stopped: 1, started: 2, unpromoted: 3, promoted: 4 } as const;
 export type RoleRank = (typeof ROLE)[keyof typeof ROLE];
 
-/** A node in this run. One object a node: identity is equality. */
+/** A node in this run. There is exactly one object per node, so nodes can be compared by identity. */
 export interface Node {
   readonly id: string;
   readonly name: string;
   readonly kind: 'member' | 'remote' | 'guest' | 'ping';
   readonly model: NodeModel | null;
   attributes: Map<string, string>;
-  /** Capacity that is left; assignment takes from it. */
+  /** The remaining capacity. Assigning a resource reduces it. */
   utilization: Map<string, number>;
   online: boolean;
   unclean: boolean;
@@ -36,46 +36,46 @@ export interface Node {
   shutdown: boolean;
   discovery: boolean;
   isDc: boolean;
-  /** Whether the node's history has been read in this run. */
+  /** True once the node's history has been applied in this run. */
   historyRead: boolean;
   /** The connection resource of a remote or guest node. */
   remote: Resource | null;
   remoteRequiresReset: boolean;
   remoteWasFenced: boolean;
   remoteMaintenance: boolean;
-  /** Whether the configuration has it, as a node or through a resource that has been built. */
+  /** True if the node is configured, either directly or by a resource that has already been built. */
   configured: boolean;
-  /** A guest node that a bundle makes. Other resources run there only where a constraint says so. */
+  /** True for a guest node that a bundle creates. Other resources run there only if a constraint allows it. */
   ofBundle: boolean;
   running: Resource[];
-  /** Primitives assigned to it in this run, and their number as ties count them. */
+  /** The number of primitives assigned to the node so far in this run. Used to break ties. */
   assignedCount: number;
-  /** Its score for every resource. */
+  /** The score that every resource starts with on this node. */
   baseScore: number;
 }
 
-/** One named part of a score, chained to the parts before it. */
+/** A linked list of the contributions to a score, newest first. */
 export interface Trail {
   readonly previous: Trail | null;
   readonly contribution: ScoreContribution;
 }
 
-/** The score of a node for one resource, and what else is decided for the resource on that node. */
+/** A node's score for one resource, with the other per-node state of that resource. */
 export interface NodeScore {
   value: number;
   probe: 'always' | 'never' | 'exclusive';
-  /** How many instances of a clone are assigned here; used while instances are assigned. */
+  /** The number of the clone's instances assigned to this node. Used during instance assignment. */
   count: number;
   trail: Trail | null;
 }
 
-/** The score of each node that a resource may run on or be banned from. Their order breaks ties. */
+/** A resource's score for each node where it is allowed or banned. The order of the entries breaks ties. */
 export type NodeScores = Map<Node, NodeScore>;
 
 export interface Location {
   readonly id: string;
   readonly resource: Resource;
-  /** Only for this role, or for any. */
+  /** The role that the constraint is limited to, or `null` for any role. */
   readonly role: RoleRank | null;
   readonly discovery: NodeScore['probe'];
   readonly scores: ReadonlyMap<Node, number>;
@@ -102,9 +102,9 @@ export interface TicketNeed {
 
 export type ResourceKind = 'primitive' | 'group' | 'clone' | 'bundle';
 
-/** What a clone (or the clone inside a bundle) keeps beside its instances. */
+/** The state specific to a clone, including the implicit clone inside a bundle. */
 export interface CloneState {
-  /** What its instances are made of. */
+  /** The configuration from which instances are created. */
   readonly model: CloneModel;
   max: number;
   nodeMax: number;
@@ -114,20 +114,20 @@ export interface CloneState {
   promotedNodeMax: number;
   interleave: boolean;
   ordered: boolean;
-  /** Numbers given so far; an instance beyond `max` is removed when it can be. */
+  /** The number of instances created so far. Instances beyond `max` are marked as removed. */
   created: number;
   promotionOrdered: boolean;
   addedPromotion: boolean;
 }
 
-/** One copy of what a bundle runs. */
+/** One replica of a bundle: a container with its IP address, connection and bundled instance. */
 export interface BundleReplica {
   readonly offset: number;
   readonly container: Resource;
   readonly ip: Resource | null;
   readonly remote: Resource | null;
   child: Resource | null;
-  /** The guest node that the connection makes. */
+  /** The guest node that the connection creates. */
   readonly node: Node | null;
   address: string | null;
 }
@@ -135,16 +135,16 @@ export interface BundleReplica {
 export interface BundleState {
   readonly model: BundleModel;
   replicas: BundleReplica[];
-  /** The clone of the primitive that runs inside. */
+  /** The implicit clone of the bundled primitive. */
   inner: Resource | null;
   readonly perHost: number;
   readonly promotedMax: number;
 }
 
-/** A resource of any kind in this run. Which kind it is shows in `kind` and in `clone` and `bundle`. */
+/** A resource of any kind in this run. `kind` gives the kind; `clone` and `bundle` hold kind-specific state. */
 export interface Resource {
   readonly id: string;
-  /** The id without the instance number. */
+  /** The ID without the instance number. */
   readonly baseId: string;
   readonly kind: ResourceKind;
   readonly model: PrimitiveModel | null;
@@ -155,11 +155,11 @@ export interface Resource {
   children: Resource[];
   clone: CloneState | null;
   bundle: BundleState | null;
-  /** For a resource inside or connecting to a container: the container's resource. */
+  /** The container resource that this resource runs in or connects to. */
   container: Resource | null;
-  /** For a container: the resources inside, and the connection to it. */
+  /** For a container: the resources that run in it, and its connection. */
   contained: Resource[];
-  /** The name under which the node's history knows an instance, where that differs from `id`. */
+  /** The name under which the history records this instance, if it differs from `id`. */
   historyName: string | null;
 
   managed: boolean;
@@ -186,7 +186,7 @@ export interface Resource {
   needsQuorum: boolean;
   needsUnfencing: boolean;
   remoteConnection: boolean;
-  /** Not assigned yet in this run. */
+  /** True until the resource has been assigned in this run. */
   provisional: boolean;
   assigning: boolean;
   removedProcessed: boolean;
@@ -194,12 +194,14 @@ export interface Resource {
   role: RoleRank;
   nextRole: RoleRank;
   nextRoleReason: string | null;
-  /** The colocation for which it is to stop, because no instance of its primary is there to go with. */
+  /**
+   * The ID of the colocation that forces this instance to stop because it found no instance of the primary to run with.
+   */
   lacksPartnerBy: string | null;
   scores: NodeScores;
   known: Set<Node>;
   runningOn: Node[];
-  /** Nodes where an interrupted live migration may have left it active. */
+  /** The nodes where an unfinished live migration may have left the resource active. */
   dangling: Node[];
   assignedTo: Node | null;
   partialSource: Node | null;
@@ -216,7 +218,7 @@ export interface Resource {
   reconnectMs: number;
   multipleActive: 'stop_start' | 'stop_only' | 'block' | 'stop_unexpected';
   promotionPriority: number;
-  /** The named parts of the promotion priority. */
+  /** The contributions to `promotionPriority`. */
   promotionParts: ScoreContribution[];
   sortScore: number;
   utilization: ReadonlyMap<string, number>;
@@ -225,43 +227,52 @@ export interface Resource {
   colocationsAsDependent: Colocation[];
   colocationsAsPrimary: Colocation[];
   tickets: TicketNeed[];
-  /** Of an outermost resource: how often the state of an action, or the place, of anything in it has changed. */
+  /**
+   * For a top-level resource: a counter that increases whenever an action flag or assignment changes in it or its
+   * descendants.
+   */
   revision: number;
-  /** In the order of their making. Only `newAction` adds to them. */
+  /** In creation order. Only `newAction` appends to this list. */
   readonly actions: Action[];
   readonly actionsByKey: Map<string, Action[]>;
   failedOperations: { readonly node: Node; readonly record: OperationRecord }[];
 }
 
-/** One end of an order, as seen from the action at the other end. */
+/** An ordering as stored on one of its two actions: the other action and the ordering flags. */
 export interface Relation {
   action: Action;
   flags: number;
-  /** The revisions of both resources at which the order last entailed nothing new; `null` where it may do so. */
+  /**
+   * The combined revision of both resources when the ordering last had no new effect. `null` if it must be evaluated
+   * again.
+   */
   settledAt: number | null;
 }
 
 export interface Action {
   readonly index: number;
-  /** The operation and its resource or target: `web_start_0`, `stonith-node1-reboot`. Together with the node it is unique. */
+  /**
+   * Identifies the operation and its resource or target, such as `web_start_0` or `stonith-node1-reboot`. Unique per
+   * node.
+   */
   readonly key: string;
   task: string;
   readonly resource: Resource | null;
-  /** Where it happens; `null` until that is known, and for pseudo-actions. */
+  /** The node that executes the action. `null` until that is known, and for most pseudo-actions. */
   node: Node | null;
   readonly intervalMs: number;
   flags: number;
-  /** Orders in which this action is second, and first. */
+  /** The orderings with this action's predecessors (`before`) and successors (`after`). */
   before: Relation[];
   after: Relation[];
-  /** The actions of `after`, once there are many. Only `orderActions` sets it. */
+  /** An index of the actions in `after`, built once there are many. Only `orderActions` sets it. */
   successors: Set<Action> | null;
   needs: 'nothing' | 'quorum' | 'fencing';
   reason: string | null;
   requiredRunnableBefore: number;
   runnableBefore: number;
   priority: number;
-  /** Details that the graph passes on. */
+  /** This field and the following ones are details that are copied to the transition graph. */
   role: string | null;
   notify: { readonly type: 'pre' | 'post'; readonly operation: string; readonly confirmed: boolean } | null;
   migrateSource: Node | null;
@@ -269,22 +280,22 @@ export interface Action {
   cancelsTask: string | null;
   expectedExitCode: number;
   inGraph: boolean;
-  /** It has begun already. */
+  /** True if the operation is already executing. */
   inFlight: boolean;
-  /** It is in the graph only because it has begun. */
+  /** True if the action is in the graph only because it is already executing. */
   awaited: boolean;
 }
 
-/** One end of an order: an action that is there already, or the operation of a resource. */
+/** One side of an ordering: an existing action, or an operation of a resource. */
 export interface OrderedEnd {
-  /** The resource of the operation, or of the action, which may have none. */
+  /** The resource of the operation or action. `null` for a cluster-level action. */
   readonly resource: Resource | null;
   readonly task: string | null;
   readonly intervalMs: number;
   readonly action: Action | null;
 }
 
-/** An order between two actions that are found, by resource and operation, once actions exist. */
+/** An ordering whose actions are looked up by resource and operation after all actions have been created. */
 export interface Ordering {
   readonly id: string;
   readonly first: OrderedEnd;
@@ -292,7 +303,10 @@ export interface Ordering {
   readonly flags: number;
 }
 
-/** Colocations of one resource that act on its scores together: first its primaries', then its dependents'. */
+/**
+ * A batch of one resource's colocations that are applied together: first those with its primaries, then those with its
+ * dependents.
+ */
 export interface ColocationRound {
   /** Colocations in which the resource is the dependent. */
   readonly asDependent: readonly Colocation[];
@@ -301,45 +315,72 @@ export interface ColocationRound {
 }
 
 /**
- * Decisions that versions of Pacemaker take differently; `placement-rules.ts` has them as Nyx decides. They are one object so that
- * plans can be compared with those of another version, whose rules are handed in instead.
+ * The scheduling decisions that differ between Pacemaker versions. `placement-rules.ts` has Nyx's choices. They form
+ * one object so that another version's rules can be substituted when plans are compared.
  */
 export interface PlacementRules {
-  /** In which rounds the colocations of `resource` act on it; what a round leaves out never does. */
+  /**
+   * Splits the colocations of `resource` into rounds that are applied in order. A colocation that is in no round is
+   * ignored.
+   */
   readonly colocationRounds: (resource: Resource, all: ColocationRound) => readonly ColocationRound[];
-  /** The colocations of single members that bind the whole `group` as their dependent. */
+  /** Returns the colocations of individual members that apply to the whole `group` as the dependent. */
   readonly memberColocations: (group: Resource) => readonly Colocation[];
-  /** Whether the scores of resources that are colocated with `resource` count for others while `resource` has no node. */
+  /**
+   * True if the scores of resources colocated with the unassigned `resource` are passed on through it to other
+   * resources.
+   */
   readonly passesOnScores: (resource: Resource) => boolean;
-  /** The strength of a score that has come over colocations at `strength`, after one more colocation with `score`. */
+  /**
+   * Returns the strength of a score after it passes through one more colocation with the given `score`, starting at
+   * `strength`.
+   */
   readonly strengthOver: (strength: number, score: number) => number;
-  /** Whether a node that `dependent` avoids with that `score` attracts `primary`, from which it must be apart. */
+  /**
+   * True if a node that `dependent` avoids with the given `score` should attract `primary`, with which it is
+   * anti-colocated.
+   */
   readonly attractsToAvoidedNodes: (dependent: Resource, score: number, primary: Resource) => boolean;
-  /** Whether a probe that cannot run keeps further instances of an active clone from starting. */
+  /** Whether an unrunnable probe blocks the start of additional instances of an active clone. */
   readonly probeBlocksInstances: boolean;
-  /** The role to which a location rule that names `Started` is limited; `null` for any. */
+  /** The role that a location rule with `role=Started` is limited to, or `null` for any role. */
   readonly roleOfStartedRule: RoleRank | null;
-  /** Whether a colocation for one role of its dependent acts on the node of an instance that does not have that role yet. */
+  /**
+   * True if a colocation for one role of the dependent also affects the node of an instance that does not have that
+   * role yet.
+   */
   readonly placesInAnyRole: (colocation: Colocation) => boolean;
-  /** Whether a colocation by promoted role is decided by the scores of the primary, too, and not only by its node. */
+  /**
+   * True if a colocation of the promoted role takes the primary's node scores into account, and not only its assigned
+   * node.
+   */
   readonly promotesByScores: (colocation: Colocation) => boolean;
-  /** What is added to the promotion score of an instance that is on the node of its colocation's primary. */
+  /**
+   * Returns the amount added to the promotion score of an instance that is on the same node as the colocation's
+   * primary.
+   */
   readonly promotionGain: (colocation: Colocation) => number;
-  /** The promotion score of an instance without a node. */
+  /** The promotion score of an unassigned instance. */
   readonly promotionWithoutNode: number;
-  /** Whether `colocation` decides which instance of a cloned `group` is promoted, instead of acting on the first member. */
+  /**
+   * True if `colocation` affects which instance of a cloned `group` is promoted, instead of applying to the group's
+   * first member.
+   */
   readonly choosesGroupRole: (group: Resource, colocation: Colocation) => boolean;
-  /** How many of the `available` instances may be reserved for better nodes so that an active instance stays on its node. */
+  /**
+   * Returns how many of the `available` instances may be reserved for better nodes so that an active instance can stay
+   * on its node.
+   */
   readonly reservableInstances: (available: number) => number;
-  /** Prepares an `instance` that could not stay on its node for being assigned again. */
+  /** Resets an `instance` that could not stay on its node, so that it can be assigned again. */
   readonly giveUpStaying: (cluster: Cluster, instance: Resource) => void;
-  /** Whether `member` of a group must stop before the member `previous` to it starts. */
+  /** True if the group member `member` must stop before the preceding member `previous` starts. */
   readonly mustStopFirst: (previous: Resource, member: Resource) => boolean;
-  /** The colocations whose dependents stay down where `resource` cannot start. */
+  /** Returns the colocations whose dependents are blocked if `resource` cannot start. */
   readonly blockingColocations: (resource: Resource) => readonly Colocation[];
-  /** Whether a stop that no other try could mend blocks its resource even once the failure has expired. */
+  /** Whether a stop that failed with a hard error keeps blocking its resource after the failure has expired. */
   readonly expiredStopBlocks: boolean;
-  /** Whether a resource that is ordered after a clone restarts where no instance of the clone goes on meanwhile. */
+  /** Whether a resource ordered after a clone must restart when all instances of the clone restart. */
   readonly needsSomeInstance: boolean;
 }
 
@@ -354,24 +395,27 @@ export interface Cluster {
   readonly nodes: Node[];
   readonly nodeByName: Map<string, Node>;
   readonly nodeById: Map<string, Node>;
-  /** Top-level resources in configured order; removed ones come last. */
+  /** The top-level resources in configuration order, with removed ones last. */
   readonly resources: Resource[];
   readonly byId: Map<string, Resource>;
   readonly history: ReadonlyMap<string, ReadonlyMap<string, ResourceHistory>>;
   readonly failCounts: Map<string, readonly FailCount[]>;
   readonly tickets: ReadonlyMap<string, TicketModel>;
   readonly orderings: Ordering[];
-  /** Every action in the order of its making. */
+  /** All actions in creation order. */
   readonly actions: Action[];
   readonly singletons: Map<string, Action>;
   readonly containersToStop: Resource[];
-  /** Failures that are forgotten if the parameters have changed since, which is checked once all history is read. */
+  /**
+   * The failures to clear if their resource's parameters have changed since. They are checked after all history has
+   * been read.
+   */
   readonly lastFailures: { readonly resource: Resource; readonly node: Node; readonly record: OperationRecord }[];
-  /** Digests computed so far, by the digested text. */
+  /** A cache of digests, keyed by the digested text. */
   readonly digests: Map<string, string>;
   recheckAtMs: number | null;
   resourceCount: number;
-  /** How often the scores of a colocated resource were added to those of another. */
+  /** The number of steps taken so far to add the scores of colocated resources. Used to limit the running time. */
   scoreSteps: number;
   actionCount: number;
   haveRemoteNodes: boolean;
@@ -382,46 +426,49 @@ export const isGuest = (node: Node): boolean => node.remote?.container != null;
 export const isRemote = (node: Node): boolean => node.kind === 'remote' && !isGuest(node);
 export const isRemoteOrGuest = (node: Node): boolean => node.kind === 'remote' || node.kind === 'guest';
 
-/** The outermost resource that contains it, short of a bundle: the clone inside a bundle is its own top. */
+/**
+ * Returns the resource's outermost ancestor below any bundle, or the resource itself. For a bundled instance, that is
+ * the implicit clone.
+ */
 export function topOf(resource: Resource): Resource {
   let top = resource;
   while (top.parent && top.parent.kind !== 'bundle') top = top.parent;
   return top;
 }
 
-/** The outermost resource that contains it, a bundle included. */
+/** Returns the resource's outermost ancestor, including a bundle, or the resource itself. */
 export function outermost(resource: Resource): Resource {
   let top = resource;
   while (top.parent) top = top.parent;
   return top;
 }
 
-/** Notes that the state of one of the resource's actions, or its place, has changed. */
+/** Records that an action flag or the assignment of the resource has changed. */
 export const noteChange = (resource: Resource): void => {
   outermost(resource).revision += 1;
 };
 
-/** Whether the colocation is a must, for or against. */
+/** True if the colocation's score is INFINITY or -INFINITY. */
 export const isMandatory = (colocation: Colocation): boolean => Math.abs(colocation.score) >= INFINITY;
 
 export const isClone = (resource: Resource | null): boolean => resource?.kind === 'clone';
 export const isAnonymousClone = (resource: Resource): boolean => resource.kind === 'clone' && !resource.unique;
-/** Whether it runs inside (or is) a part of a bundle. */
+/** True if the resource is a bundle or belongs to one. */
 export const isBundled = (resource: Resource): boolean => {
   for (let parent: Resource | null = resource; parent; parent = parent.parent)
     if (parent.kind === 'bundle') return true;
   return false;
 };
 
-/** Whether the resource is the connection to a bundle's container, whose node decides about the connection's. */
+/** True if the resource is the connection to a bundle's container. Its node depends on the container's node. */
 export const isContainerConnection = (resource: Resource): boolean => isBundled(resource) && resource.remoteConnection;
 
-/** Primitives below (or the resource itself), in order. */
+/** Returns the primitives in the resource, in order, or the resource itself if it is a primitive. */
 export function primitivesOf(resource: Resource): readonly Resource[] {
   return resource.kind === 'primitive' ? [resource] : resource.children.flatMap(primitivesOf);
 }
 
-/** The resource and everything below it, from the top down. */
+/** Returns the resource and all its descendants, parents first. */
 export function wholeTree(resource: Resource): readonly Resource[] {
   return [resource, ...resource.children.flatMap(wholeTree)];
 }

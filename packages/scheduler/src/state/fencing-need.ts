@@ -1,12 +1,12 @@
 /**
- * Decides whether a node can be fenced, and marks nodes that must be. The fencing actions are made in `actions/fencing.ts`.
+ * Decides whether a node can be fenced, and marks the nodes that must be. `actions/fencing.ts` schedules the fencing.
  */
 
 import { obtainClusterAction } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
 import { type Action, type Cluster, isGuest, isRemote, isRemoteOrGuest, type Node } from './cluster.ts';
 
-/** Whether this partition is able and entitled to fence the node. */
+/** True if this partition is both able and allowed to fence the node. */
 export function canFence(cluster: Cluster, node: Node | null): boolean {
   const { options } = cluster.model;
   if (node && isGuest(node)) {
@@ -20,7 +20,7 @@ export function canFence(cluster: Cluster, node: Node | null): boolean {
   return isRemote(node) && options.fenceRemoteWithoutQuorum;
 }
 
-/** Marks the node as one that must be fenced; a guest's container is to be restarted instead. */
+/** Marks the node as unclean so that it is fenced. For a guest node, marks its container for a restart instead. */
 export function fenceNode(cluster: Cluster, node: Node, reason: string): void {
   if (isGuest(node)) {
     const container = node.remote?.container;
@@ -43,7 +43,10 @@ export function fenceNode(cluster: Cluster, node: Node, reason: string): void {
   }
 }
 
-/** The fencing of a node by the given operation (or the configured one), made where it does not exist. */
+/**
+ * Returns the fencing action for the node, creating it if needed. If `operation` is `null`, uses the configured fencing
+ * action.
+ */
 export function fenceAction(
   cluster: Cluster,
   node: Node,

@@ -1,6 +1,6 @@
 /**
- * Reads the history of every node into the resources: which entry belongs to which resource, where each is active,
- * and what its failures lead to there.
+ * Applies each node's operation history to the resources: matches entries to resources, determines where each resource
+ * is active, and applies its failure handling.
  */
 import { clearFlag, operationKey, setFlag, setNextRole } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
@@ -30,10 +30,10 @@ import { applyRemoteRequests, judgeGuestNode, judgeRemoteNode } from './remote-p
 import { addRunning } from './running.ts';
 import { targetRole } from './target.ts';
 
-/** Reads all history: cluster nodes first, then remote and guest nodes as their connections prove to be up. */
+/** Applies all history: cluster nodes first, then remote and guest nodes as their connections are found to be up. */
 export function applyHistory(cluster: Cluster): void {
   while (readNodes(cluster, false)) {
-    // Another pass: what was read may have shown that more connections are up.
+    // Repeat, because the history just read may show that more connections are up.
   }
   readNodes(cluster, cluster.model.options.fencingEnabled);
   forgetChangedFailures(cluster, false);
@@ -49,7 +49,10 @@ export function applyHistory(cluster: Cluster): void {
   }
 }
 
-/** A node that only a resource makes has a name for rules once its status is read. */
+/**
+ * Adds the built-in attributes, such as `#uname`, to a node that is defined only by a resource, once its status is
+ * read.
+ */
 function nameImplied(cluster: Cluster, node: Node): void {
   const { model } = node;
   if (!model?.implied || !model.remoteState?.seen) return;
@@ -57,8 +60,9 @@ function nameImplied(cluster: Cluster, node: Node): void {
 }
 
 /**
- * What a node that is not up said of itself counts only where it would be fenced before it is up again, and what is asked
- * of a remote or guest node only where its status is read.
+ * Discards the stale status of a remote or guest node. If the node is not up, its transient attributes and fail counts
+ * are kept only if fencing is enabled. Standby, maintenance mode and shutdown requests apply only if its status is
+ * read.
  */
 function forgetUnread(cluster: Cluster, node: Node): void {
   const isRead = cluster.model.options.fencingEnabled || isReadable(cluster, node);
@@ -76,7 +80,7 @@ function forgetUnread(cluster: Cluster, node: Node): void {
   }
 }
 
-/** Whether the node's history can be read now. */
+/** True if the node's history can be applied at this point. */
 function isReadable(cluster: Cluster, node: Node): boolean {
   if (isGuest(node)) {
     return node.remote?.role === ROLE.started && node.remote.container?.role === ROLE.started;
@@ -138,7 +142,9 @@ function applyShutdownLock(cluster: Cluster, resource: Resource, node: Node, sin
   resource.lockSinceMs = sinceSeconds * 1000;
 }
 
-/** Recurring operations that still run become optional actions, so that they are kept or cancelled. */
+/**
+ * Creates an optional action for each recurring operation that is still running, so that it can be kept or canceled.
+ */
 function noteRecurring(cluster: Cluster, resource: Resource, node: Node, records: readonly OperationRecord[]): void {
   if (!node.online) return;
   const { start, stop } = activeFrom(records);
@@ -155,7 +161,7 @@ function noteRecurring(cluster: Cluster, resource: Resource, node: Node, records
   });
 }
 
-/** A failure that is too old to count: the operation is begun anew, so that its present result is known. */
+/** True if the record is a failure that has expired. The operation is then restarted to get its current result. */
 const isExpiredFailure = (cluster: Cluster, resource: Resource, record: OperationRecord): boolean =>
   record.exitCode !== record.expectedExitCode &&
   record.lastChangeMs !== undefined &&
@@ -185,7 +191,7 @@ function markKnown(resource: Resource, node: Node): void {
   }
 }
 
-/** What the replayed state and failures mean for the resource on the node. */
+/** Applies the replayed role and failure handling to the resource on the node. */
 function applyState(cluster: Cluster, resource: Resource, node: Node, replay: Replay): void {
   markKnown(resource, node);
   if (resource.role > ROLE.stopped && !node.online && !node.maintenance && resource.managed) {

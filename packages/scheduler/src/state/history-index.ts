@@ -1,10 +1,8 @@
-/**
- * Finding and ordering recorded operations: which of two happened later, and what came after a migration.
- */
+/** Looks up and orders history records: which of two is later, and what happened after a live migration. */
 import type { OperationRecord, ResourceHistory } from '../model/history.ts';
 import type { Cluster } from './cluster.ts';
 
-/** Histories by node and resource, in the order of the model. */
+/** Indexes the history by node and resource, preserving the order of the model. */
 export function indexHistory(
   history: readonly ResourceHistory[],
 ): ReadonlyMap<string, ReadonlyMap<string, ResourceHistory>> {
@@ -15,7 +13,7 @@ export function indexHistory(
       ofNode = new Map();
       byNode.set(entry.node, ofNode);
     }
-    // A damaged document may have two entries of one resource: the first one counts.
+    // A corrupt CIB may have two entries for one resource. The first one wins.
     if (!ofNode.has(entry.resource)) ofNode.set(entry.resource, entry);
   }
   return byNode;
@@ -24,7 +22,9 @@ export function indexHistory(
 export const historyOf = (cluster: Cluster, node: string, resource: string): readonly OperationRecord[] =>
   cluster.history.get(node)?.get(resource)?.operations ?? [];
 
-/** Positive where `left` happened after `right`, negative where before, 0 where that cannot be told. */
+/**
+ * Returns a positive number if `left` happened after `right`, a negative one if before, and 0 if the order is unknown.
+ */
 export function compareRecords(left: OperationRecord, right: OperationRecord, sameNode: boolean): number {
   if (left === right) return 0;
   if (sameNode) {
@@ -43,7 +43,7 @@ export function compareRecords(left: OperationRecord, right: OperationRecord, sa
   return comparePending(left, right);
 }
 
-/** At least one of the two has no result yet: transitions tell, as far as they can. */
+/** Compares two records by their transition numbers, as far as possible, when at least one is still pending. */
 function comparePending(left: OperationRecord, right: OperationRecord): number {
   const a = left.transition;
   const b = right.transition;
@@ -55,9 +55,9 @@ function comparePending(left: OperationRecord, right: OperationRecord): number {
   return 1;
 }
 
-/** The records from the earliest to the latest. Ties keep their order. */
+/** Returns the records from earliest to latest. The sort is stable. */
 export function sortRecords(records: readonly OperationRecord[]): readonly OperationRecord[] {
-  // Notifications tell nothing of the state, and their call ids nothing of their time.
+  // Notifications say nothing about the resource's state, and their call IDs do not reflect when they ran.
   return records
     .filter(({ operation }) => operation !== 'notify' && operation !== 'meta-data')
     .sort((left, right) => compareRecords(left, right, true));
@@ -65,7 +65,7 @@ export function sortRecords(records: readonly OperationRecord[]): readonly Opera
 
 const CHANGES = new Set(['start', 'stop', 'migrate_to', 'migrate_from']);
 
-/** Whether anything but a monitor happened to the resource on `node` after `record`. */
+/** True if the resource was started, stopped or migrated on `node` after `record`. */
 export function changedAfter(
   cluster: Cluster,
   resource: string,
@@ -78,7 +78,7 @@ export function changedAfter(
   );
 }
 
-/** Whether a monitor found the resource stopped on `node` after `record`. */
+/** True if a monitor found the resource stopped on `node` after `record`. */
 export function foundStoppedAfter(
   cluster: Cluster,
   resource: string,
@@ -92,7 +92,7 @@ export function foundStoppedAfter(
   return monitor !== undefined && compareRecords(monitor, record, sameNode) > 0;
 }
 
-/** Whether nothing is known of the resource on `node`: no record, or none with a result yet. */
+/** True if the resource's state on `node` is unknown, because it has no records there or only pending ones. */
 export function isUnknownOn(cluster: Cluster, resource: string, node: string): boolean {
   const records = historyOf(cluster, node, resource);
   return records.every((record) => record.exitCode === 193);

@@ -1,6 +1,6 @@
 /**
- * Judges migrations from history: a `migrate_to` on the source and a `migrate_from` on the target, of which either may
- * be missing, failed, or overtaken by what happened later on either node.
+ * Derives the state of a live migration from the history: a `migrate_to` on the source and a `migrate_from` on the
+ * target. Either record may be missing, failed, or superseded by later operations on either node.
  */
 import type { OperationRecord } from '../model/history.ts';
 import { type Cluster, type Node, type Resource, ROLE } from './cluster.ts';
@@ -34,7 +34,10 @@ function findMigrateFrom(cluster: Cluster, { name, source, target }: Ends, onlyO
   );
 }
 
-/** Whether the target's state changed after the migration, which then tells nothing of it any more. */
+/**
+ * True if the resource's state on the target changed after the migration, so that the migration records no longer
+ * describe it.
+ */
 function targetChanged(cluster: Cluster, ends: Ends, to: OperationRecord, from: OperationRecord | null): boolean {
   const reference = from ?? to;
   const sameNode = from !== null;
@@ -50,7 +53,7 @@ const failAndRecover = (resource: Resource): void => {
   resource.migratable = false;
 };
 
-/** A `migrate_to` that succeeded on the node at hand. */
+/** Replays a successful `migrate_to` on the source node. */
 export function replayMigrateTo(cluster: Cluster, migrating: Migrating, record: OperationRecord): void {
   const ends = endsOf(migrating, record);
   if (!ends) return;
@@ -84,7 +87,7 @@ export function replayMigrateTo(cluster: Cluster, migrating: Migrating, record: 
   } else if (!sourceChanged) failAndRecover(resource);
 }
 
-/** A `migrate_to` that failed on the node at hand: the resource may be active on either end. */
+/** Replays a failed `migrate_to`. The resource may be active on the source, the target or both. */
 export function replayMigrateToFailure(cluster: Cluster, migrating: Migrating, record: OperationRecord): void {
   const ends = endsOf(migrating, record);
   if (!ends) return;
@@ -99,7 +102,7 @@ export function replayMigrateToFailure(cluster: Cluster, migrating: Migrating, r
   }
 }
 
-/** A `migrate_from` that failed on the node at hand. */
+/** Replays a failed `migrate_from` on the target node. */
 export function replayMigrateFromFailure(cluster: Cluster, migrating: Migrating, record: OperationRecord): void {
   const ends = endsOf(migrating, record);
   if (!ends) return;
@@ -119,7 +122,10 @@ export function replayMigrateFromFailure(cluster: Cluster, migrating: Migrating,
   }
 }
 
-/** A `migrate_to` that was under way when its node was lost: the resource may have come to the target, and stops there too. */
+/**
+ * Replays a `migrate_to` that was pending when its node was lost. The resource may have reached the target, so it is
+ * stopped there too.
+ */
 export function replayUnfinishedMigrateTo(cluster: Cluster, resource: Resource, record: OperationRecord): void {
   const target = cluster.nodeByName.get(record.migrateTarget ?? '');
   if (target?.online) resource.dangling.push(target);

@@ -1,6 +1,6 @@
 /**
- * Finds the resource to which a history entry belongs: the primitive of that id, the right instance of an anonymous
- * clone, or a removed resource made for what is no longer configured.
+ * Matches a history entry to a resource: the primitive with that ID, a suitable instance of an anonymous clone, or a
+ * placeholder for a resource that is no longer configured.
  */
 import type { ResourceHistory } from '../model/history.ts';
 import type { PrimitiveModel } from '../model/resource.ts';
@@ -20,7 +20,7 @@ import {
 import { stripInstance } from './names.ts';
 import { ban, firstScore, newScore } from './node-scores.ts';
 
-/** The resource, or `null` where the entry does not tell what it is of. */
+/** Returns the resource for a history entry, or `null` if it is not configured and the entry names no agent. */
 export function findHistoryResource(cluster: Cluster, node: Node, entry: ResourceHistory): Resource | null {
   const id = entry.resource;
   const base = stripInstance(id);
@@ -47,7 +47,7 @@ function instanceOnGuest(clone: Resource, node: Node): Resource | null {
 const memberOf = (instance: Resource, base: string): Resource | null =>
   primitivesOf(instance).find((primitive) => primitive.baseId === base) ?? null;
 
-/** Where an instance is active, or about to be. */
+/** Returns the nodes where an instance is active or has a pending start. */
 function locationsOf(instance: Resource): readonly Node[] {
   const nodes: Node[] = [];
   for (const primitive of primitivesOf(instance)) {
@@ -58,7 +58,10 @@ function locationsOf(instance: Resource): readonly Node[] {
   return nodes;
 }
 
-/** The instance that is active on the node already, else a free one, else a new one beyond the configured number. */
+/**
+ * Chooses the anonymous clone instance for a history entry: the one already active on the node, otherwise an unused
+ * one, otherwise a new one beyond `clone-max`.
+ */
 function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string): Resource {
   let found: Resource | null = null;
   let free: Resource | null = null;
@@ -87,13 +90,16 @@ function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string
   return memberOf(extra, base) as Resource;
 }
 
-/** Where to find a removed resource: its id, unless a group, clone or bundle has that id now. */
+/** Returns the lookup key of a removed resource: its ID, unless a group, clone or bundle now has that ID. */
 export function removedKey(cluster: Cluster, id: string): string {
   const holder = cluster.byId.get(id);
   return holder && holder.kind !== 'primitive' ? `removed ${id}` : id;
 }
 
-/** Joins a removed resource with its container, which may be listed after it: all entries of the node have been read. */
+/**
+ * Links a removed resource to its container. Call it after all entries of the node are read, because the container may
+ * be listed later.
+ */
 export function linkRemovedContainer(cluster: Cluster, entry: ResourceHistory): void {
   if (entry.container === undefined) return;
   const resource = cluster.byId.get(removedKey(cluster, entry.resource));

@@ -1,6 +1,4 @@
-/**
- * Reads meta attributes: booleans, numbers, durations, roles, as text from the configuration.
- */
+/** Parses meta attribute strings as booleans, numbers, scores, durations and roles. */
 import type { MetaAttributes } from '../model/resource.ts';
 import { parseScore } from '../model/score.ts';
 import { parseIntervalMs } from '../rules/calendar.ts';

@@ -1,24 +1,22 @@
-/**
- * Comparing names: the orders by which ties fall.
- */
+/** Name comparisons that are used to break ties. */
 
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;
 
-/** Where the run of digits ends that begins at `from`. */
+/** Returns the end index of the run of digits that starts at `from`. */
 function endOfDigits(text: string, from: number): number {
   let end = from;
   while (end < text.length && isDigit(text.charCodeAt(end))) end += 1;
   return end;
 }
 
-/** Compares names ignoring case, letter by letter: `node10` before `node2`. */
+/** Compares names lexicographically, ignoring case: `node10` sorts before `node2`. */
 export function compareLetters(left: string, right: string): number {
   const a = left.toLowerCase();
   const b = right.toLowerCase();
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Compares names ignoring case, runs of digits as numbers: `node2` before `node10`. */
+/** Compares names in natural order, ignoring case: `node2` sorts before `node10`. */
 export function compareNames(left: string, right: string): number {
   const a = left.toLowerCase();
   const b = right.toLowerCase();
@@ -43,5 +41,5 @@ export function compareNames(left: string, right: string): number {
   return a.length - i - (b.length - j);
 }
 
-/** The id without the instance numbers at its end: `web:1` is `web`. */
+/** Removes trailing instance numbers from an ID: `web:1` becomes `web`. */
 export const stripInstance = (id: string): string => (id.includes(':') ? id.replace(/(?::\d+)+$/, '') : id);

@@ -1,12 +1,12 @@
 /**
- * The settings of an operation as they apply to a resource: interval, timeout, role, and what a failure leads to.
+ * Resolves the effective settings of a resource's operation: interval, timeout, role and failure handling (`on-fail`).
  */
 import type { OnFail, OperationModel } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
 import { type Cluster, type Resource, ROLE, type RoleRank } from './cluster.ts';
 import { rankOf } from './meta.ts';
 
-/** What a failure leads to, from the mildest to the gravest. */
+/** The ways to handle a failure, from least to most severe. */
 export const HANDLING = {
   ignore: 0,
   demote: 1,
@@ -26,7 +26,7 @@ export interface FailureHandling {
   readonly roleAfter: RoleRank;
 }
 
-/** The configured operation of that name and interval, enabled or not. */
+/** Returns the enabled operation with the given name and interval, or `null`. */
 export function findOperation(resource: Resource, name: string, intervalMs: number): OperationModel | null {
   return (
     resource.model?.operations.find(
@@ -35,7 +35,10 @@ export function findOperation(resource: Resource, name: string, intervalMs: numb
   );
 }
 
-/** The configured one-off operation, or (for a probe) the most frequent recurring monitor. */
+/**
+ * Returns the configured operation. A probe that is not configured falls back to the recurring monitor with the
+ * shortest interval.
+ */
 export function settingsOf(resource: Resource, name: string, intervalMs: number): OperationModel | null {
   const exact = findOperation(resource, name, intervalMs);
   if (exact || name !== 'monitor' || intervalMs !== 0) return exact;
@@ -56,7 +59,7 @@ function defaultOnFail(cluster: Cluster, resource: Resource, name: string, inter
 }
 
 function configuredOnFail(cluster: Cluster, resource: Resource, name: string, intervalMs: number): OnFail | undefined {
-  // What a failure leads to holds for one on record even once the operation is disabled.
+  // The `on-fail` setting still applies to a recorded failure after the operation has been disabled.
   const operation = resource.model?.operations.find((each) => each.name === name && each.intervalMs === intervalMs);
   let onFail = operation?.onFail ?? defaultOnFail(cluster, resource, name, intervalMs);
   if (name === 'stop' && (onFail === 'standby' || onFail === 'demote' || onFail === 'stop')) onFail = undefined;
@@ -79,7 +82,7 @@ function configuredOnFail(cluster: Cluster, resource: Resource, name: string, in
   return onFail;
 }
 
-/** What a failure of that operation leads to. */
+/** Returns how a failure of the operation is handled, and the resource's role afterward. */
 export function failureHandling(
   cluster: Cluster,
   resource: Resource,
@@ -113,7 +116,7 @@ function handlingOf(cluster: Cluster, resource: Resource, name: string, interval
     default:
       if (resource.container) return HANDLING.restartContainer;
   }
-  // Where a template alone names the agent, there is no node that could be reset.
+  // A connection whose agent comes only from a template has no remote node to reset.
   const hasNode = resource.remoteConnection && !resource.model?.agentInherited;
   if (hasNode && !(name === 'monitor' && intervalMs === 0) && name !== 'start') {
     return resource.managed ? HANDLING.resetRemote : HANDLING.stop;

@@ -1,13 +1,16 @@
 /**
- * The place of a resource: where a resource of any kind is and will be, in which role, and what changes when it is put on a
- * node. Which node that is, is decided in `assign/`.
+ * Queries the current and assigned nodes and roles of a resource of any kind, and records an assignment. The code in
+ * `assign/` chooses the node.
  */
 import { clearFlag, setNextRole } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
 import { isAvailable } from './availability.ts';
 import { type Cluster, isGuest, type Node, noteChange, type Resource, ROLE, type RoleRank } from './cluster.ts';
 
-/** The node where the resource is active; where there are several, the migration source or the first that is clean. */
+/**
+ * Returns the node where the resource is active. If there are several, prefers the migration source, or a clean node if
+ * the resource does not require fencing.
+ */
 export function currentNode(resource: Resource): Node | null {
   return activeNodes(resource).chosen;
 }
@@ -38,7 +41,7 @@ export function activeNodes(resource: Resource): ActiveNodes {
 function activeList(resource: Resource): readonly Node[] {
   if (resource.kind !== 'clone' && resource.kind !== 'bundle') return resource.runningOn;
   const nodes: Node[] = [];
-  // A bundle is where its containers are; its other parts are on the nodes that the containers make.
+  // A bundle is active where its containers are. Its bundled instances run on the bundle nodes.
   const parts = resource.bundle?.replicas.map(({ container }) => container) ?? resource.children;
   for (const part of parts) {
     for (const node of activeList(part)) if (!nodes.includes(node)) nodes.push(node);
@@ -46,13 +49,13 @@ function activeList(resource: Resource): readonly Node[] {
   return nodes;
 }
 
-/** The single node where the resource is (`current`) or will be, or `null`. */
+/** Returns the resource's current node (if `current`) or assigned node, or `null` unless there is exactly one. */
 export function locationOf(resource: Resource, current: boolean): Node | null {
   const nodes = locationsOf(resource, current);
   return nodes.length === 1 ? (nodes[0] as Node) : null;
 }
 
-/** The nodes where the resource is (`current`) or will be. */
+/** Returns the resource's current nodes (if `current`) or assigned nodes. */
 export function locationsOf(resource: Resource, current: boolean): readonly Node[] {
   if (resource.children.length === 0) {
     if (current) return resource.runningOn;
@@ -65,13 +68,13 @@ export function locationsOf(resource: Resource, current: boolean): readonly Node
   return nodes;
 }
 
-/** The role of the resource now; of a collective one the highest role of its parts. */
+/** Returns the resource's current role. For a group, clone or bundle, that is the highest role of its children. */
 export function currentRoleOf(resource: Resource): RoleRank {
   if (resource.children.length === 0) return resource.role;
   return highest(resource.children.map(currentRoleOf));
 }
 
-/** The role that the resource will have; of a collective one the highest role of its parts. */
+/** Returns the resource's next role. For a group, clone or bundle, that is the highest next role of its children. */
 export function nextRoleOf(resource: Resource): RoleRank {
   if (resource.children.length === 0) return resource.nextRole;
   return highest(resource.children.map(nextRoleOf));
@@ -83,11 +86,17 @@ const highest = (roles: readonly RoleRank[]): RoleRank => {
   return best;
 };
 
-/** Whether the resource is an instance of a promotable clone that has its node, so that only its role is open. */
+/**
+ * True if the resource is an instance of a promotable clone that is already assigned, so that only its role is
+ * undecided.
+ */
 export const isPlacedInstance = (resource: Resource): boolean =>
   !resource.provisional && resource.parent?.clone?.promotable === true;
 
-/** Puts the resource on `node` (or nowhere). Without `force` only where the node can take it. Whether the place has changed. */
+/**
+ * Assigns the resource to `node`, or to no node. Unless `force` is set, a banned or unavailable node is replaced by no
+ * node. Returns true if the assignment changed.
+ */
 export function placeResource(
   cluster: Cluster,
   resource: Resource,
@@ -105,7 +114,8 @@ export function placeResource(
   let place = node;
   if (place && !force) {
     const refused = (resource.scores.get(place)?.value ?? 0) < 0;
-    // A guest may still come up. If it does not, the start cannot run, and the plan says so.
+    // An offline guest node may still come up. If it does not, the start is unrunnable and the plan reports it as
+    // blocked.
     if (refused || (!isAvailable(place) && !isGuest(place))) {
       if (stopIfFails) setNextRole(resource, ROLE.stopped);
       place = null;
@@ -125,7 +135,10 @@ export function placeResource(
   return changed;
 }
 
-/** Without a node: stops become required, starts and recurring operations impossible. */
+/**
+ * Updates the actions of an unassigned resource: stops become required, and starts and recurring operations become
+ * unrunnable.
+ */
 function stopActionsOf(resource: Resource): void {
   setNextRole(resource, ROLE.stopped);
   for (const action of resource.actions) {
@@ -135,7 +148,7 @@ function stopActionsOf(resource: Resource): void {
   }
 }
 
-/** Takes a placement back: the resource, and everything that it contains, is to be assigned again. */
+/** Undoes the assignment of the resource and its descendants, so that they can be assigned again. */
 export function unplaceResource(resource: Resource): void {
   for (const child of resource.children) unplaceResource(child);
   const place = resource.assignedTo;
@@ -146,7 +159,7 @@ export function unplaceResource(resource: Resource): void {
   changeCapacity(place, resource, 1);
 }
 
-/** Takes the resource's need of capacity from what the node has left (`sign` -1), or gives it back (1). */
+/** Subtracts the resource's utilization from the node's free capacity (`sign` -1), or adds it back (`sign` 1). */
 function changeCapacity(node: Node, resource: Resource, sign: 1 | -1): void {
   for (const [name, amount] of resource.utilization) {
     const free = node.utilization.get(name);

@@ -1,6 +1,7 @@
 /**
- * The decisions about places that versions of Pacemaker take differently, as the newest takes them. What each one decides is told at
- * `PlacementRules`; `docs/internals/scheduler/version-differences.md` names the published cases behind them.
+ * Nyx's choices for the scheduling decisions that differ between Pacemaker versions; they follow the newest version.
+ * Each rule is documented in `PlacementRules`. `docs/internals/scheduler/version-differences.md` lists the published
+ * cases behind them.
  */
 import { INFINITY } from '../model/score.ts';
 import { type Colocation, isMandatory, outermost, type PlacementRules, type Resource, ROLE } from './cluster.ts';
@@ -8,7 +9,7 @@ import { isPlacedInstance, unplaceResource } from './place.ts';
 
 const isOptional = (colocation: Colocation): boolean => !isMandatory(colocation);
 
-/** How many nodes the resource can be assigned to by its scores. */
+/** Returns the number of nodes on which the resource has a non-negative score. */
 function countAllowedNodes(resource: Resource): number {
   let allowed = 0;
   for (const score of resource.scores.values()) if (score.value >= 0) allowed += 1;
@@ -16,14 +17,15 @@ function countAllowedNodes(resource: Resource): number {
 }
 
 export const PLACEMENT_RULES: PlacementRules = {
-  // Mandatory colocations act first: an optional one must not draw a resource away from where a mandatory one needs it.
+  // Apply mandatory colocations first, so that an optional one cannot pull a resource away from the node that a
+  // mandatory one requires.
   colocationRounds: (_, { asDependent, asPrimary }) => [
     { asDependent: asDependent.filter(isMandatory), asPrimary: asPrimary.filter(isMandatory) },
     { asDependent: asDependent.filter(isOptional), asPrimary: asPrimary.filter(isOptional) },
   ],
 
-  // The members of a group are together: where the third is to be with a database, or apart from it, the first is, too. The colocations of the
-  // first member bind the group anyway.
+  // Group members run together, so a colocation of a later member applies to the first member too. The first member's
+  // own colocations already apply to the whole group.
   memberColocations: (group) =>
     group.children
       .slice(1)
@@ -32,11 +34,12 @@ export const PLACEMENT_RULES: PlacementRules = {
 
   passesOnScores: () => true,
 
-  // Each colocation on the path weakens the score in its proportion: over two with a score of 500,000 a quarter arrives.
+  // Each colocation on the path scales the score proportionally: after two colocations with a score of 500,000, a
+  // quarter remains.
   strengthOver: (strength, score) => (strength * score) / INFINITY,
 
-  // A dependent that avoids n1 must not lure the primary there, unless the dependent has only one node left, for which the primary
-  // makes room. A primary that sticks to its node as much as the dependent avoids n1 stays where it is.
+  // A dependent that avoids n1 attracts its anti-colocated primary to n1 only if the dependent has a single allowed
+  // node, which the primary should vacate. The primary stays if its stickiness is at least as strong as that avoidance.
   attractsToAvoidedNodes: (dependent, score, primary) =>
     primary.stickiness < -score && countAllowedNodes(dependent) === 1,
 
@@ -44,14 +47,15 @@ export const PLACEMENT_RULES: PlacementRules = {
 
   roleOfStartedRule: null,
 
-  // "Never promoted beside web" leaves room for an unpromoted instance there. "Never unpromoted beside web" leaves none: every
-  // instance is unpromoted at first.
+  // "Never promoted on the node of web" still allows an unpromoted instance there. "Never unpromoted on the node of
+  // web" allows no instance, because every instance starts unpromoted.
   placesInAnyRole: ({ score, dependentRole }) => score < 0 && dependentRole !== ROLE.promoted,
 
-  // An instance that must be with the primary is promoted where the primary would like to run.
+  // With a mandatory colocation, promote the instance on the node that the primary prefers.
   promotesByScores: ({ score }) => score >= INFINITY,
 
-  // A colocation for the unpromoted role asks for an unpromoted instance beside the primary, so it counts against a promotion.
+  // A colocation of the unpromoted role wants an unpromoted instance on the primary's node, so it counts against
+  // promotion there.
   promotionGain: ({ dependentRole, score }) => (dependentRole === ROLE.unpromoted ? -score : score),
 
   promotionWithoutNode: -INFINITY,
@@ -62,7 +66,7 @@ export const PLACEMENT_RULES: PlacementRules = {
 
   giveUpStaying: (_, instance) => unplaceResource(instance),
 
-  // The previous member was added to the group later than `member`, which is active already, managed or not.
+  // This happens when `previous` was inserted into the group while `member` was already active, whether managed or not.
   mustStopFirst: (previous, member) => previous.runningOn.length === 0 && member.runningOn.length > 0,
 
   blockingColocations: (resource) => outermost(resource).colocationsAsPrimary,

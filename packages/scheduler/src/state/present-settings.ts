@@ -1,6 +1,4 @@
-/**
- * Settings that change with the time: which of them hold at the moment of a plan, and when that may be otherwise.
- */
+/** Resolves time-based meta attributes: which values apply at the model's time, and when they may next change. */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConditionalMeta, MetaAttributes, ResourceModel } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
@@ -12,8 +10,8 @@ type Selection = (name: string) => boolean;
 const every: Selection = () => true;
 
 /**
- * The same cluster with the settings that hold at its moment, and none that depend on the time. With a selection only the settings of these
- * names are settled so, and the others still depend on it.
+ * Returns the model with its time-based meta attributes resolved for the model's time. If `isSettled` is given, only
+ * the attributes that it selects are resolved, and the others keep their rules.
  */
 export function withPresentSettings(model: ClusterModel, isSettled: Selection = every): ClusterModel {
   if (conditionsIn(model).length === 0) return model;
@@ -26,7 +24,7 @@ export function withPresentSettings(model: ClusterModel, isSettled: Selection = 
   };
 }
 
-/** The first moment after that of the model at which other settings may hold, or `null`. */
+/** Returns the first time after the model's time at which a time-based meta attribute may change, or `null`. */
 export function nextSettingsChange(model: ClusterModel): number | null {
   const moments = conditionsIn(model).flatMap(({ condition }) => nextChange(condition, model.nowMs) ?? []);
   return moments.length === 0 ? null : Math.min(...moments);
@@ -77,7 +75,7 @@ function settled<Model extends ResourceModel>(resource: Model, nowMs: number, is
 const selected = (meta: MetaAttributes, isWanted: Selection): MetaAttributes =>
   Object.fromEntries(Object.entries(meta).filter(([name]) => isWanted(name)));
 
-/** The first block that holds has the say. */
+/** Merges the conditional values over the unconditional ones. The first matching block wins. */
 const present = (
   lasting: MetaAttributes,
   conditional: Conditions = [],

@@ -1,11 +1,9 @@
-/**
- * Decides the state of remote and guest nodes from their connection resource (and its container).
- */
+/** Derives the state of remote and guest nodes from their connection resource and container. */
 import { setNextRole } from '../actions/action.ts';
 import { type Cluster, isGuest, type Node, ROLE } from './cluster.ts';
 import { fenceNode } from './fencing-need.ts';
 
-/** A remote node is online while its connection is started and has not failed. */
+/** Updates a remote node's state. It is online while its connection is started and has not failed. */
 export function judgeRemoteNode(_cluster: Cluster, node: Node): void {
   judge(node);
 }
@@ -14,7 +12,7 @@ export function judgeGuestNode(cluster: Cluster, node: Node): void {
   const container = node.remote?.container;
   judge(node);
   if (!container) return;
-  // The guest ended with its failed container, and all resources on it count as lost.
+  // The guest node went down with its failed container, so all its resources count as lost.
   if (container.role === ROLE.started && container.failed && !node.unclean && node.remote?.failed) {
     fenceNode(cluster, node, `${container.id} failed`);
   }
@@ -45,8 +43,8 @@ function judge(node: Node): void {
 }
 
 /**
- * The connection of a remote node that asks for its shutdown is stopped, unless it is unmanaged. A node without a status has asked for
- * nothing.
+ * Stops the connection of a remote node that requested a shutdown, and puts the node in maintenance mode if its
+ * connection is unmanaged. Does nothing for a node without a status.
  */
 export function applyRemoteRequests(node: Node): void {
   const connection = node.remote;

@@ -1,6 +1,4 @@
-/**
- * Records that a resource is active on a node, and what follows when it is active on more than one.
- */
+/** Records that a resource is active on a node, and applies its `multiple-active` policy if it is active on several. */
 import { INFINITY } from '../model/score.ts';
 import type { Cluster, Node, Resource } from './cluster.ts';
 import { newScore, scoreNode } from './node-scores.ts';
@@ -10,7 +8,7 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
   resource.runningOn.push(node);
   if (resource.kind === 'primitive') {
     node.running.push(resource);
-    // Only the node is in maintenance, not the resource: instances of the same clone on other nodes stay managed.
+    // Maintenance mode applies only to this node. Instances of the same clone on other nodes stay managed.
     if (node.maintenance) resource.managed = false;
   }
   if (!resource.managed) {
@@ -27,7 +25,7 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
 }
 
 function recoverMultiplyActive(cluster: Cluster, resource: Resource): void {
-  // In the middle of a live migration it is at both ends on purpose.
+  // During a live migration the resource is legitimately active on both source and target.
   if (resource.runningOn.every((node) => node === resource.partialSource || node === resource.partialTarget)) return;
   if (resource.multipleActive === 'stop_only') {
     resource.scores = new Map(

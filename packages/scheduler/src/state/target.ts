@@ -1,10 +1,8 @@
-/**
- * Decides the role to which the configuration limits a resource (`target-role`).
- */
+/** Applies a resource's `target-role` meta attribute. */
 import { type Resource, ROLE, type RoleRank } from './cluster.ts';
 import { rankOf } from './meta.ts';
 
-/** The role to which the configuration limits the resource, where it limits it. */
+/** Returns the highest role that `target-role` allows, or `null` if it imposes no limit. */
 export function targetRole(resource: Resource): RoleRank | null {
   const rank = rankOf(resource.meta['target-role']);
   if (rank === ROLE.unknown || rank === ROLE.started || rank === ROLE.promoted) return null;
