@@ -13,7 +13,7 @@ const SLOW: readonly string[] = [
   // Real nodes. The quick suite keeps one file of them.
   'test/namespaces/!(failover).test.ts',
   // Comparisons with the OCF scripts and with Pacemaker.
-  'packages/agents/test/twins.test.ts',
+  'packages/agents/test/builtin-parity.test.ts',
   'packages/crm/test/import/conformance.test.ts',
   // Tests that build an installation or a library first.
   'packages/crm/test/advice/installed-advisor.test.ts',

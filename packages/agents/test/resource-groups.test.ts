@@ -2,8 +2,8 @@ import { chmodSync, copyFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Agents, RecurringReport } from '../src/index.ts';
 import { withoutRun } from '../src/io/agent-class.ts';
+import { verifyWithCgroup } from '../src/io/cgroup-verification.ts';
 import { controlGroupMount, makeControlGroupRoot, ownControlGroup } from '../src/io/control-group-root.ts';
-import { verifyWithCgroup } from '../src/io/group-verdict.ts';
 import { ResourceGroups } from '../src/io/resource-groups.ts';
 import { AgentBed, clocks, isAlive, until } from './agent-bed.ts';
 

@@ -4,7 +4,7 @@
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
 import type { AlertEvent } from '../contract.ts';
-import { isSelfExplanatory } from '../core/for-people.ts';
+import { isSelfExplanatory } from '../core/self-explanatory-alert.ts';
 
 /** The fields of an incoming webhook that Nyx uses. */
 export interface MattermostPost {

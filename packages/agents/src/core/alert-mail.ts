@@ -1,6 +1,6 @@
 /** Formats an event as an RFC 5322 email in UTF-8. The Auto-Submitted header (RFC 3834) prevents automatic replies. */
 import type { AlertEvent } from '../contract.ts';
-import { isSelfExplanatory } from './for-people.ts';
+import { isSelfExplanatory } from './self-explanatory-alert.ts';
 
 const SUBJECT_MAX = 120;
 /** An RFC 2047 encoded word may have at most 75 characters, including its delimiters. */

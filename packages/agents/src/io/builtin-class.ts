@@ -7,7 +7,7 @@ import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { oneLine, printableOutput } from '../core/printable-text.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
-import { verifyWithCgroup } from './group-verdict.ts';
+import { verifyWithCgroup } from './cgroup-verification.ts';
 import { Interrupted } from './host-commands.ts';
 import { Unresponsive } from './host-files.ts';
 import type { MountedDevices } from './mounted-devices.ts';

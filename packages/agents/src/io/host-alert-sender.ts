@@ -5,8 +5,8 @@ import { postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertEvent, AlertSender, Delivery } from '../contract.ts';
 import { alertEnvironment } from '../core/alert-environment.ts';
 import { alertMail } from '../core/alert-mail.ts';
+import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { errorSummaryLine } from '../core/telling-line.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import {
   type AgentProcessContext,

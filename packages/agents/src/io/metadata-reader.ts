@@ -6,9 +6,9 @@
 import { stat } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
+import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { parseAgentMetadata } from '../core/parse-metadata.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { errorSummaryLine } from '../core/telling-line.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import type { AgentFile } from './agent-files.ts';
 import { type AgentProcessContext, type AgentProcessOutcome, startAgentProcess } from './agent-process.ts';

@@ -3,9 +3,9 @@
  * ProgramConvention} defines how the programs of an agent class are found, called and interpreted.
  */
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
+import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ocfExitReason, printableTail } from '../core/printable-text.ts';
-import { errorSummaryLine } from '../core/telling-line.ts';
 import {
   type OperationRun,
   type ResourceAgentClass,
@@ -23,7 +23,7 @@ import {
   type AgentProcessOutcome,
   startAgentProcess,
 } from './agent-process.ts';
-import { type GroupProcesses, verifyWithCgroup } from './group-verdict.ts';
+import { type GroupProcesses, verifyWithCgroup } from './cgroup-verification.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 
 const METADATA_BYTES_MAX = 1 << 20;

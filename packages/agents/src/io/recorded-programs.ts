@@ -4,8 +4,8 @@
  */
 import type { HostPrograms, ProgramEnd } from '../builtin/builtin-agent.ts';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
+import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { errorSummaryLine } from '../core/telling-line.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import { type AgentProcess, type AgentProcessContext, startAgentProcess } from './agent-process.ts';

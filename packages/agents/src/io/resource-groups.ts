@@ -10,8 +10,8 @@ import { type FSWatcher, mkdirSync, readdirSync, readFileSync, rmdirSync, watch 
 import { join } from 'node:path';
 import { printable } from '@nyx/foundation';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
+import type { GroupProcess } from './cgroup-verification.ts';
 import type { ControlGroupRoot } from './control-group-root.ts';
-import type { GroupProcess } from './group-verdict.ts';
 import type { AgentGroups } from './program-class.ts';
 
 const PLACED_ACTIONS: ReadonlySet<string> = new Set([
@@ -94,7 +94,7 @@ export class ResourceGroups implements AgentGroups {
       return { by: 'monitor interval', reason: this.#root.missing };
     }
     if (!this.#isPopulated(resource)) {
-      return { by: 'monitor interval', reason: 'no process of the resource is in its control group' };
+      return { by: 'monitor interval', reason: 'the resource has no processes in its control group' };
     }
     return this.#watched.has(resource)
       ? { by: 'kernel event' }

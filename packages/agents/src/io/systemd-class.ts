@@ -26,8 +26,8 @@ import {
   withoutRun,
 } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
+import { type GroupProcesses, verifyWithCgroup } from './cgroup-verification.ts';
 import { controlGroupHierarchy } from './control-group-root.ts';
-import { type GroupProcesses, verifyWithCgroup } from './group-verdict.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
 import { describeEnd } from './program-class.ts';

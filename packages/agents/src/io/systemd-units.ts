@@ -8,9 +8,9 @@
 import { access, mkdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
 import { isSystemdAnswer } from '../core/systemctl-answer.ts';
-import { errorSummaryLine } from '../core/telling-line.ts';
 import { dropInPath, dropInText } from '../core/unit-drop-in.ts';
 import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
 import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';

@@ -7,7 +7,7 @@ import { type AddressInfo, connect, isIPv6, type Server as NetServer, type Socke
 import { dirname } from 'node:path';
 import { NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { createServer as createPlainServer } from '../node-http.ts';
-import type { ConnectionSlots } from '../proxy/seats.ts';
+import type { ConnectionSlots } from '../proxy/connection-slots.ts';
 import { problemOf } from '../server/problem.ts';
 import type { TlsCertificate } from './certificate.ts';
 import { isMissing } from './stored-file.ts';

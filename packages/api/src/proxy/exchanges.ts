@@ -14,9 +14,9 @@ import { REQUEST_TIMEOUT_MS } from '../io/listener.ts';
 import { request as sendRequest } from '../node-http.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
+import { ConnectionSlots } from './connection-slots.ts';
 import { CALLER_HEADER, SCOPE_HEADER, SESSION_HEADER } from './messages.ts';
 import type { Pages } from './pages.ts';
-import { ConnectionSlots } from './seats.ts';
 import type { AdmittedCaller, TokenGuard } from './token-guard.ts';
 
 /** The maximum number of concurrent requests, including event streams. */

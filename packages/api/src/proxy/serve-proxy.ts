@@ -3,10 +3,10 @@ import type { Socket } from 'node:net';
 import { parentPort, workerData } from 'node:worker_threads';
 import { assert, type MonotonicClock, type WallClock } from '@nyx/foundation';
 import { listenWithTls } from '../io/listener.ts';
+import { ConnectionSlots, endpointOf } from './connection-slots.ts';
 import { Exchanges } from './exchanges.ts';
 import type { MessageFromProxy, MessageToProxy, ProxyTask } from './messages.ts';
 import { Pages } from './pages.ts';
-import { ConnectionSlots, endpointOf } from './seats.ts';
 import { TokenGuard } from './token-guard.ts';
 
 /** The maximum number of connections, including those that have not authenticated yet. */

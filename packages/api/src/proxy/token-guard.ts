@@ -12,8 +12,8 @@ import type { IncomingMessage } from 'node:http';
 import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import { pathOf } from '../server/problem.ts';
 import { isSessionToken, readSessionToken } from '../session-token.ts';
+import { clientNetworkOf } from './connection-slots.ts';
 import type { KnownCaller, TokenBearer } from './messages.ts';
-import { clientNetworkOf } from './seats.ts';
 
 const FAILURES_MAX = 10;
 /**

@@ -36,8 +36,8 @@ import { guardAccess, isForwarded } from './access.ts';
 import { cleanCallerTexts } from './caller-texts.ts';
 import { completeDocument, OPENAPI_BASE } from './openapi.ts';
 import { pathOf, sendProblem } from './problem.ts';
+import { RequestThrottle } from './request-throttle.ts';
 import type { RouteOptions } from './route-options.ts';
-import { RequestThrottle } from './turns.ts';
 
 export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;

@@ -1,7 +1,7 @@
 /** Tests which client is evicted when all slots are taken. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ConnectionSlots, clientNetworkOf } from './seats.ts';
+import { ConnectionSlots, clientNetworkOf } from './connection-slots.ts';
 
 const COUNT = 8;
 

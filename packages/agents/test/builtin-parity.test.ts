@@ -11,7 +11,7 @@ interface Run {
   readonly handsOver: boolean;
 }
 
-const SESSION = new URL('./twins-session.ts', import.meta.url).pathname;
+const SESSION = new URL('./builtin-parity-session.ts', import.meta.url).pathname;
 const DEADLINE_MS = 900_000;
 
 const namespaces = ownNamespaces();

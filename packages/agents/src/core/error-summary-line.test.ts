@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { errorSummaryLine } from './telling-line.ts';
+import { errorSummaryLine } from './error-summary-line.ts';
 
 test.each([
   [

@@ -45,7 +45,7 @@ const configuration = (name: string, more = ''): void =>
 events {}\nhttp { access_log off; server { listen 127.0.0.1:8099; } }\n`,
   );
 configuration('nginx');
-configuration('rival');
+configuration('other');
 writeFileSync(join(directory, 'including.conf'), `include ${directory}/ngin*.conf;\n`);
 configuration('broken', 'nonsense on;');
 mkdirSync(join(directory, 'source'));
