@@ -16,12 +16,12 @@ if (!hasBrowser) process.stderr.write('the tests of the console are skipped: chr
 /** What each screen has once it is there. */
 const CONTENT = {
   cluster: '.host',
-  stories: '.story',
-  try: '.trial td[data-tone="good"]',
+  incidents: '.incident',
+  simulate: '.trial td[data-tone="good"]',
   configuration: '.cm-content',
   health: '.measure',
 } as const;
-const SCREENS = ['cluster', 'stories', 'try', 'configuration', 'health'] as const;
+const SCREENS = ['cluster', 'incidents', 'simulate', 'configuration', 'health'] as const;
 const PHONE = { viewport: { width: 390, height: 844 } };
 const LOOKS = [
   ['light', {}],
@@ -56,7 +56,7 @@ async function ask(page: Page, panel: string, act: string): Promise<void> {
 }
 
 /** Confirms once the plan says `follows`. Until the plan is there, the button is not where it stays. */
-async function confirm(page: Page, act: string, follows = 'What follows'): Promise<void> {
+async function confirm(page: Page, act: string, follows = 'Expected effects'): Promise<void> {
   await page.locator('dialog .consequences', { hasText: follows }).waitFor();
   await page.getByRole('dialog').getByRole('button', { name: act }).click();
   await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
@@ -96,8 +96,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
   afterAll(takeDown);
 
   const isWell = async (page: Page): Promise<void> => {
-    const verdict = page.locator('.verdict', { hasText: 'All is well' });
-    await verdict.getByText(/dies now, nyx-\w+ takes over/).waitFor();
+    const verdict = page.locator('.verdict', { hasText: 'Healthy' });
+    await verdict.getByText(/fails now, nyx-\w+ takes over/).waitFor();
   };
 
   const says = (page: Page, sentence: string): Promise<void> =>
@@ -163,7 +163,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(await stop.isDisabled()).toBe(true);
     await page.getByLabel('Type nyx-service to confirm').fill('nyx-service');
     await confirm(page, 'Stop');
-    await says(page, 'nyx-service is kept stopped');
+    await says(page, 'nyx-service was stopped by an operator');
     await session.untilStatus('the end of the stop', DEADLINE_MS, ({ settled }) => settled);
     await ask(page, 'resource/res_nginx', 'Start');
     await confirm(page, 'Start', 'start res_nginx');
@@ -172,11 +172,11 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const active = await session.activeNode();
     await says(page, `nyx-service runs on ${active}`);
 
-    await ask(page, `node/${active}`, 'Stand by');
-    await confirm(page, 'Stand by', 'move res_nginx');
+    await ask(page, `node/${active}`, 'Put in standby');
+    await confirm(page, 'Put in standby', 'move res_nginx');
     await says(page, `nyx-service runs on ${otherThan(session, active)}`);
-    await ask(page, `node/${active}`, 'Allow again');
-    await confirm(page, 'Allow again');
+    await ask(page, `node/${active}`, 'Bring online');
+    await confirm(page, 'Bring online');
     await isWell(page);
   });
 
@@ -186,8 +186,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const page = await visitor.enter(active);
     await session.nyxctl(active, 'maintenance', 'on', 'res_nginx');
     await says(page, 'nyx-service is in maintenance');
-    await ask(page, 'resource/res_nginx', 'Look after it again');
-    await confirm(page, 'Look after it again');
+    await ask(page, 'resource/res_nginx', 'End maintenance');
+    await confirm(page, 'End maintenance');
     await isWell(page);
     const idle = otherThan(session, active);
     const heirIs = (heir: string) => page.getByRole('complementary').getByText(`${heir} could take it over`).waitFor();
@@ -202,8 +202,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const active = await cluster().activeNode();
     const page = await visitor.enter(active);
     await page.route(/\/api\/v1\/what-if$/, (route) => route.abort(), { times: 2 });
-    await goTo(page, '#/try');
-    await page.getByRole('button', { name: `${active} dies` }).click();
+    await goTo(page, '#/simulate');
+    await page.getByRole('button', { name: `${active} fails` }).click();
     await page.locator('.answer').getByText(`move res_nginx from ${active}`).waitFor();
   });
 
@@ -214,13 +214,13 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
       document.replace(new RegExp(`(power-${active}: .* ip: )\\S+`), '$1/run/nobody'),
     );
     const page = await visitor.enter(active);
-    await page.locator('.verdict').getByText('nobody takes over').waitFor();
-    await goTo(page, '#/try');
-    await page.getByRole('row', { name: `${active} dies nyx-service stops` }).waitFor();
-    await page.getByRole('button', { name: `${active} dies` }).click();
+    await page.locator('.verdict').getByText('failover is not possible').waitFor();
+    await goTo(page, '#/simulate');
+    await page.getByRole('row', { name: `${active} fails nyx-service would stop` }).waitFor();
+    await page.getByRole('button', { name: `${active} fails` }).click();
     await page.locator('.trial').getByText(`cannot switch ${active} off`).waitFor();
     await undo();
-    await page.getByRole('row', { name: `${active} dies back after a break` }).waitFor();
+    await page.getByRole('row', { name: `${active} fails brief outage` }).waitFor();
   });
 
   it('shows what a change of the configuration would do, makes it, and takes it back', async () => {
@@ -231,22 +231,22 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await text.getByText('nodes:').click();
     const version = (): Promise<string | null> => page.locator('.screen-head p').textContent();
     const before = await version();
-    const apply = page.getByRole('button', { name: 'Put in force' });
+    const apply = page.getByRole('button', { name: 'Apply' });
     // A mistake is told where it is, and cannot be put in force.
     await page.keyboard.press('End');
     await page.keyboard.insertText(' nonsense');
     await page.locator('.follows li[data-tone="bad"]').first().waitFor();
     expect(await apply.isDisabled()).toBe(true);
-    await page.getByRole('button', { name: 'Back to what is in force' }).click();
+    await page.getByRole('button', { name: 'Discard changes' }).click();
     await text.focus();
     await page.keyboard.press('Control+End');
     // In one piece: a pause between keys brings the plan of half a draft, and a button that is enabled for a moment.
     await page.keyboard.insertText('\n# looked at in the browser');
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
-    await page.getByText('This is what is in force.').waitFor();
+    await page.getByText('This is the current configuration.').waitFor();
     const changed = await version();
-    await page.getByRole('button', { name: 'Take into the editor' }).last().click();
+    await page.getByRole('button', { name: 'Load into editor' }).last().click();
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(changed);
   });
@@ -258,15 +258,15 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.locator('.cm-content').focus();
     await page.keyboard.press('Control+Home');
     await page.keyboard.insertText('# half a thought\n');
-    await openScreen(page, 'stories');
+    await openScreen(page, 'incidents');
     await openScreen(page, 'configuration');
     await page.locator('.cm-line', { hasText: '# half a thought' }).waitFor();
-    await page.locator('.follows').getByText('Nothing that runs is touched').waitFor();
+    await page.locator('.follows').getByText('No running resources are affected').waitFor();
 
     const undo = await change(session, (document) =>
       document.replace('resources:\n', '$&  other: { agent: "ocf:heartbeat:Dummy" }\n'),
     );
-    await page.locator('.follows').getByText('It lacks what has been changed since').waitFor();
+    await page.locator('.follows').getByText('would undo the changes made since').waitFor();
     await page.locator('.follows li', { hasText: 'stop other' }).waitFor();
     await undo();
   });
@@ -313,14 +313,14 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
 
   it('begins and ends the maintenance of the whole cluster, and skips to the content of the screen that is open', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
-    await page.getByRole('button', { name: 'Maintenance' }).click();
-    await confirm(page, 'Leave alone', 'Nothing that runs is touched');
-    await says(page, 'The cluster is in maintenance');
-    await page.getByRole('button', { name: 'End the maintenance' }).click();
-    await confirm(page, 'Look after it again', 'Nothing that runs is touched');
+    await page.getByRole('button', { name: 'Cluster maintenance' }).click();
+    await confirm(page, 'Start maintenance', 'No running resources are affected');
+    await says(page, 'Maintenance mode: monitoring and failover are paused');
+    await page.getByRole('button', { name: 'End maintenance' }).click();
+    await confirm(page, 'End maintenance', 'No running resources are affected');
     await isWell(page);
-    await goTo(page, '#/stories');
-    await page.getByText('To the content').press('Enter');
+    await goTo(page, '#/incidents');
+    await page.getByText('Skip to content').press('Enter');
     await page.locator('main:focus #find').waitFor();
   });
 
@@ -370,7 +370,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
         .replace('{ id: 1,', '$& attributes: { rack: "<b>left</b>" },'),
     );
     const page = await visitor.enter(node, { ...PHONE, reducedMotion: 'reduce' });
-    for (const place of ['#/cluster', '#/cluster/resource/odd', '#/stories']) {
+    for (const place of ['#/cluster', '#/cluster/resource/odd', '#/incidents']) {
       await goTo(page, place);
       // What is folded away counts too.
       await page.getByText('<img src=x>').first().waitFor({ state: 'attached' });
@@ -393,9 +393,9 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
       const page = await visitor.enter(cluster().nodes[0] ?? '', { ...options, reducedMotion: 'reduce' });
       await page.route(/\/api\/v1\/live/, (route) => route.abort());
       await page.reload();
-      await page.getByRole('alert').getByText('has not answered for').waitFor();
+      await page.getByRole('alert').getByText('has not responded for').waitFor();
       // Stories come by the stream alone.
-      for (const screen of SCREENS.filter((each) => each !== 'stories')) {
+      for (const screen of SCREENS.filter((each) => each !== 'incidents')) {
         await openScreen(page, screen);
         expect([screen, await visitor.barriersOf(page)]).toEqual([screen, []]);
       }
@@ -428,10 +428,10 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await session.lab.request({ command: 'fencing', works: false });
     const fault = { node, peer, networks: ['link-0', 'link-1'], percent: 100, oneWay: false } as const;
     await session.lab.request({ command: 'fault', ...fault });
-    await page.getByRole('heading', { name: 'The nodes believe different things' }).waitFor();
+    await page.getByRole('heading', { name: 'The nodes disagree about the cluster state' }).waitFor();
     // The table is gone whenever the peer answers late.
-    const columns = () => page.locator('.beliefs th[scope="col"]').allTextContents();
-    await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as ${node} sees it`, `as ${peer} sees it`]);
+    const columns = () => page.locator('.peer-views th[scope="col"]').allTextContents();
+    await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as seen by ${node}`, `as seen by ${peer}`]);
     // An isolation that is still wanted would strike in a later test.
     await takeDown();
   });
@@ -444,9 +444,9 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const [watching, orphaned] = [await visitor.enter(other), await visitor.enter(active)];
     await session.lab.kill(active);
     await says(watching, `nyx-service runs on ${other}`);
-    await watching.getByText('isolated', { exact: true }).first().waitFor();
+    await watching.getByText('fenced', { exact: true }).first().waitFor();
     const old = orphaned.getByRole('alert');
-    await old.getByText(`${active} has not answered for`).waitFor();
+    await old.getByText(`${active} has not responded for`).waitFor();
     expect(await old.getByRole('link', { name: other, exact: true }).count()).toBe(1);
     await session.lab.start(active);
     await untilWhole(session);

@@ -32,9 +32,9 @@ const at =
 
 const SCENES: Readonly<Record<string, Scene>> = {
   cluster: at('#/cluster', '.host'),
-  stories: at('#/stories', '.story[open] .tape'),
+  stories: at('#/incidents', '.incident[open] .timeline'),
   async try(page) {
-    await at('#/try', '.trial')(page);
+    await at('#/simulate', '.trial')(page);
     await page.locator('.host:has([data-moves]) button').click();
     await page.locator('.answer').waitFor();
   },

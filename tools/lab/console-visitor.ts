@@ -11,7 +11,7 @@ const QUIET = ['--disable-background-networking', '--disable-component-update', 
 const PATIENCE_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
 
-/** Goes to a place of the console, such as `#/stories`, without loading the page anew. */
+/** Goes to a place of the console, such as `#/incidents`, without loading the page anew. */
 export const goTo = (page: Page, place: string): Promise<unknown> => page.goto(new URL(place, page.url()).href);
 
 export class Visitor {
@@ -49,7 +49,7 @@ export class Visitor {
     return context;
   }
 
-  /** Opens the console of the node at `place`, such as `#/stories`. */
+  /** Opens the console of the node at `place`, such as `#/incidents`. */
   async open(context: BrowserContext, node: string, place = ''): Promise<Page> {
     const page = await context.newPage();
     page.on('pageerror', (error) => this.complaints.push(error.message));

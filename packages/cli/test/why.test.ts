@@ -47,9 +47,9 @@ describe('on a file', () => {
     await expect(timeless(stdout, bed)).toMatchFileSnapshot(`golden/${name}.txt`);
   });
 
-  it('gives the whole answer as JSON', async () => {
+  it('prints the whole answer as JSON', async () => {
     const { stdout } = await runHere('why', 'service', '--cib', files.preferring, '--json');
-    const { reasons, advice, members } = JSON.parse(stdout);
+    const { reasons, suggestion, members } = JSON.parse(stdout);
     expect(reasons[0]).toEqual({ sentence: 'constraint prefer-west wants service on west (50)', depth: 0 });
     expect(suggestion).toMatchObject({ assumption: 'set service resource-stickiness=51' });
     expect(members[0].candidates[0]).toMatchObject({ node: 'west', verdict: 'chosen', score: 50 });
@@ -57,7 +57,7 @@ describe('on a file', () => {
 });
 
 describe('a live cluster', () => {
-  it('is asked through its API', async () => {
+  it('is queried through its API', async () => {
     await bed.startApi();
     for (const [name, argv] of [
       ['why-live', ['why', 'res_ip']],
@@ -70,33 +70,33 @@ describe('a live cluster', () => {
     }
   });
 
-  it('promises no takeover from a node that cannot be isolated at present', async () => {
-    const why = 'power-primary cannot switch nyx-primary off at present';
+  it('warns that a node that cannot be fenced would not fail over', async () => {
+    const why = 'power-primary cannot power off nyx-primary';
     bed.service.show({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why }] });
     const { stdout } = await bed.ask('what-if', 'node', 'nyx-primary', 'lost');
     bed.service.show({ takeoverGaps: [] });
-    expect(stdout.replace(/\s+/g, ' ')).toContain(`nyx-service would not be taken over: ${why}.`);
+    expect(stdout.replace(/\s+/g, ' ')).toContain(`nyx-service would not fail over: ${why}.`);
   });
 
-  it('tells since when a resource is where it is, and what began that', async () => {
+  it('reports when a resource moved, and the root cause', async () => {
     const lost = bed.service.append('node-lost', 'nyx-secondary stopped answering');
-    const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was isolated', { cause: lost.seq });
+    const fenced = bed.service.append('fencing-succeeded', 'nyx-secondary was fenced', { cause: lost.seq });
     const data = { from: 'nyx-secondary', to: 'nyx-primary' };
     bed.service.append('failover', 'res_ip runs on nyx-primary now', { resource: 'res_ip', cause: fenced.seq, data });
     const { stdout } = await bed.ask('why', 'res_ip');
-    expect(stdout).toMatch(/Since .*, before on nyx-secondary:\snyx-secondary\sstopped\sanswering\./);
+    expect(stdout).toMatch(/Moved from nyx-secondary at .*:\snyx-secondary\sstopped\sanswering\./);
   });
 
-  it('tells of a later start in the same place, and no longer of the move', async () => {
+  it('reports a later restart on the same node instead of the move', async () => {
     const { seq: cause } = bed.service.append('quorum', 'a reboot');
     const start = { resource: 'res_ip', node: 'nyx-primary', cause, data: { operation: 'start' } };
     bed.service.append('operation-finished', 'start of res_ip on nyx-primary done', start);
     const { stdout } = await bed.ask('why', 'res_ip');
     expect(stdout).toMatch(/res_ip was last started at .*: a reboot\./);
-    expect(stdout).not.toContain('Since');
+    expect(stdout).not.toContain('Moved from');
   });
 
-  it('refuses what it does not know, and offers what is near', async () => {
+  it('rejects unknown input and suggests a similar name', async () => {
     const unknown = await bed.ask('why', 'res_pi');
     expect(unknown.code).toBe(4);
     expect(unknown.stderr).toContain('Did you mean "res_ip"?');
@@ -106,11 +106,11 @@ describe('a live cluster', () => {
   });
 });
 
-describe('what cannot be answered is refused in words', () => {
+describe('invalid input is rejected with a clear message', () => {
   it.each([
     [['why', 'wbe'], 'Did you mean "web"?'],
     [['why-not', 'web', 'wst'], 'Did you mean "west"?'],
-    [['why-not', 'web', 'west', '--role', 'king'], 'Write --role promoted'],
+    [['why-not', 'web', 'west', '--role', 'king'], 'Use --role promoted'],
     [['what-if', 'node', 'east', 'lots'], 'Did you mean "lost"?'],
     [['what-if', 'remove', 'constraint', 'x'], 'there is none'],
   ])('%j', async (argv, words) => {

@@ -20,10 +20,10 @@ function Screen({ view }: { readonly view: StatusView }) {
   switch (place.value.screen) {
     case 'cluster':
       return <ClusterScreen status={view} />;
-    case 'stories':
+    case 'incidents':
       return <StoriesScreen />;
-    case 'try':
-      return <Later key="try" load={async () => (await import('./screens/try.tsx')).TryScreen} status={view} />;
+    case 'simulate':
+      return <Later key="simulate" load={async () => (await import('./screens/try.tsx')).TryScreen} status={view} />;
     case 'configuration':
       return (
         <Later

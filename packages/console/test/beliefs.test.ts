@@ -7,13 +7,13 @@ const nodesWith = (name: string, state: 'online' | 'lost') =>
   picture().nodes.map((node) => (node.name === name ? { ...node, state } : node));
 const viewOf = (status: ReturnType<typeof picture>) => [{ node: status.seenBy, status, reason: null }];
 
-it('say nothing where all agree, or where nobody else answers', () => {
+it('reports no disagreement if all nodes agree or no peer responds', () => {
   expect(differingBeliefs(picture(), viewOf(picture({ seenBy: 'alpha' })))).toEqual([]);
-  const silent = { node: 'alpha', status: null, reason: 'it does not answer' };
+  const silent = { node: 'alpha', status: null, reason: 'the node does not respond' };
   expect(differingBeliefs(picture({ nodes: nodesWith('alpha', 'lost') }), [silent])).toEqual([]);
 });
 
-it('stand side by side: who takes whom for lost, and where each sees the service', () => {
+it("lists each node's view of lost peers and of the service location", () => {
   const here = picture({ nodes: nodesWith('alpha', 'lost'), resources: [resource('web', { state: 'unknown' })] });
   const there = picture({ seenBy: 'alpha', nodes: nodesWith('beta', 'lost'), resources: [resource('web')] });
   expect(differingBeliefs(here, viewOf(there)).map(({ subject, by }) => [subject, Object.fromEntries(by)])).toEqual([

@@ -31,13 +31,13 @@ const NGINX = '    agent: ocf:heartbeat:nginx\n';
 const POWER = 'fencing:\n  power: { agent: fence_ipmilan, targets: [a, b], parameters: {';
 
 it.each([
-  ['the keys of the document', `${WEB}${NGINX}|`, 'fencing', 'agent'],
+  ['the top-level keys', `${WEB}${NGINX}|`, 'fencing', 'agent'],
   ['the keys of a resource in a group', `${WEB}    group:\n      server:\n\n# why\n        |`, 'operations', 'nodes'],
-  ['no key twice', `${WEB}    |\n${NGINX}`, 'parameters', 'agent'],
-  ['the keys of an entry of a list', 'constraints:\n  - { colocate: a, with: b }\n  - { |', 'colocate', 'cluster'],
-  ['the words that a value may be', 'timing: |', 'fast', 'true'],
-  ['yes and no', 'quorum:\n  two-node: |', 'true', 'fast'],
-])('the schema gives %s', async (_, text, offered, foreign) => {
+  ['only keys that are not set yet', `${WEB}    |\n${NGINX}`, 'parameters', 'agent'],
+  ['the keys of a list entry', 'constraints:\n  - { colocate: a, with: b }\n  - { |', 'colocate', 'cluster'],
+  ['the allowed values of a key', 'timing: |', 'fast', 'true'],
+  ['true and false for a boolean', 'quorum:\n  two-node: |', 'true', 'fast'],
+])('the schema completes %s', async (_, text, offered, foreign) => {
   const words = await wordsAt(text);
   expect(words).toContain(offered);
   expect(words).not.toContain(foreign);
@@ -47,12 +47,12 @@ it.each([
   ['resource agents for a resource', `${WEB}    agent: |`, ['ocf:heartbeat:nginx']],
   ['fence agents for a device', 'fencing:\n  power: { agent: | }', ['fence_ipmilan']],
   ['the parameters of an agent named above', `${WEB}${NGINX}    parameters:\n      |`, ['httpd']],
-  ['those of one named below', `${WEB}    parameters:\n      |\n${NGINX}`, ['httpd']],
-  ['those that are not written yet', `${POWER} password: { secret: x }, ip: "a, b: }", | } }`, ['method']],
+  ['the parameters of an agent named below', `${WEB}    parameters:\n      |\n${NGINX}`, ['httpd']],
+  ['only parameters that are not set yet', `${POWER} password: { secret: x }, ip: "a, b: }", | } }`, ['method']],
   ['the values of a parameter', `${POWER} method: | } }`, ['onoff', 'cycle']],
-  ["nothing of a neighbour's agent", `${WEB}${NGINX}  other:\n    parameters:\n      |`, []],
-  ['nothing of an agent that it has not', `${WEB}    agent: ocf:heartbeat:ngin\n    parameters: { |`, []],
+  ["nothing from another resource's agent", `${WEB}${NGINX}  other:\n    parameters:\n      |`, []],
+  ['nothing for an agent that is not installed', `${WEB}    agent: ocf:heartbeat:ngin\n    parameters: { |`, []],
   ['nothing in a comment', `${WEB}    agent: # |`, []],
-])('the host gives %s', async (_, text, words) => {
+])('agent metadata completes %s', async (_, text, words) => {
   expect(await wordsAt(text)).toEqual(words);
 });

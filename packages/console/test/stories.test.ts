@@ -5,25 +5,25 @@ import { isPlain, storiesOf } from '../src/model/stories.ts';
 import { reportOf } from '../src/texts/stories.ts';
 import { entry, failover } from './pictures.ts';
 
-it('tell a failover whole, with what it consists of and how long clients were without', () => {
+it('groups a failover into one incident with its phases and downtime', () => {
   const [story, ...others] = storiesOf(failover);
   expect(others).toEqual([]);
   expect(story?.entries).toEqual(failover);
   expect(story).toMatchObject({ awayMs: 350, isEstimated: true });
   expect(story?.parts.map(({ kind, subject, durationMs }) => [kind, subject, durationMs])).toEqual([
-    ['noticed', 'alpha', 200],
-    ['isolated', 'alpha', 50],
+    ['detection', 'alpha', 200],
+    ['fencing', 'alpha', 50],
     ['operation', 'disk', 30],
     ['operation', 'web', 70],
   ]);
 });
 
-it('begin anew with what nothing led to, the newest first', () => {
+it('starts a new incident at an event without a cause, and lists the newest first', () => {
   const later = entry(20, 90_000, 'command', { message: 'alpha may run resources again' });
   expect(storiesOf([...failover, later]).map(({ first }) => first.seq)).toEqual([20, 1]);
 });
 
-it('tell of an outage of all nodes by itself, although nobody knows how long it was', () => {
+it('reports a full cluster restart as a separate outage with unknown downtime', () => {
   const back = entry(23, 32_000, 'service-back', { data: { awayMs: null } });
   const again = [
     entry(20, 20_000, 'quorum', { data: { fromDisk: true } }),
@@ -38,11 +38,11 @@ it('tell of an outage of all nodes by itself, although nobody knows how long it 
   expect(storiesOf([back])).toMatchObject([{ isOutage: true }]);
 });
 
-it('are copied with how long the outage was and what that was spent on, before the steps', () => {
+it('the text report has the downtime and phases before the events', () => {
   expect(storiesOf(failover).map(reportOf).join().split('\n').slice(0, 7)).toEqual([
-    'about 350 ms without the service',
-    '  noticed: 200 ms',
-    '  isolated: 50 ms',
+    'down for about 350 ms',
+    '  detection: 200 ms',
+    '  fencing: 50 ms',
     '  disk: 30 ms',
     '  web: 70 ms',
     '',
@@ -50,7 +50,7 @@ it('are copied with how long the outage was and what that was spent on, before t
   ]);
 });
 
-it('hold every entry once, whatever led to what, but for lone notes that nothing is left to do', () => {
+it('puts every event in exactly one incident, except for standalone routine events', () => {
   const journal = fc
     .array(fc.record({ kind: fc.constantFrom('failure', 'settled', 'command', 'link-down'), back: fc.nat(5) }))
     .map((drawn) =>
@@ -68,6 +68,6 @@ it('hold every entry once, whatever led to what, but for lone notes that nothing
   );
 });
 
-it('leave out what another entry says too', () => {
+it('hides routine and redundant events by default', () => {
   expect(failover.filter((each) => !isPlain(each)).map(({ seq }) => seq)).toEqual([1, 3, 5, 7, 8, 10]);
 });

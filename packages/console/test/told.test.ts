@@ -4,7 +4,7 @@ import { readTold } from '../src/model/told.ts';
 
 const TURNED = 'start failed:\u202edekrow ti\u202c\u0007\n\u200b<b>';
 
-it('has no text with marks that nobody sees, however deep it lies', () => {
+it('removes invisible characters from strings at any depth', () => {
   const told = { message: TURNED, failures: [{ reason: TURNED, count: 2 }], node: null };
   const shown = 'start failed: dekrow ti <b>';
   expect(readTold(JSON.stringify(told))).toEqual({
@@ -14,7 +14,7 @@ it('has no text with marks that nobody sees, however deep it lies', () => {
   });
 });
 
-it('has documents as they were written', () => {
+it('leaves the configuration text unchanged', () => {
   const edition = { version: 3, document: 'cluster: nyx\n# \u202e\n' };
   expect(readTold(JSON.stringify(edition))).toEqual(edition);
 });

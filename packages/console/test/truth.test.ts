@@ -17,29 +17,34 @@ const hold = (kind: 'stop' | 'maintenance', name: string | null): StatusView['ov
 });
 
 it.each<[string, Partial<StatusView>, string, string]>([
-  ['a service that another node could take over', {}, 'runs', 'good'],
+  ['a service that can fail over', {}, 'runs', 'good'],
   [
-    'a service that nobody could take over',
+    'a service that cannot fail over',
     { takeoverGaps: [{ node: 'alpha', resources: ['shop'], why: '' }] },
     'runs',
     'warn',
   ],
-  ['a takeover that is not known yet', { takeoverGaps: null }, 'runs', 'warn'],
+  ['failover readiness not known yet', { takeoverGaps: null }, 'runs', 'warn'],
   ['a warning', { warnings: [{ code: '', message: '', remedy: '' }] }, 'runs', 'warn'],
-  ['a resource of which nothing is known', { resources: AWAY }, 'down', 'bad'],
+  ['a resource in an unknown state', { resources: AWAY }, 'down', 'bad'],
   ['a resource that is being started', { resources: [resource('web', { state: 'starting' })] }, 'down', 'busy'],
-  ['what people have stopped', { resources: STOPPED, overrides: [hold('stop', 'shop')] }, 'stopped', 'warn'],
-  ['what stopped by itself', { resources: STOPPED }, 'down', 'bad'],
-  ['maintenance of everything', { overrides: [hold('maintenance', null)] }, 'left-alone', 'warn'],
-  ['a service that nobody watches', { resources: [UNWATCHED] }, 'unwatched', 'warn'],
-  ['a failure beside it', { resources: [UNWATCHED, resource('web', { state: 'failed' })] }, 'down', 'bad'],
-  ['a lost quorum, whatever runs', { quorum: { ...picture().quorum, quorate: false } }, 'apart', 'bad'],
+  ['a service stopped by an operator', { resources: STOPPED, overrides: [hold('stop', 'shop')] }, 'stopped', 'warn'],
+  ['a service that stopped unexpectedly', { resources: STOPPED }, 'down', 'bad'],
+  ['cluster-wide maintenance mode', { overrides: [hold('maintenance', null)] }, 'maintenance', 'warn'],
+  ['a service in maintenance mode', { resources: [UNWATCHED] }, 'unwatched', 'warn'],
+  [
+    'a failed resource next to one in maintenance mode',
+    { resources: [UNWATCHED, resource('web', { state: 'failed' })] },
+    'down',
+    'bad',
+  ],
+  ['lost quorum while resources are running', { quorum: { ...picture().quorum, quorate: false } }, 'apart', 'bad'],
   ['no resources', { resources: [] }, 'empty', 'good'],
 ])('%s', (_, change, type, tone) => {
   expect(truthOf(picture(change), [])).toMatchObject({ type, tone });
 });
 
-it('does not say of a service on a silent node that it does not run: the node may be cut off, and serve on', () => {
+it('does not report a service on an unreachable node as certainly down, because the node may only be partitioned', () => {
   expect(truthOf(picture({ resources: AWAY }), [])).toMatchObject({ type: 'down', isCertain: false });
   const failed = resource('mail', { group: null, state: 'failed' });
   expect(truthOf(picture({ resources: [...AWAY, failed] }), [])).toMatchObject({
@@ -48,14 +53,14 @@ it('does not say of a service on a silent node that it does not run: the node ma
   });
 });
 
-it('counts an outage from the last sign of life, and not from an earlier one', () => {
+it("measures downtime from the lost node's last response, ignoring earlier outages", () => {
   const before = entry(0, -60_000, 'node-lost', { data: { silentMs: 9 } });
   const settled = entry(0, -50_000, 'settled');
   const truth = truthOf(picture({ resources: AWAY }), [before, settled, ...failover.slice(0, 4)]);
   expect(truth).toMatchObject({ sinceMs: Date.parse('2026-12-21T02:59:59.800Z') });
 });
 
-it('counts on while the cluster can do nothing about an outage', () => {
+it('keeps counting downtime after the cluster has settled in a blocked state', () => {
   const journal = [
     ...failover.slice(0, 1),
     entry(2, 10, 'settled'),

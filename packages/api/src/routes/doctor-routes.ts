@@ -9,10 +9,10 @@ export const doctorRoutes: RoutePlugin = async (app, { doctor }) => {
       // Requires admin scope although it changes nothing: repeated calls could keep a fence device too busy to fence.
       schema: {
         operationId: 'examineHosts',
-        summary: 'What would go wrong on the hosts of the cluster, and what to type',
+        summary: 'Check all hosts for problems and suggest fixes',
         description:
-          'Every member looks at its host and at the others, and asks the fence devices whether they work; that takes half a minute ' +
-          'at most. A node that does not answer is a finding.',
+          'Every member checks its own host and its connections to the others, and tests the fence devices. Takes at most 30 seconds. ' +
+          'A node that does not respond is reported as a finding.',
         tags: ['status'],
         response: { 200: Type.Ref('Examination') },
       },

@@ -20,7 +20,7 @@ function resumeAfter(request: FastifyRequest, after: number): number {
   const seen = request.headers['last-event-id'];
   if (seen === undefined || seen === '') return after;
   if (typeof seen === 'string' && /^\d{1,15}$/.test(seen)) return Number(seen);
-  throw new NyxError('NYX_API_INVALID_REQUEST', 'The header Last-Event-ID is not the id of an event.');
+  throw new NyxError('NYX_API_INVALID_REQUEST', 'The Last-Event-ID header is not a valid event id.');
 }
 
 /** The number of events per write. The client must read one page before the next is sent. */
@@ -49,18 +49,18 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
     {
       schema: {
         operationId: 'listEvents',
-        summary: 'The journal: the ordered events of the cluster',
+        summary: 'List or follow the cluster events',
         description:
-          'A stream of server-sent events: what is kept after `after`, then each new entry. The id of an event is its seq, ' +
-          'and `Last-Event-ID` resumes. An event named `missed` comes first where older entries are no longer kept. ' +
-          'With `format=json`, or `Accept: application/json`, a list.',
+          'Streams server-sent events: the stored events after `after`, then each new one. The id of an event is its seq; send ' +
+          '`Last-Event-ID` to resume. An event named `missed` comes first if some events are no longer stored. ' +
+          'With `format=json` or `Accept: application/json`, returns a list instead.',
         tags: ['events'],
         querystring: Type.Object(
           {
             after: Type.Optional(
               Type.Integer({
                 minimum: 0,
-                description: 'Only entries with a higher seq; 0 (the default): all that is kept.',
+                description: 'Return only events with a higher seq. The default, 0, returns all stored events.',
               }),
             ),
             format: Type.Optional(Type.Union([Type.Literal('json'), Type.Literal('stream')])),
@@ -88,7 +88,7 @@ export const outageRoutes: RoutePlugin = async (app, { outages }) => {
     {
       schema: {
         operationId: 'listOutages',
-        summary: 'The entries that tell of outages, also those that the journal has dropped',
+        summary: 'List the events of past outages, including those already dropped from the event log',
         tags: ['events'],
         response: { 200: Type.Array(Type.Ref('JournalEntry')) },
       },

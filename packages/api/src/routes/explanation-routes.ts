@@ -16,8 +16,9 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'whyResource',
-        summary: 'Why a resource is where it is',
-        description: 'With what would have to be different for it to be elsewhere, found by planning without it.',
+        summary: 'Explain the placement of a resource',
+        description:
+          'Includes the facts that would have to change for the resource to run elsewhere, found by replanning without them.',
         tags: ['reasons'],
         params: ResourceParams,
         response: { 200: Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer')) },
@@ -31,13 +32,15 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'whyResourceNot',
-        summary: 'Why a resource is not on a node',
+        summary: 'Explain why a resource does not run on a node',
         tags: ['reasons'],
         params: ResourceParams,
         querystring: Type.Object(
           {
             node: Type.String({ minLength: 1 }),
-            role: Type.Optional(Type.Literal('Promoted', { description: 'Why it is not promoted there.' })),
+            role: Type.Optional(
+              Type.Literal('Promoted', { description: 'Explain why the resource is not promoted on the node.' }),
+            ),
           },
           { additionalProperties: false },
         ),
@@ -53,17 +56,17 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
       config: { scope: 'read' },
       schema: {
         operationId: 'whatIf',
-        summary: 'What would follow if something were different',
+        summary: 'Predict what the cluster would do under given assumptions',
         description:
-          'Assumptions are in words, such as `node nyx-primary down`; `nyxctl what-if --help` lists the forms. ' +
-          'Changes nothing; a token that may read is enough.',
+          'Assumptions are phrases such as `node nyx-primary down`; `nyxctl what-if --help` lists the forms. ' +
+          'Changes nothing, so read scope is enough.',
         tags: ['reasons'],
         body: Type.Object(
           {
             assume: Type.Array(Type.String({ minLength: 1, maxLength: 500 }), {
               minItems: 1,
               maxItems: ASSUMPTIONS_MAX,
-              description: 'What is assumed, in order.',
+              description: 'The assumptions, applied in order.',
             }),
           },
           { additionalProperties: false },

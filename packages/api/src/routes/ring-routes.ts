@@ -8,7 +8,7 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'getRing',
-        summary: 'The ring as the answering node has it: members, links, quorum, groups, statistics',
+        summary: 'Get the ring status on this node: members, links, quorum, groups and statistics',
         tags: ['ring'],
         response: { 200: Type.Ref('RingView') },
       },
@@ -21,8 +21,8 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'rotateKey',
-        summary: 'Replace the cluster key on all nodes while everything runs',
-        description: 'All nodes must be there. Answers once every node has forgotten the former key.',
+        summary: 'Replace the cluster key on all nodes without downtime',
+        description: 'All nodes must be online. Responds once every node has discarded the old key.',
         tags: ['ring'],
         response: { 200: Type.Ref('RingReport') },
       },
@@ -35,8 +35,8 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'reloadFiles',
-        summary: "Take over changed keys, nodes and links from the answering node's files",
-        description: 'Refused where its configuration file differs in more than that.',
+        summary: "Reload keys, nodes and links from this node's files",
+        description: 'Refused if the configuration file has other changes too.',
         tags: ['ring'],
         response: { 200: Type.Ref('RingReport') },
       },
@@ -50,12 +50,12 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
       schema: {
         operationId: 'expectVotes',
         summary: 'Set the expected votes of the quorum',
-        description: 'In force once they are on the disk of every present member.',
+        description: 'The value takes effect once every present member has written it to disk.',
         tags: ['ring'],
         body: Type.Object({ votes: Type.Integer({ minimum: 1 }) }, { additionalProperties: false }),
         response: {
-          200: Type.Ref('ExpectedVotes', { description: 'They are in force.' }),
-          202: Type.Ref('ExpectedVotes', { description: 'A member has not written them to its disk yet.' }),
+          200: Type.Ref('ExpectedVotes', { description: 'The value is in effect.' }),
+          202: Type.Ref('ExpectedVotes', { description: 'A member has not written the value to disk yet.' }),
         },
       },
     },

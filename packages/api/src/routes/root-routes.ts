@@ -20,7 +20,7 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
     {
       schema: {
         operationId: 'getHealth',
-        summary: 'Whether the manager answers',
+        summary: 'Check that the resource manager responds',
         tags: ['operation'],
         response: { 200: Type.Ref('Health') },
       },
@@ -33,7 +33,7 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
     {
       schema: {
         operationId: 'getMetrics',
-        summary: 'Metrics in the text format of Prometheus',
+        summary: 'Get metrics in the Prometheus text format',
         tags: ['operation'],
         response: { 200: Type.String() },
       },

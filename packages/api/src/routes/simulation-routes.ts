@@ -14,10 +14,10 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
       config: { scope: 'read' },
       schema: {
         operationId: 'simulate',
-        summary: 'What would happen if nodes, operations, tickets or attributes were otherwise',
+        summary: 'Simulate changes to nodes, operations, tickets or attributes',
         description:
-          'Plans from the cluster as this node knows it, with what is assumed. With `run` the plans are carried out on ' +
-          'paper until nothing is left to do. Changes nothing; a token that may read is enough.',
+          "Runs the scheduler on this node's view of the cluster with the assumed changes. With `run`, simulates the resulting " +
+          'plans until no actions are left. Changes nothing, so read scope is enough.',
         tags: ['simulation'],
         body: SimulationRequest,
         response: { 200: Type.Unsafe<Simulation>(Type.Ref('Simulation')) },
@@ -32,10 +32,10 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
       config: { scope: 'read' },
       schema: {
         operationId: 'planCommand',
-        summary: 'What a start, stop, restart, maintenance or recovery would lead to',
+        summary: 'Preview the effect of a start, stop, restart, maintenance or recover command',
         description:
-          'The command is carried out on a copy of the state, and refused where the members would refuse it. Of a restart, what ' +
-          'stops is told. At the end of a maintenance everything is taken to be as it was left.',
+          'Applies the command to a copy of the cluster state, and fails if the real command would be refused. For a restart, only the ' +
+          'stops are listed. For the end of maintenance, resources are assumed to be in their last known state.',
         tags: ['simulation'],
         body: PlannedCommand,
         response: { 200: Type.Unsafe<CommandPlan>(CommandPlan) },

@@ -97,14 +97,14 @@ export const statusRoutes: RoutePlugin = async (app, options) => {
     {
       schema: {
         operationId: 'followCluster',
-        summary: 'The cluster as it changes: status, journal, and signs of life',
+        summary: 'Stream the status, events and heartbeats',
         description:
-          'A stream of server-sent events. `status` has a `StatusView`, now and after each change, at most ten a second. Events ' +
-          'without a name are entries of the journal after `after`, as in `GET events`. `alive` comes every second and has the time ' +
-          'of this node: whoever misses three of them looks at old news.',
+          'Streams server-sent events. `status` carries a `StatusView`, immediately and after each change, at most ten per second. Unnamed ' +
+          'events are the cluster events after `after`, as in `GET events`. `alive` is sent every second with the time of this node; ' +
+          'a client that misses three should treat its data as stale.',
         tags: ['status'],
         querystring: Type.Object(
-          { after: Type.Integer({ minimum: 0, description: 'Only entries with a higher seq.' }) },
+          { after: Type.Integer({ minimum: 0, description: 'Send only events with a higher seq.' }) },
           { additionalProperties: false },
         ),
         response: { 200: Type.String() },
@@ -142,8 +142,9 @@ export const statusRoutes: RoutePlugin = async (app, options) => {
     {
       schema: {
         operationId: 'getStatus',
-        summary: 'The status of the cluster as this node sees it',
-        description: 'With `Accept: text/event-stream`: the status now and after each change, at most ten a second.',
+        summary: 'Get the cluster status as seen by this node',
+        description:
+          'With `Accept: text/event-stream`, streams the status immediately and after each change, at most ten times per second.',
         tags: ['status'],
         response: { 200: Type.Ref('StatusView') },
       },

@@ -10,7 +10,7 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
       config: { scope: 'admin' },
       schema: {
         operationId: 'listTokens',
-        summary: 'The tokens of this node, without their secrets',
+        summary: 'List the API tokens of this node, without their secrets',
         tags: ['tokens'],
         response: { 200: Type.Array(Type.Ref('TokenSummary')) },
       },
@@ -23,10 +23,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
     {
       schema: {
         operationId: 'createToken',
-        summary: 'Make a token',
+        summary: 'Create an API token',
         tags: ['tokens'],
         body: Type.Object({ name: TokenName, scope: TokenScope }, { additionalProperties: false }),
-        response: { 201: Type.Ref('CreatedToken', { description: 'The secret is in this answer and nowhere else.' }) },
+        response: { 201: Type.Ref('CreatedToken', { description: 'This response is the only copy of the secret.' }) },
       },
     },
     async ({ body }, reply) => {
@@ -41,10 +41,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
     {
       schema: {
         operationId: 'revokeToken',
-        summary: 'Revoke a token',
+        summary: 'Revoke an API token',
         tags: ['tokens'],
         params: Type.Object({ name: Type.String() }),
-        response: { 204: Type.Null({ description: 'It is refused from now on.' }) },
+        response: { 204: Type.Null({ description: 'The token is no longer valid.' }) },
       },
     },
     async ({ params }, reply) => {

@@ -18,8 +18,8 @@ export const trendRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'getClusterTrends',
-        summary: 'How the cluster has been for the last hour',
-        description: 'A sample every ten seconds, the oldest first.',
+        summary: 'Get cluster statistics for the last hour',
+        description: 'One sample every ten seconds, oldest first.',
         tags: ['status'],
         response: { 200: Type.Array(Type.Ref('ClusterSample')) },
       },
@@ -31,7 +31,7 @@ export const trendRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'getLinkTrends',
-        summary: 'How the links of the answering node have been for the last hour',
+        summary: "Get the round-trip times of this node's links for the last hour",
         tags: ['ring'],
         response: { 200: Type.Array(Type.Ref('LinkTrend')) },
       },

@@ -244,7 +244,7 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   terminal.print(
     downtimeMs === null
       ? 'The services failed over. The downtime is unknown because no service URL was probed.'
-      : good(`The service was unavailable to clients for ${spokenDuration(awayMs)}.`),
+      : good(`The service was unavailable to clients for ${spokenDuration(downtimeMs)}.`),
   );
   if (slowest !== '') terminal.print(`Slowest step: ${printable(slowest)}.`);
   terminal.print(

@@ -19,8 +19,8 @@ export interface Act {
     | 'stop'
     | 'start'
     | 'cleanup'
-    | 'leave-alone'
-    | 'look-after'
+    | 'start-maintenance'
+    | 'end-maintenance'
     | 'fence'
     | 'confirm-off';
   readonly weight: Weight;
@@ -101,7 +101,7 @@ export const ACTS = {
     }),
   /** Turns maintenance mode on or off for a resource or node, or for the whole cluster if `kind` is null. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
-    act(on ? 'leave-alone' : 'look-after', on ? 'moving' : 'light', target, {
+    act(on ? 'start-maintenance' : 'end-maintenance', on ? 'moving' : 'light', target, {
       assume: {
         type: 'maintenance',
         begins: on,

@@ -6,9 +6,9 @@ export interface Service {
   /** The resources of the service, in start order. */
   readonly members: readonly ResourceStatus[];
   /**
-   * `changing`: a member is starting or stopping. `stopped`: stopped by an operator. `left-alone`: in maintenance mode.
+   * `changing`: a member is starting or stopping. `stopped`: stopped by an operator. `maintenance`: in maintenance mode.
    */
-  readonly state: 'running' | 'changing' | 'down' | 'stopped' | 'left-alone';
+  readonly state: 'running' | 'changing' | 'down' | 'stopped' | 'maintenance';
   /** The node on which all members run; `null` if there is no single such node. */
   readonly node: string | null;
   /** The ISO timestamp since which all members have been running on that node. */
@@ -24,7 +24,7 @@ function stateOf(status: StatusView, members: readonly ResourceStatus[]): Servic
   if (members.every(({ state }) => state === 'started')) return 'running';
   const missing = members.filter(({ state }) => state !== 'started' && state !== 'maintenance');
   if (missing.every((member) => isStopped(status, member) && member.state === 'stopped'))
-    return members.some(({ state }) => state === 'maintenance') ? 'left-alone' : 'stopped';
+    return members.some(({ state }) => state === 'maintenance') ? 'maintenance' : 'stopped';
   return missing.some(({ state }) => state === 'starting' || state === 'stopping') ? 'changing' : 'down';
 }
 

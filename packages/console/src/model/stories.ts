@@ -8,7 +8,7 @@ import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
 
 /** One phase of an outage, between the failure and the moment when the service ran again. */
 export interface Part {
-  readonly kind: 'noticed' | 'isolated' | 'operation';
+  readonly kind: 'detection' | 'fencing' | 'operation';
   /** The name of the resource or node. */
   readonly subject: string;
   /** The operation, such as `start` or `stop`; empty for other kinds of phase. */
@@ -63,9 +63,9 @@ function partsOf(entries: readonly JournalEntry[]): readonly Part[] {
     const atMs = timeOf(entry);
     const isOperation = kind === 'operation-finished' && isChange(data.operation);
     if (kind === 'node-lost') {
-      parts.push({ kind: 'noticed', subject, operation: '', durationMs: Number(data.silentMs ?? 0) });
+      parts.push({ kind: 'detection', subject, operation: '', durationMs: Number(data.silentMs ?? 0) });
     } else if (kind === 'fencing-succeeded' && beforeMs !== null) {
-      parts.push({ kind: 'isolated', subject, operation: '', durationMs: atMs - beforeMs });
+      parts.push({ kind: 'fencing', subject, operation: '', durationMs: atMs - beforeMs });
     } else if (isOperation && beforeMs !== null) {
       parts.push({ kind: 'operation', subject, operation: String(data.operation), durationMs: atMs - beforeMs });
     } else if (beforeMs !== null) continue;

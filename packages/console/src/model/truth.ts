@@ -18,7 +18,7 @@ export type Truth =
     }
   | { readonly type: 'apart'; readonly tone: 'warn' | 'bad'; readonly reason: string }
   | { readonly type: 'stopped' | 'unwatched'; readonly tone: 'warn'; readonly services: readonly Service[] }
-  | { readonly type: 'left-alone'; readonly tone: 'warn' }
+  | { readonly type: 'maintenance'; readonly tone: 'warn' }
   | { readonly type: 'empty'; readonly tone: 'good' };
 
 /**
@@ -68,10 +68,10 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
     return { type: 'down', tone, services: named, sinceMs: awaySinceMs(journal, named), isCertain };
   }
   if (isClusterLeftAlone(status)) {
-    return { type: 'left-alone', tone: 'warn' };
+    return { type: 'maintenance', tone: 'warn' };
   }
   if (services.length === 0) return { type: 'empty', tone: 'good' };
-  const unwatched = services.filter(({ state }) => state === 'left-alone');
+  const unwatched = services.filter(({ state }) => state === 'maintenance');
   if (unwatched.length > 0) return { type: 'unwatched', tone: 'warn', services: unwatched };
   const running = services.filter(({ state }) => state !== 'stopped');
   if (running.length === 0) return { type: 'stopped', tone: 'warn', services };
@@ -82,5 +82,5 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
 /** Returns the key of the short status label that is shown above the headline and in the tab title. */
 export function moodOf(truth: Truth): Truth['tone'] | 'uncertain' | 'held' {
   if (truth.type === 'down' && !truth.isCertain) return 'uncertain';
-  return ['stopped', 'unwatched', 'left-alone'].includes(truth.type) ? 'held' : truth.tone;
+  return ['stopped', 'unwatched', 'maintenance'].includes(truth.type) ? 'held' : truth.tone;
 }

@@ -170,6 +170,6 @@ export const Host = ({ status, node, children }: HostProperties) => (
       <Power status={status} node={node.name} />
       {children}
     </footer>
-    {node.pending === null ? null : <p class="awaiting">{node.pending}</p>}
+    {node.pending === null ? null : <p class="pending">{node.pending}</p>}
   </article>
 );

@@ -8,8 +8,8 @@ import { texts } from '../texts/index.ts';
 
 const LETTERS: Readonly<Record<string, Screen>> = {
   c: 'cluster',
-  s: 'stories',
-  t: 'try',
+  s: 'incidents',
+  t: 'simulate',
   e: 'configuration',
   h: 'health',
 };
@@ -34,7 +34,7 @@ export function Keys() {
       else if (key === 'Escape' && place.value.panel !== null) closePanel();
       else if (key === '/') {
         event.preventDefault();
-        location.hash = linkTo('stories');
+        location.hash = linkTo('incidents');
         requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('find')?.focus()));
       }
     };

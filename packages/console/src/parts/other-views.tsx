@@ -39,7 +39,7 @@ export function OtherViews({ status }: { readonly status: StatusView }) {
     return (t.nodeStates as Readonly<Record<string, string>>)[belief] ?? belief;
   };
   return (
-    <section class="beliefs">
+    <section class="peer-views">
       <h2>{t.beliefs}</h2>
       <table>
         <thead>

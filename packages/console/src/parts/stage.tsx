@@ -21,7 +21,7 @@ function Nodes({ status, footOf }: StageProperties) {
     return (
       <div class="stage" ref={stage}>
         {nodes.map((node) => (
-          <div class="seat" key={node.name}>
+          <div class="node-slot" key={node.name}>
             <Host status={status} node={node}>
               {footOf?.(node.name)}
             </Host>

@@ -40,7 +40,7 @@ export function StoryCard({ story, isOpen = false }: { readonly story: Story; re
     setCopied(true);
   };
   return (
-    <details class="story" data-tone={TONES[first.kind] ?? 'none'} open={isOpen}>
+    <details class="incident" data-tone={TONES[first.kind] ?? 'none'} open={isOpen}>
       <summary>
         <span class="title">{first.message}</span>
         {isOutage ? <span class="away">{awayWords(story)}</span> : null}

@@ -5,7 +5,7 @@ import { duration } from '../texts/times.ts';
 
 export const Tape = ({ parts }: { readonly parts: readonly Part[] }) =>
   parts.length < 2 ? null : (
-    <ol class="tape">
+    <ol class="timeline">
       {parts.map((part, index) => (
         <li
           key={`${part.kind} ${part.subject} ${part.operation} ${index}`}

@@ -21,7 +21,7 @@ function Headline({ truth }: { readonly truth: Truth }) {
   switch (truth.type) {
     case 'apart':
       return <h1>{t.apart}</h1>;
-    case 'left-alone':
+    case 'maintenance':
       return <h1>{t.leftAlone}</h1>;
     case 'stopped':
     case 'unwatched':
@@ -158,9 +158,9 @@ export function ClusterScreen({ status }: { readonly status: StatusView }) {
         <section class="latest">
           <header>
             <h2>{t.latest}</h2>
-            <a href={linkTo('stories')}>{t.allStories}</a>
+            <a href={linkTo('incidents')}>{t.allStories}</a>
           </header>
-          <div class="stories">
+          <div class="incidents">
             {latest.map((story) => (
               <StoryCard key={story.first.seq} story={story} />
             ))}

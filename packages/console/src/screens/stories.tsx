@@ -25,7 +25,7 @@ export function StoriesScreen() {
   return (
     <>
       <header class="screen-head">
-        <h1>{t.screens.stories}</h1>
+        <h1>{t.screens.incidents}</h1>
         <button type="button" aria-pressed={isOutagesOnly} onClick={() => setOutagesOnly(!isOutagesOnly)}>
           {t.story.outagesOnly}
         </button>
@@ -39,7 +39,7 @@ export function StoriesScreen() {
         />
       </header>
       {stories.length === 0 ? <p class="muted">{journal.value.length === 0 ? t.story.empty : t.story.none}</p> : null}
-      <div class="stories">
+      <div class="incidents">
         {stories.slice(0, count).map((story) => (
           <StoryCard key={story.first.seq} story={story} isOpen={story === outage} />
         ))}

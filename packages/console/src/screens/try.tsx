@@ -32,7 +32,7 @@ const deathOf = (node: string): string => `node ${node} lost`;
  * Lists the failures to simulate: the loss of each node, the failure of each running resource, and the loss of quorum.
  */
 function failuresOf({ nodes }: StatusView, services: readonly Service[]): readonly Question[] {
-  const t = texts().try;
+  const t = texts().simulate;
   const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
   return [
     ...present.map(({ name }) => ({ title: t.dies(name), assume: deathOf(name) })),
@@ -97,7 +97,7 @@ interface RowProperties {
 }
 
 function Row({ title, answer, gap, isChosen, choose }: RowProperties) {
-  const t = texts().try;
+  const t = texts().simulate;
   const lost = answer === undefined || answer instanceof ApiRefusal ? [] : (gap?.resources ?? lostBy(answer));
   const words = (): string => {
     if (answer === undefined) return '';
@@ -125,7 +125,7 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
   return (
     <section class="answer" aria-live="polite">
       <h2>{assumed.join('; ')}</h2>
-      {differences.length === 0 ? <p>{t.try.unchanged}</p> : null}
+      {differences.length === 0 ? <p>{t.simulate.unchanged}</p> : null}
       <ul class="moves">
         {differences.map(({ resource, before, after, runsAfter }) => (
           <li key={resource} data-tone={runsAfter ? 'good' : 'bad'}>
@@ -138,7 +138,7 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
       </ul>
       {changes.length === 0 ? null : (
         <>
-          <h3>{t.try.then}</h3>
+          <h3>{t.simulate.then}</h3>
           <ol class="plan">
             {changes.map((change) => (
               <li key={change}>{change}</li>
@@ -156,7 +156,7 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
 };
 
 export function TryScreen({ status }: { readonly status: StatusView }) {
-  const t = texts().try;
+  const t = texts().simulate;
   const questions = failuresOf(status, servicesOf(status));
   const answers = useAnswers(questions, status.configuration.version);
   const [chosen, setChosen] = useState('');

@@ -6,8 +6,8 @@ import { duration } from './times.ts';
 
 export function labelOf({ kind, subject, operation }: Part): string {
   const { noticed, isolated } = texts().story;
-  if (kind === 'noticed') return noticed;
-  return kind === 'isolated' ? isolated : `${operation === 'start' ? '' : `${operation} `}${subject}`;
+  if (kind === 'detection') return noticed;
+  return kind === 'fencing' ? isolated : `${operation === 'start' ? '' : `${operation} `}${subject}`;
 }
 
 export const since = (entry: JournalEntry, first: JournalEntry): string =>

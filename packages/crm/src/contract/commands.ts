@@ -20,9 +20,9 @@ export const RESTART_WITHIN_MAX_MS = 600_000;
 export const Requester = Type.Object({
   by: Type.String({
     maxLength: 256,
-    description: 'The name of a token, of a user of the node, or of the node itself.',
+    description: 'The name of a token, a user, or the node itself.',
   }),
-  reason: Type.String({ maxLength: 1000, description: 'In their own words; may be empty.' }),
+  reason: Type.String({ maxLength: 1000, description: 'Free text from the requester; may be empty.' }),
 });
 export type Requester = Static<typeof Requester>;
 
@@ -33,12 +33,12 @@ export const TicketState = Type.Union([
   Type.Literal('granted'),
   Type.Literal('revoked'),
   Type.Literal('standby'),
-  Type.Literal('active', { description: 'No longer in standby.' }),
+  Type.Literal('active', { description: 'Takes the ticket out of standby.' }),
 ]);
 export type TicketState = Static<typeof TicketState>;
 
 /** Commands that move all resources off a node are refused if that would stop a service, unless this is true. */
-const StopServices = Type.Boolean({ description: 'Go on although a service would then run nowhere.' });
+const StopServices = Type.Boolean({ description: 'Proceed even if a service would have no node left to run on.' });
 
 export const ClusterCommand = Type.Union(
   [
@@ -55,59 +55,62 @@ export const ClusterCommand = Type.Union(
       type: Type.Literal('move'),
       resource: Type.String(),
       node: Type.Union([Type.String(), Type.Null()], {
-        description: 'Null: away from where it is, to the best other node.',
+        description: 'If null, the best node other than the current one.',
       }),
     }),
     Type.Object(
       {
         type: Type.Literal('maintenance'),
-        begins: Type.Boolean({ description: 'False: it ends, and what was left alone is looked at anew.' }),
+        begins: Type.Boolean({ description: 'If false, maintenance mode ends and the resources are probed again.' }),
         nodes: Type.Array(Type.String()),
         resources: Type.Array(Type.String()),
       },
       {
         description:
-          'Start, stop, watch and repair nothing. Where nothing is named: the cluster, or the end of everything.',
+          'Suspend starts, stops, monitoring and recovery. Without nodes or resources, applies to the whole cluster or ends all maintenance.',
       },
     ),
     Type.Object(
       { type: Type.Literal('stop'), resource: Type.String() },
-      { description: 'Stop a resource and keep it stopped until a `start`, whatever else is changed.' },
+      { description: 'Stop a resource and keep it stopped until `start`, even if the configuration changes.' },
     ),
-    Type.Object({ type: Type.Literal('start'), resource: Type.String() }, { description: 'End a `stop`.' }),
+    Type.Object({ type: Type.Literal('start'), resource: Type.String() }, { description: 'Undo a `stop`.' }),
     Type.Object(
       { type: Type.Literal('restart'), resource: Type.String() },
-      { description: 'Stop a resource and start it again, where it was if that can run it.' },
+      { description: 'Restart a resource, on the same node if possible.' },
     ),
     Type.Object(
       { type: Type.Literal('claim-promotion'), resource: Type.String(), node: Type.String() },
-      { description: 'Promote a resource on one node alone, because the data of the others may be older.' },
+      {
+        description:
+          'Allow a resource to be promoted on only one node, because the data on the others may be outdated.',
+      },
     ),
     Type.Object(
       { type: Type.Literal('release-promotion'), resource: Type.String() },
-      { description: 'End a `claim-promotion`: the others have the data.' },
+      { description: 'Undo a `claim-promotion` once the other nodes have up-to-date data.' },
     ),
     Type.Object(
       { type: Type.Literal('ticket'), ticket: Type.String(), state: TicketState },
       {
-        description: 'Bring a ticket of the configuration into a state: what it allows runs only while it is granted.',
+        description: 'Set the state of a ticket. Resources that depend on the ticket run only while it is granted.',
       },
     ),
     Type.Object({
       type: Type.Literal('cleanup'),
-      resource: Type.Union([Type.String(), Type.Null()], { description: 'Null: every resource.' }),
-      node: Type.Union([Type.String(), Type.Null()], { description: 'Null: on every node.' }),
+      resource: Type.Union([Type.String(), Type.Null()], { description: 'If null, all resources.' }),
+      node: Type.Union([Type.String(), Type.Null()], { description: 'If null, all nodes.' }),
     }),
     Type.Object({
       type: Type.Literal('fence'),
       node: Type.String(),
-      confirm: Type.String({ description: 'The name of the node once more.' }),
+      confirm: Type.String({ description: 'The node name again, as confirmation.' }),
     }),
     Type.Object(
       { type: Type.Literal('rehearse'), node: Type.String() },
       {
         description:
-          'Switch a node off through its fence device and on again, to see that others take over. Refused where none could.',
+          'Test failover by powering a node off and on through its fence device. Refused if no other node could take over.',
       },
     ),
     Type.Object(
@@ -115,45 +118,55 @@ export const ClusterCommand = Type.Union(
         type: Type.Literal('report-rehearsal'),
         node: Type.String(),
         awayMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
-          description: 'For how long clients were without the services; null where nobody could measure it.',
+          description: 'How long the services were down for clients; null if that could not be measured.',
         }),
-        slowest: Type.String({ maxLength: 200, description: 'What took longest, in words; may be empty.' }),
-        isBack: Type.Boolean({ description: 'Whether the node takes part again.' }),
-        failure: Type.Optional(Type.String({ maxLength: 200, description: 'Why it has failed, if it has.' })),
+        slowest: Type.String({ maxLength: 200, description: 'A description of the slowest step; may be empty.' }),
+        isBack: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
+        failure: Type.Optional(
+          Type.String({ maxLength: 200, description: 'Why the test failed; absent if it succeeded.' }),
+        ),
       },
-      { description: 'Remember what came of a rehearsal.' },
+      { description: 'Record the result of a failover test.' },
     ),
     Type.Object({
       type: Type.Literal('configure'),
       document: Type.String({ description: 'The whole configuration file.' }),
-      origin: Type.String({ description: 'What to call the document in error messages, such as a file name.' }),
+      origin: Type.String({
+        description: 'The name to use for the configuration in error messages, such as a file name.',
+      }),
       base: Type.Optional(
         Type.Integer({
           minimum: 0,
-          description: 'The version from which it was made: refused where another document has come into force since.',
+          description:
+            'The version that this change is based on. The change is refused if the configuration has changed since.',
         }),
       ),
     }),
     Type.Object(
       {
         type: Type.Literal('recover'),
-        confirm: Type.Array(Type.String(), { description: 'The names of the absent nodes that are awaited.' }),
+        confirm: Type.Array(Type.String(), {
+          description: 'The names of the absent nodes that the cluster is waiting for.',
+        }),
       },
       {
         description:
-          'Go on without the absent nodes that are awaited: a person has seen that they are off. Refused while one of them answers on any network.',
+          'Confirm that the absent nodes are powered off, and continue without them. Refused while one of them responds on any network.',
       },
     ),
     Type.Object(
       { type: Type.Literal('leave'), stopServices: StopServices },
-      { description: 'Move everything off this node and leave the cluster.' },
+      { description: 'Move all resources off this node and leave the cluster.' },
     ),
     Type.Object(
       {
         type: Type.Literal('announce-restart'),
         withinMs: Type.Integer({ minimum: RESTART_WITHIN_MIN_MS, maximum: RESTART_WITHIN_MAX_MS }),
       },
-      { description: 'Ask the peers not to isolate this node for so long after its next silence: it will be back.' },
+      {
+        description:
+          'Ask the peers to delay fencing this node for `withinMs` when it next becomes unreachable, because it is restarting.',
+      },
     ),
     PutUser,
     RemoveUser,
@@ -180,8 +193,10 @@ export type ConfigurationChange = Omit<Extract<ClusterCommand, { type: 'configur
 
 export const CommandAcceptance = Type.Object(
   {
-    seq: Type.Integer({ description: 'The journal entry of the command: what follows from it names it as its cause.' }),
-    version: Type.Integer({ description: 'The version of the configuration after it.' }),
+    seq: Type.Integer({
+      description: "The seq of the command's event. Events that result from the command have it as their `cause`.",
+    }),
+    version: Type.Integer({ description: 'The configuration version after the command.' }),
     summary: Type.String({ description: 'One sentence that says what was changed.' }),
     interruptsServices: Type.Optional(
       Type.Boolean({
@@ -196,38 +211,39 @@ export type CommandAcceptance = Static<typeof CommandAcceptance>;
 
 export const CommandOutcome = Type.Object(
   {
-    settled: Type.Boolean({ description: 'False where the time was up first.' }),
+    settled: Type.Boolean({ description: 'False if the timeout expired before the cluster settled.' }),
     moved: Type.Array(
       Type.Object({
         resource: Type.String(),
         from: Type.Union([Type.String(), Type.Null()]),
         to: Type.Union([Type.String(), Type.Null()]),
         isPromotion: Type.Boolean({
-          description: 'The nodes are those where it is promoted, not those where it runs.',
+          description: 'If true, `from` and `to` are the nodes of the promoted instance.',
         }),
-        isRemoved: Type.Boolean({ description: 'The configuration has it no more.' }),
+        isRemoved: Type.Boolean({ description: 'The resource was removed from the configuration.' }),
       }),
       {
         description:
-          'Resources that are elsewhere than before the command, in the order of the configuration; then those that it removed and that ran.',
+          'The resources whose location changed, in configuration order, followed by running resources that the command removed.',
       },
     ),
     restarted: Type.Array(Type.Object({ resource: Type.String(), on: Type.String() }), {
-      description: 'Resources that were stopped and started again where they ran.',
+      description: 'The resources that were restarted on the same node.',
     }),
     blocked: Type.Array(
       Type.Object({
         resource: Type.String(),
         why: Type.String(),
         wasBefore: Type.Boolean({
-          description: 'It was so before the command too, which has not tried to change that.',
+          description: 'The resource was already blocked before the command, and the command did not try to start it.',
         }),
       }),
-      { description: 'Resources that should run and do not.' },
+      { description: 'The resources that should be running but are not.' },
     ),
     incidents: Type.Optional(
       Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
-        description: 'Where resources failed meanwhile, or were found running or promoted twice: the latest of each.',
+        description:
+          'The latest incident of each resource that meanwhile failed, or was found running or promoted on too many nodes.',
       }),
     ),
   },

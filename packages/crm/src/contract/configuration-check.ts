@@ -4,16 +4,17 @@ import { type Static, Type } from 'typebox';
 export const ConfigurationProblem = Type.Object(
   {
     severity: Type.Union([Type.Literal('error'), Type.Literal('warning')]),
-    code: Type.String({ description: 'A code of the error catalogue.' }),
-    line: Type.Integer({ description: 'From 1.' }),
-    column: Type.Integer({ description: 'From 1, in characters.' }),
+    code: Type.String({ description: 'A code from the error catalog.' }),
+    line: Type.Integer({ description: 'The line number, starting at 1.' }),
+    column: Type.Integer({ description: 'The column in characters, starting at 1.' }),
     message: Type.String({ description: 'What is wrong, in one sentence.' }),
     remedy: Type.String(),
     command: Type.Union([Type.String(), Type.Null()], {
-      description: 'What to type on the host that was looked at, where that alone settles it.',
+      description: 'A command that fixes the problem when run on the checked host; null if there is none.',
     }),
     rendered: Type.String({
-      description: 'The whole message for people: place, sentence, the line with a mark, what is allowed, the remedy.',
+      description:
+        'The full message for display: position, problem, source line with a marker, allowed values and fix.',
     }),
   },
   { $id: 'ConfigurationProblem', additionalProperties: false },
@@ -22,9 +23,9 @@ export type ConfigurationProblem = Static<typeof ConfigurationProblem>;
 
 export const ConfigurationCheck = Type.Object(
   {
-    valid: Type.Boolean({ description: 'Whether it would be accepted; warnings do not prevent that.' }),
+    valid: Type.Boolean({ description: 'True if the configuration would be accepted. It may still have warnings.' }),
     problems: Type.Array(Type.Ref('ConfigurationProblem'), {
-      description: 'Every mistake and warning that was found, in the order of the document.',
+      description: 'All errors and warnings, in file order.',
     }),
   },
   { $id: 'ConfigurationCheck', additionalProperties: false },

@@ -3,10 +3,10 @@ import { type Static, Type } from 'typebox';
 import { Requester } from './commands.ts';
 
 const EDITION = {
-  version: Type.Integer({ description: 'The version of the configuration with which it came into force.' }),
+  version: Type.Integer({ description: 'The version number that this configuration got when it was applied.' }),
   at: Type.String({ format: 'date-time' }),
   ...Requester.properties,
-  origin: Type.String({ description: 'What the document was called, such as a file name.' }),
+  origin: Type.String({ description: 'The source of the configuration, such as a file name.' }),
 };
 
 export const ConfigurationRevision = Type.Object(EDITION, {
@@ -16,7 +16,7 @@ export const ConfigurationRevision = Type.Object(EDITION, {
 export type ConfigurationRevision = Static<typeof ConfigurationRevision>;
 
 export const RevisionWithDocument = Type.Object(
-  { ...EDITION, document: Type.String({ description: 'As people wrote it.' }) },
+  { ...EDITION, document: Type.String({ description: 'The YAML file as it was submitted.' }) },
   { $id: 'RevisionWithDocument', additionalProperties: false },
 );
 export type RevisionWithDocument = Static<typeof RevisionWithDocument>;

@@ -12,15 +12,15 @@ export const CommandPlan = Type.Object(
     changes: Type.Array(
       Type.Object(
         {
-          sentence: Type.String({ description: 'What would be done, and why.' }),
-          interrupts: Type.Boolean({ description: 'Something that runs would end, if only for a moment.' }),
+          sentence: Type.String({ description: 'The action and its reason.' }),
+          interrupts: Type.Boolean({ description: 'True if the action stops a running resource, even briefly.' }),
         },
         CLOSED,
       ),
-      { description: 'What would be done and would not be done otherwise, fencing first.' },
+      { description: 'The additional actions that the change would cause, fencing first.' },
     ),
     blocked: Type.Array(Type.Object({ resource: Type.String(), sentence: Type.String() }, CLOSED), {
-      description: 'What would be wanted and could not be done, and is not so already.',
+      description: 'The resources that the change would newly block.',
     }),
   },
   CLOSED,
@@ -30,13 +30,16 @@ export type CommandPlan = Consequences;
 export const ConfigurationPlan = Type.Object(
   {
     version: Type.Integer({
-      description: 'The version in force now: given as `base` of the change, it holds the cluster to this plan.',
+      description:
+        'The current configuration version. Pass it as `base` to apply the change only if the configuration is still the same.',
     }),
     check: Type.Ref('ConfigurationCheck'),
     refusal: Type.Union([Refused, Type.Null()], {
-      description: 'Why the document would not come into force, although nothing is wrong with it.',
+      description: 'Why the configuration would be refused even though it is valid; null if there is no such reason.',
     }),
-    consequences: Type.Union([CommandPlan, Type.Null()], { description: 'Null where it would not come into force.' }),
+    consequences: Type.Union([CommandPlan, Type.Null()], {
+      description: 'Null if the configuration would not be applied.',
+    }),
   },
   { $id: 'ConfigurationPlan', ...CLOSED },
 );

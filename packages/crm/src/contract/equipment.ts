@@ -17,9 +17,11 @@ export const AgentManual = Type.Object(
         description: Type.String(),
         required: Type.Boolean(),
         defaultValue: Type.Union([Type.String(), Type.Null()]),
-        values: Type.Array(Type.String(), { description: 'All that it may be; empty where the agent has no list.' }),
+        values: Type.Array(Type.String(), {
+          description: 'The allowed values; empty if the agent does not list them.',
+        }),
       }),
-      { description: 'Without those that the agent advises against, and those that Nyx gives by itself.' },
+      { description: 'Excludes deprecated parameters and parameters that Nyx sets itself.' },
     ),
   },
   { $id: 'AgentManual', additionalProperties: false },
@@ -38,7 +40,7 @@ export type AlertRecipientSummary = Static<typeof AlertRecipientSummary>;
 
 export const TestReport = Type.Object(
   {
-    works: Type.Boolean({ description: 'Every attempt has succeeded.' }),
+    works: Type.Boolean({ description: 'True if every attempt succeeded.' }),
     attempts: Type.Array(Type.Object({ works: Type.Boolean(), message: Type.String() }), { minItems: 1 }),
   },
   { $id: 'TestReport', additionalProperties: false },

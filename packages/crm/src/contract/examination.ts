@@ -4,16 +4,18 @@ import { type Static, Type } from 'typebox';
 export const HostFinding = Type.Object(
   {
     kind: Type.String({
-      description: 'What it is about, such as `clock-differs`; of a problem of the configuration its error code.',
+      description: 'The type of finding, such as `clock-differs`. For a configuration problem, its error code.',
     }),
     severity: Type.Union([Type.Literal('fault'), Type.Literal('warning'), Type.Literal('hint')], {
-      description: '`fault`: a failover would fail or do harm. `warning`: it could. `hint`: worth knowing.',
+      description:
+        '`fault`: a failover would fail or cause damage. `warning`: a failover might fail or cause damage. `hint`: informational.',
     }),
-    nodes: Type.Array(Type.String(), { description: 'Where it was seen.' }),
-    message: Type.String({ description: 'What is so, and what comes of it, in one sentence.' }),
-    remedy: Type.String({ description: 'What to do, in words.' }),
+    nodes: Type.Array(Type.String(), { description: 'The nodes on which the problem was found.' }),
+    message: Type.String({ description: 'The problem and its consequence, in one sentence.' }),
+    remedy: Type.String({ description: 'How to fix the problem.' }),
     commands: Type.Array(Type.Object({ node: Type.String(), command: Type.String() }), {
-      description: 'What to type, and on which node; empty where no command alone settles it.',
+      description:
+        'The commands that fix the problem, each with the node to run it on; empty if commands alone cannot fix it.',
     }),
   },
   { $id: 'HostFinding', additionalProperties: false },
@@ -23,10 +25,10 @@ export type HostFinding = Static<typeof HostFinding>;
 export const Examination = Type.Object(
   {
     at: Type.String({ format: 'date-time' }),
-    seenBy: Type.String({ description: 'The node that was asked.' }),
-    nodes: Type.Array(Type.String(), { description: 'The nodes that have looked.' }),
-    findings: Type.Array(Type.Ref('HostFinding'), { description: 'The worst first.' }),
-    passed: Type.Array(Type.String(), { description: 'What was tried and works, in sentences.' }),
+    seenBy: Type.String({ description: 'The node that handled the request.' }),
+    nodes: Type.Array(Type.String(), { description: 'The nodes that ran the checks.' }),
+    findings: Type.Array(Type.Ref('HostFinding'), { description: 'Most severe first.' }),
+    passed: Type.Array(Type.String(), { description: 'The checks that passed, one sentence each.' }),
   },
   { $id: 'Examination', additionalProperties: false },
 );

@@ -23,24 +23,26 @@ export const BecauseSchema = Type.Object(
           facts: Type.Array(
             Type.Object(
               {
-                id: text('Unique among the facts of the cluster.'),
-                kind: text('What sort of fact: `failure`, `standby`, `location`, ...'),
-                sentence: text('What is so.'),
+                id: text('An id that is unique among all facts of the cluster.'),
+                kind: text('The type of fact: `failure`, `standby`, `location`, ...'),
+                sentence: text('The fact as a sentence.'),
                 resources: texts,
                 nodes: texts,
               },
               CLOSED,
             ),
-            { minItems: 1, description: 'None of them can be left out.' },
+            { minItems: 1, description: 'The facts of the set. Each one is necessary.' },
           ),
-          otherwise: text('What would be so without them.'),
+          otherwise: text('What would happen without these facts.'),
           minimal: words('every-subset', 'each-fact'),
         },
         CLOSED,
       ),
-      { description: 'Each set alone decides. Empty where nothing opposes.' },
+      {
+        description: 'Each set is enough on its own to cause the decision. Empty if nothing prevents the alternative.',
+      },
     ),
-    complete: Type.Boolean({ description: 'False where the search was ended early, because the cluster is large.' }),
+    complete: Type.Boolean({ description: 'False if the search stopped early because the cluster is large.' }),
   },
   { $id: 'Because', ...CLOSED },
 );
@@ -64,32 +66,37 @@ export const CandidateReasonsSchema = Type.Object(
 const EXPLANATION = {
   resource: Type.String(),
   sentence: text(
-    'Where it is and what becomes of it, or whether it could be on the node. All there is where all is well.',
+    'The summary: where the resource runs and what happens to it next, or whether it could run on the given node.',
   ),
   reasons: Type.Array(
     Type.Object(
       {
         sentence: Type.String(),
-        depth: Type.Integer({ description: '0 explains the matter itself, 1 the reason above it, and so on.' }),
+        depth: Type.Integer({
+          description:
+            'The nesting level: 0 explains the summary, 1 explains the preceding reason of level 0, and so on.',
+        }),
       },
       CLOSED,
     ),
   ),
   because: Type.Union([Type.Ref('Because'), Type.Null()], {
-    description: 'What planning without one thing after the other has found, where no reason can be named.',
+    description: 'If there is no direct reason, the causes found by replanning with one fact removed at a time.',
   }),
   remarks: Type.Array(Type.String(), { description: 'Constraints on the resource that have no effect, and why.' }),
   suggestion: Nullable(
     Type.Object(
       {
-        instructions: Nullable(text('What has to be done where no command does it all.')),
-        command: Nullable(text('The arguments of `nyxctl` that do it.')),
-        assumption: Nullable(text('What to assume in `what-if` to see what would follow.')),
+        instructions: Nullable(text('The steps to take, if a command alone is not enough.')),
+        command: Nullable(text('The `nyxctl` arguments that carry out the suggestion.')),
+        assumption: Nullable(text('A `what-if` assumption that previews the effect of the suggestion.')),
       },
-      { ...CLOSED, description: 'What can be done next.' },
+      { ...CLOSED, description: 'The suggested next step.' },
     ),
   ),
-  isDecidedByScore: Type.Boolean({ description: 'Whether scores decide, so that they are worth a look.' }),
+  isDecidedByScore: Type.Boolean({
+    description: 'True if scores determine the placement, so that they are worth showing.',
+  }),
   members: Type.Array(
     Type.Object(
       {
@@ -99,13 +106,13 @@ const EXPLANATION = {
         nextRole: Role,
         nextNode: Nullable(Type.String()),
         managed: Type.Boolean(),
-        candidates: Type.Array(Type.Ref('CandidateReasons'), { description: 'The best first.' }),
+        candidates: Type.Array(Type.Ref('CandidateReasons'), { description: 'Best candidate first.' }),
       },
       CLOSED,
     ),
   ),
   promotions: Type.Array(Type.Ref('CandidateReasons'), {
-    description: 'What decides the promotion of each instance of a promotable clone, the best first.',
+    description: 'The promotion score of each instance of a promotable clone, best first.',
   }),
 };
 
@@ -117,17 +124,19 @@ export const WhyAnswerSchema = Type.Object(
         {
           action: Type.String(),
           kind: Type.String(),
-          sentence: text('What is done.'),
-          purpose: text('What it is done for.'),
+          sentence: text('A description of the action.'),
+          purpose: text('The purpose of the action.'),
           waitsFor: Type.Array(Type.String(), {
-            description: 'What must have ended before; empty: it begins at once.',
+            description: 'The actions that must complete first; empty if this action starts immediately.',
           }),
         },
         CLOSED,
       ),
-      { description: 'Fencing that its actions wait for, then the actions on it.' },
+      { description: "The fencing that the resource's actions wait for, followed by those actions." },
     ),
-    orders: Type.Array(Type.String(), { description: 'What the order constraints that name it ask for.' }),
+    orders: Type.Array(Type.String(), {
+      description: 'A description of each order constraint that involves the resource.',
+    }),
   },
   { $id: 'WhyAnswer', ...CLOSED },
 );
@@ -137,14 +146,14 @@ export const WhyNotAnswerSchema = Type.Object(
     ...EXPLANATION,
     node: Type.String(),
     role: Nullable(Type.String()),
-    isAssigned: Type.Boolean({ description: 'Whether it is to be there after all.' }),
+    isAssigned: Type.Boolean({ description: 'True if the resource is in fact assigned to that node.' }),
   },
   { $id: 'WhyNotAnswer', ...CLOSED },
 );
 
 export const WhatIfAnswerSchema = Type.Object(
   {
-    assumed: Type.Array(Type.String(), { description: 'The assumptions as they were understood.' }),
+    assumed: Type.Array(Type.String(), { description: 'The assumptions as they were parsed.' }),
     differences: Type.Array(
       Type.Object(
         {
@@ -156,9 +165,9 @@ export const WhatIfAnswerSchema = Type.Object(
         },
         CLOSED,
       ),
-      { description: 'Where resources would be, compared with the plan of the cluster as it is.' },
+      { description: 'The resources whose placement would differ from the plan without the assumptions.' },
     ),
-    changes: Type.Array(Type.String(), { description: 'All that would be done, a sentence each.' }),
+    changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
     summary: Type.Array(
       Type.Object(
         {
@@ -175,7 +184,7 @@ export const WhatIfAnswerSchema = Type.Object(
         },
         CLOSED,
       ),
-      { description: 'The same for programs.' },
+      { description: 'The same actions as `changes`, in machine-readable form.' },
     ),
     blocked: Type.Array(Type.Object({ resource: Type.String(), sentence: Type.String() }, CLOSED)),
   },

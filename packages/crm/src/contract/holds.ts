@@ -10,17 +10,19 @@ const Name = Type.Union([Type.String(), Type.Null()]);
 export const Override = Type.Object(
   {
     kind: Type.Union([
-      Type.Literal('maintenance', { description: 'Nothing of it is started, stopped, watched or repaired.' }),
+      Type.Literal('maintenance', {
+        description: 'The affected resources are not started, stopped, monitored or recovered.',
+      }),
       Type.Literal('stop', { description: 'The resource is kept stopped.' }),
       Type.Literal('promotion', {
-        description: 'The resource is promoted on that node alone: the data of the others may be older.',
+        description: 'The resource can be promoted only on that node, because the data on the others may be outdated.',
       }),
     ]),
     node: Name,
     resource: Type.Union([Type.String(), Type.Null()], {
-      description: 'Where no node is named either: the whole cluster.',
+      description: 'If both `node` and `resource` are null, the override applies to the whole cluster.',
     }),
-    at: Type.String({ format: 'date-time', description: 'Since when.' }),
+    at: Type.String({ format: 'date-time', description: 'When the override was set.' }),
     ...Requester.properties,
   },
   { $id: 'Override', additionalProperties: false },

@@ -7,17 +7,17 @@ const LINKS_MAX = 8;
 
 export const JoiningNode = Type.Object(
   {
-    name: Type.String({ maxLength: 64, description: 'Its host name, which is the name of the node.' }),
+    name: Type.String({ maxLength: 64, description: 'The host name, which becomes the node name.' }),
     addresses: Type.Array(Type.String({ maxLength: 64 }), {
       maxItems: ADDRESSES_MAX,
       description:
-        'Its addresses with their prefix lengths, such as `10.77.1.2/24`: links take those in common networks.',
+        "The host's addresses with prefix lengths, such as `10.77.1.2/24`. Links use the addresses in networks shared with the other nodes.",
     }),
     links: Type.Optional(
       Type.Array(Type.String({ maxLength: 64 }), {
         minItems: 1,
         maxItems: LINKS_MAX,
-        description: 'Its address on each link, where a person has chosen them.',
+        description: "The host's address on each link, if the operator chose them explicitly.",
       }),
     ),
   },
@@ -28,17 +28,17 @@ export type JoiningNode = Static<typeof JoiningNode>;
 export const NodeFiles = Type.Object(
   {
     cluster: Type.String(),
-    document: Type.String({ description: 'The configuration in force, with the new node.' }),
-    keyFile: Type.String({ description: 'Where the key belongs.' }),
-    key: Type.String({ description: 'The content of that file.' }),
+    document: Type.String({ description: 'The current configuration, including the new node.' }),
+    keyFile: Type.String({ description: 'The path at which to store the cluster key.' }),
+    key: Type.String({ description: 'The content of the key file.' }),
     secrets: Type.Record(Type.String(), Type.String(), {
-      description: 'The content of each secret that the configuration names, as far as the answering node has it.',
+      description: 'The content of each secret that the configuration names and that the responding node has.',
     }),
   },
   {
     $id: 'NodeFiles',
     additionalProperties: false,
-    description: 'What a node must have to begin. Whoever has it is trusted by the cluster.',
+    description: 'The files that a new node needs to start. The cluster trusts any host that has them.',
   },
 );
 export type NodeFiles = Static<typeof NodeFiles>;

@@ -11,15 +11,17 @@ const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schem
 export const UnconfirmedNode = Type.Object(
   {
     name: Type.String(),
-    how: Type.String({ description: 'How it went, in one sentence.' }),
-    at: Nullable(Type.String({ format: 'date-time', description: 'When that was written down.' })),
+    how: Type.String({ description: 'How the node became absent, in one sentence.' }),
+    at: Nullable(Type.String({ format: 'date-time', description: 'When the absence was recorded.' })),
     addresses: Type.Array(Type.String(), {
-      description: 'Where it is looked for: its links, and the addresses that move.',
+      description: 'The addresses that are checked for a response: its link addresses and the floating addresses.',
     }),
     answers: Nullable(
-      Type.String({ description: 'How it answers now, which shows that it is not off; null where it does not.' }),
+      Type.String({
+        description: 'How the node responded, which proves that it is not powered off; null if it did not respond.',
+      }),
     ),
-    mayRun: Type.Array(Type.String(), { description: 'The resources that it may be running.' }),
+    mayRun: Type.Array(Type.String(), { description: 'The resources that may still be running on the node.' }),
   },
   { $id: 'UnconfirmedNode', additionalProperties: false },
 );
@@ -27,11 +29,11 @@ export type UnconfirmedNode = Static<typeof UnconfirmedNode>;
 
 export const Recovery = Type.Object(
   {
-    seenBy: Type.String({ description: 'The node that answers.' }),
+    seenBy: Type.String({ description: 'The node that handled the request.' }),
     at: Type.String({ format: 'date-time' }),
-    blockedBy: Nullable(Type.String({ description: 'What keeps it from going on, in one sentence.' })),
+    blockedBy: Nullable(Type.String({ description: 'What this node is waiting for, in one sentence.' })),
     absent: Type.Array(Type.Ref('UnconfirmedNode'), {
-      description: 'The nodes that a person must have seen to be off; empty where no word of a person would help.',
+      description: 'The nodes that an operator must verify to be powered off; empty if a confirmation would not help.',
     }),
     lastRan: Type.Array(Type.Object({ resource: Type.String(), node: Type.String() }), {
       description: 'Where each resource last ran, as far as this node knows.',
@@ -41,13 +43,16 @@ export const Recovery = Type.Object(
         node: Type.String(),
         version: Type.Integer({ description: 'The version of the configuration.' }),
         decidedWith: Type.Array(Type.String(), {
-          description: 'The members that last decided for the cluster together, itself included.',
+          description:
+            'The members of the last primary partition that this node was part of, including the node itself.',
         }),
         lastEventAt: Nullable(Type.String({ format: 'date-time' })),
       }),
-      { description: 'What each node that is here knows.' },
+      { description: 'The stored state of each present node.' },
     ),
-    risk: Nullable(Type.String({ description: 'What happens if the nodes are not off, in one sentence.' })),
+    risk: Nullable(
+      Type.String({ description: 'What happens if the nodes are in fact still running, in one sentence.' }),
+    ),
   },
   { $id: 'Recovery', additionalProperties: false },
 );

@@ -8,7 +8,11 @@ import { type Static, Type } from 'typebox';
 
 /** A human-readable report of a completed ring operation. */
 export const RingReport = Type.Object(
-  { done: Type.Array(Type.String(), { description: 'What was done, in sentences; empty where nothing had to be.' }) },
+  {
+    done: Type.Array(Type.String(), {
+      description: 'What was done, one sentence each; empty if no change was needed.',
+    }),
+  },
   { $id: 'RingReport', additionalProperties: false },
 );
 export type RingReport = Static<typeof RingReport>;
@@ -18,7 +22,7 @@ export const ExpectedVotesReport = Type.Object(
   {
     votes: Type.Integer(),
     committed: Type.Boolean({
-      description: 'Whether they are on the disk of every present member; else that is still under way.',
+      description: 'True if every present member has written the value to disk; false if that is still in progress.',
     }),
   },
   { $id: 'ExpectedVotes', additionalProperties: false },

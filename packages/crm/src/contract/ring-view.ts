@@ -18,7 +18,7 @@ const Quorum = Type.Object(
     twoNode: Type.Boolean(),
     waitForAll: Type.Boolean(),
     waitingFor: Type.Array(Type.String()),
-    reason: Type.String({ description: 'Why this partition is quorate, or is not.' }),
+    reason: Type.String({ description: 'Why this partition has or lacks quorum.' }),
   },
   closed,
 );
@@ -52,7 +52,7 @@ const Membership = Type.Object(
         },
         closed,
       ),
-      { description: 'The nodes that an armed watchdog guards.' },
+      { description: 'The nodes that have an armed watchdog.' },
     ),
   },
   closed,
@@ -96,7 +96,7 @@ const Statistics = Type.Object(
     clientsGone: Counters,
     refusals: Counters,
   },
-  { description: 'Counts since the start of the ring process; releases may add some.' },
+  { description: 'Counters since the ring process started. Later releases may add more.' },
 );
 
 const Supervised = Type.Object(
@@ -135,23 +135,24 @@ export const RingView = Type.Object(
     links: Type.Array(Type.Ref('LinkStatus')),
     timing: Timing,
     suspicionTimeoutMs: Type.Number({
-      description: 'The one in force, widened while this node is slow or its links lose heartbeats.',
+      description:
+        'The current failure detection timeout. It increases while this node is slow or its links lose heartbeats.',
     }),
     stalls: Type.Array(Type.Object({ agoMs: Type.Number(), stallMs: Type.Number() }, closed), {
-      description: 'When the loop of the ring last stood still, the newest first.',
+      description: "Recent stalls of the ring's event loop, newest first.",
     }),
     groups: Type.Array(Type.Object({ group: Type.String(), members: Type.Array(GroupMember) }, closed)),
     statistics: Statistics,
     supervised: Type.Array(Supervised),
     watchdog: Watchdog,
     realtime: Type.Object({ active: Type.Boolean(), reason: Type.String() }, closed),
-    drops: Type.Record(Type.String(), Type.Integer(), { description: 'Datagrams turned away, by reason.' }),
+    drops: Type.Record(Type.String(), Type.Integer(), { description: 'The number of dropped datagrams, by reason.' }),
     refusedPeers: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String() }, closed)),
     conflictingPeers: Type.Array(
       Type.Object({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }, closed),
       {
         description:
-          'Nodes with the key that have a quorum apart from this one, because only one of the two lists the other.',
+          "Nodes that have the cluster key and a separate quorum, because only one side's node list includes the other.",
       },
     ),
     manager: Type.Object(

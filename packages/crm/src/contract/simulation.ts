@@ -13,7 +13,7 @@ const LISTED_MAX = 1000;
 
 const OUTCOME = {
   resource: Resource,
-  operation: Text('As agents know it: `start`, `stop`, `monitor`, `promote`, ...'),
+  operation: Text('The agent action: `start`, `stop`, `monitor`, `promote`, ...'),
   intervalMs: Type.Integer({ minimum: 0, description: '0 for a one-off operation; a `monitor` with 0 is a probe.' }),
   node: Node,
   exitCode: Type.Integer({ description: "The agent's exit code (OCF)." }),
@@ -43,7 +43,7 @@ const SimulatedChange = Type.Union([
       kind: Type.Literal('attribute'),
       node: Node,
       name: Text('The name of a node attribute.'),
-      value: Type.Union([Type.String(), Type.Null()], { description: 'Null removes it.' }),
+      value: Type.Union([Type.String(), Type.Null()], { description: 'Null removes the attribute.' }),
       permanent: Type.Optional(Type.Boolean()),
     },
     CLOSED,
@@ -51,8 +51,8 @@ const SimulatedChange = Type.Union([
   Type.Object(
     {
       kind: Type.Literal('utilization'),
-      of: Text('A node, for its capacity, or a primitive, for its need.'),
-      name: Text('The name of what is used.'),
+      of: Text('A node (to set its capacity) or a primitive (to set its requirement).'),
+      name: Text('The name of the utilization attribute.'),
       value: Type.Integer(),
     },
     CLOSED,
@@ -63,15 +63,21 @@ const SimulatedChange = Type.Union([
 
 export const SimulationRequest = Type.Object(
   {
-    changes: Type.Array(SimulatedChange, { maxItems: LISTED_MAX, description: 'What is assumed, in order.' }),
+    changes: Type.Array(SimulatedChange, {
+      maxItems: LISTED_MAX,
+      description: 'The assumed changes, applied in order.',
+    }),
     failures: Type.Array(Type.Object(OUTCOME, CLOSED), {
       maxItems: LISTED_MAX,
-      description: 'Operations that fail when they are run, each once.',
+      description: 'Operations that fail when the simulation runs them, once each.',
     }),
     fencingFails: Type.Array(Node, { maxItems: LISTED_MAX, description: 'Nodes whose fencing fails.' }),
-    run: Type.Boolean({ description: 'Whether plans are carried out, until nothing is left to do.' }),
+    run: Type.Boolean({ description: 'If true, simulate the execution of plans until no actions are left.' }),
     at: Type.Optional(
-      Type.String({ format: 'date-time', description: 'The time to assume, for rules and failures that expire.' }),
+      Type.String({
+        format: 'date-time',
+        description: 'The simulated time, which affects date rules and failure expiry.',
+      }),
     ),
   },
   { $id: 'SimulationRequest', ...CLOSED },
@@ -121,8 +127,8 @@ const ClusterStatus = Type.Object(
         {
           node: Type.String(),
           kind: words('member', 'remote', 'guest'),
-          state: Type.String({ description: 'As people know it: `online`, `standby`, `unclean (offline)`, ...' }),
-          plain: Type.Boolean({ description: 'Whether nothing but its being there, or away, is to be said of it.' }),
+          state: Type.String({ description: 'The state for display: `online`, `standby`, `unclean (offline)`, ...' }),
+          plain: Type.Boolean({ description: 'True if the node is simply online or offline, with no special state.' }),
         },
         CLOSED,
       ),
@@ -150,7 +156,7 @@ const Transition = Type.Object(
         },
         CLOSED,
       ),
-      { description: 'What changes, a line each.' },
+      { description: 'One entry for each change.' },
     ),
     actions: Type.Array(
       Type.Object(
@@ -170,7 +176,7 @@ const Transition = Type.Object(
       ),
     ),
     edges: Type.Array(Type.Object({ first: Type.String(), then: Type.String() }, CLOSED), {
-      description: 'What waits for what, by the ids of actions.',
+      description: 'The ordering dependencies between actions, by action id.',
     }),
     scores: Type.Array(Type.Object({ resource: Type.String(), node: Type.String(), score: Type.Integer() }, CLOSED)),
   },
@@ -181,9 +187,12 @@ export const SimulationSchema = Type.Object(
   {
     before: ClusterStatus,
     remarks: Type.Array(Type.String(), { description: 'Constraints that have no effect, and why.' }),
-    transitions: Type.Array(Transition, { minItems: 1, description: 'One plan, or with `run` each that had work.' }),
+    transitions: Type.Array(Transition, {
+      minItems: 1,
+      description: 'One plan, or with `run` every plan that had actions.',
+    }),
     settled: Type.Union([Type.Boolean(), Type.Null()], {
-      description: 'Whether nothing is left to do at the end; null without `run`.',
+      description: 'True if no actions are left at the end; null without `run`.',
     }),
     after: Nullable(ClusterStatus),
   },

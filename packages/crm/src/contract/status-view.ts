@@ -28,14 +28,14 @@ export type LinkStatus = Static<typeof LinkStatus>;
 
 export const NodeState = Type.Union(
   [
-    Type.Literal('online', { description: 'A caught-up member that may run resources.' }),
-    Type.Literal('standby', { description: 'A caught-up member that may run none, by request or after a failure.' }),
-    Type.Literal('joining', { description: 'A member that is not caught up yet.' }),
-    Type.Literal('lost', { description: 'It stopped answering and is not fenced: nothing of it may be taken over.' }),
-    Type.Literal('fencing', { description: 'It stopped answering and is being fenced.' }),
-    Type.Literal('fenced', { description: 'It was isolated and that was verified.' }),
-    Type.Literal('left', { description: 'It took leave in order.' }),
-    Type.Literal('never-seen', { description: 'It has not been met since the cluster started.' }),
+    Type.Literal('online', { description: 'A member that has the current cluster state and may run resources.' }),
+    Type.Literal('standby', { description: 'A member that may not run resources, by request or after a failure.' }),
+    Type.Literal('joining', { description: 'A member that does not have the current cluster state yet.' }),
+    Type.Literal('lost', { description: 'The node is unreachable and not fenced, so its resources cannot fail over.' }),
+    Type.Literal('fencing', { description: 'The node is unreachable and is being fenced.' }),
+    Type.Literal('fenced', { description: 'The node was verified as fenced.' }),
+    Type.Literal('left', { description: 'The node left the cluster gracefully.' }),
+    Type.Literal('never-seen', { description: 'The node has not been seen since the cluster started.' }),
   ],
   { $id: 'NodeState' },
 );
@@ -49,9 +49,13 @@ export const NodeStatus = Type.Object(
     standby: Type.Boolean(),
     dc: Type.Boolean(),
     links: Type.Array(Type.Ref('LinkStatus'), {
-      description: "This node's links to that peer; empty for the node itself.",
+      description: 'The links from the responding node to this node; empty for the responding node itself.',
     }),
-    pending: Nullable(Type.String({ description: 'What is awaited from or for this node, in one sentence.' })),
+    pending: Nullable(
+      Type.String({
+        description: 'What the cluster is waiting for regarding this node, such as its fencing, in one sentence.',
+      }),
+    ),
   },
   { $id: 'NodeStatus', additionalProperties: false },
 );
@@ -66,11 +70,13 @@ export const ResourceState = Type.Union(
     Type.Literal('starting'),
     Type.Literal('stopping'),
     Type.Literal('failed'),
-    Type.Literal('blocked', { description: 'It needs something that is not there; `why` says what is awaited.' }),
+    Type.Literal('blocked', { description: 'The resource cannot proceed; `why` gives the reason.' }),
     Type.Literal('maintenance', {
-      description: 'It is left alone, and not watched; `node` is where it was last seen.',
+      description: 'The resource is in maintenance mode and is not monitored; `node` is where it was last seen.',
     }),
-    Type.Literal('unknown', { description: 'Not probed yet, or last seen on a node that nobody can ask now.' }),
+    Type.Literal('unknown', {
+      description: 'The resource has not been probed yet, or was last seen on a node that is now unreachable.',
+    }),
   ],
   { $id: 'ResourceState' },
 );
@@ -79,7 +85,7 @@ export type ResourceState = Static<typeof ResourceState>;
 /** One active instance of a clone. */
 export const InstanceStatus = Type.Object(
   {
-    id: Type.String({ description: 'The id of the clone, with `:N` where instances can be told apart.' }),
+    id: Type.String({ description: 'The id of the clone, followed by `:N` for a unique clone.' }),
     node: Type.String(),
     role: Type.Union([Type.Literal('Started'), Type.Literal('Unpromoted'), Type.Literal('Promoted')]),
     failed: Type.Boolean(),
@@ -94,39 +100,43 @@ export const ResourceStatus = Type.Object(
     agent: Type.String(),
     group: Nullable(Type.String()),
     state: ResourceState,
-    managed: Type.Boolean({ description: 'False: it is watched, and nobody starts, stops or repairs it.' }),
+    managed: Type.Boolean({
+      description: 'If false, the resource is monitored but not started, stopped or recovered.',
+    }),
     node: Nullable(
       Type.String({
-        description: 'Where it runs or is promoted, or was last seen where its state is `unknown` or `maintenance`.',
+        description:
+          'The node where the resource runs or is promoted. In the states `unknown` and `maintenance`, where it was last seen.',
       }),
     ),
     since: Nullable(
       Type.String({
         format: 'date-time',
         description:
-          'When it was started or promoted there. Null where it is not active, or was so before this cluster looked.',
+          'When the resource was started or promoted on that node. Null if it is inactive, or was already active when first probed.',
       }),
     ),
     activeOn: Type.Array(Type.String(), {
-      description: 'Every node where it is active, failed or not: more than one is an error, unless it is a clone.',
+      description:
+        'All nodes where the resource is active, even if failed. More than one is an error, except for a clone.',
     }),
     instances: Nullable(
       Type.Array(Type.Ref('InstanceStatus'), {
-        description: 'Of a clone: the active instances. Null for anything else.',
+        description: 'The active instances of a clone. Null for other resources.',
       }),
     ),
-    operation: Nullable(Type.String({ description: 'The operation in flight, such as `start on nyx-secondary`.' })),
+    operation: Nullable(Type.String({ description: 'The operation in progress, such as `start on nyx-secondary`.' })),
     failCounts: Type.Record(Type.String(), Type.Integer()),
     detection: Nullable(
-      Type.String({ description: 'How a death of it is noticed: `kernel event` or `monitor every 10s`.' }),
+      Type.String({ description: 'How a failure of the resource is detected: `kernel event` or `monitor every 10s`.' }),
     ),
     implementation: Nullable(
       Type.String({
         description:
-          'Of an agent that Nyx has built in and that has a script too, what runs: `built-in`, or `script` with the reason. Null of any other.',
+          'For an agent that exists both built in and as a script, the one in use: `built-in`, or `script` with the reason. Otherwise null.',
       }),
     ),
-    why: Type.String({ description: 'One sentence: why it is where it is, or why it runs nowhere.' }),
+    why: Type.String({ description: 'One sentence that explains where the resource runs, or why it is not running.' }),
   },
   { $id: 'ResourceStatus', additionalProperties: false },
 );
@@ -149,9 +159,9 @@ export type FailureStatus = Static<typeof FailureStatus>;
 
 export const Warning = Type.Object(
   {
-    code: Type.String({ description: 'A code of the error catalogue.' }),
+    code: Type.String({ description: 'A code from the error catalog.' }),
     message: Type.String(),
-    remedy: Type.String({ description: 'What settles it; a command where there is one.' }),
+    remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
   },
   { $id: 'Warning', additionalProperties: false },
 );
@@ -159,22 +169,22 @@ export type Warning = Static<typeof Warning>;
 
 export const FencingStatus = Type.Object(
   {
-    enabled: Type.Boolean({ description: 'False only by the explicit setting to run unfenced.' }),
+    enabled: Type.Boolean({ description: 'False only if fencing is explicitly disabled in the configuration.' }),
     devices: Type.Array(
       Type.Object({
         id: Type.String(),
         agent: Type.String(),
         targets: Type.Array(Type.String()),
         state: Type.Union([Type.Literal('unknown'), Type.Literal('working'), Type.Literal('failing')]),
-        lastOffMs: Nullable(Type.Number({ description: 'How long its slowest recent `off` took.' })),
+        lastOffMs: Nullable(Type.Number({ description: "The duration of the device's slowest recent `off` action." })),
       }),
     ),
     delay: Type.Object(
       {
         ms: Type.Number(),
-        origin: Type.String({ description: 'How the delay was computed, in words.' }),
+        origin: Type.String({ description: 'An explanation of how the delay was computed.' }),
       },
-      { description: 'How long this node would hold fencing back now if its peer fell silent.' },
+      { description: 'How long this node would delay fencing if its peer became unreachable now.' },
     ),
     pending: Type.Array(
       Type.Object({
@@ -199,12 +209,17 @@ export const ReplicaStatus = Type.Object(
   {
     resource: Type.String(),
     node: Type.String(),
-    disk: Type.String({ description: "DRBD's word for the data there: `UpToDate`, `Inconsistent`, `Diskless`, ..." }),
-    connection: Type.String({ description: "DRBD's word: `Connected` where the copies are kept the same." }),
-    donePercent: Nullable(Type.Number({ description: 'While copies are brought together: how far that is.' })),
-    differingKib: Type.Number({ description: 'How much the copies differ, as far as that node knows.' }),
+    disk: Type.String({ description: 'The DRBD disk state: `UpToDate`, `Inconsistent`, `Diskless`, ...' }),
+    connection: Type.String({
+      description: 'The DRBD connection state, which is `Connected` during normal replication.',
+    }),
+    donePercent: Nullable(Type.Number({ description: 'The progress of the resynchronization, if one is running.' })),
+    differingKib: Type.Number({ description: 'The amount of out-of-sync data, as far as that node knows.' }),
     frozen: Type.Optional(
-      Type.Boolean({ description: 'It has lost its peer, and programs wait until the cluster lets it go on alone.' }),
+      Type.Boolean({
+        description:
+          'True if the replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
+      }),
     ),
   },
   { $id: 'ReplicaStatus', additionalProperties: false },
@@ -224,11 +239,11 @@ export type TakeoverGap = Static<typeof TakeoverGap>;
 /** The result of the most recent failover test. */
 export const FailoverTestResult = Type.Object(
   {
-    node: Type.String({ description: 'The node that was switched off.' }),
+    node: Type.String({ description: 'The node that was powered off.' }),
     at: Type.String({ format: 'date-time' }),
-    downtimeMs: Nullable(Type.Integer({ description: 'For how long clients were without the services.' })),
-    rejoined: Type.Boolean({ description: 'Whether the node came back by itself.' }),
-    failure: Type.Optional(Type.String({ description: 'Why it has failed, if it has.' })),
+    downtimeMs: Nullable(Type.Integer({ description: 'How long the services were down for clients.' })),
+    rejoined: Type.Boolean({ description: 'True if the node rejoined the cluster on its own.' }),
+    failure: Type.Optional(Type.String({ description: 'Why the test failed; absent if it succeeded.' })),
   },
   { $id: 'FailoverTestResult', additionalProperties: false },
 );
@@ -237,15 +252,17 @@ export type FailoverTestResult = Static<typeof FailoverTestResult>;
 export const StatusView = Type.Object(
   {
     cluster: Type.String(),
-    seenBy: Type.String({ description: 'The node that answers.' }),
+    seenBy: Type.String({ description: 'The node that handled the request.' }),
     at: Type.String({ format: 'date-time' }),
     manager: Type.Object({
       state: Type.Union([
-        Type.Literal('dc', { description: 'It is the DC.' }),
+        Type.Literal('dc', { description: 'This node is the DC.' }),
         Type.Literal('member'),
-        Type.Literal('joining', { description: 'It is catching up.' }),
-        Type.Literal('refused', { description: 'It may not take part; a warning says why.' }),
-        Type.Literal('down', { description: 'Only nodes, links and quorum are known.' }),
+        Type.Literal('joining', { description: 'This node is synchronizing the cluster state.' }),
+        Type.Literal('refused', { description: 'This node was refused membership; a warning gives the reason.' }),
+        Type.Literal('down', {
+          description: 'The resource manager is not running. Only nodes, links and quorum are known.',
+        }),
       ]),
       reason: Type.String(),
     }),
@@ -258,32 +275,38 @@ export const StatusView = Type.Object(
       reason: Type.String(),
     }),
     dc: Nullable(Type.String()),
-    settled: Type.Boolean({ description: 'Nothing is in flight or planned.' }),
+    settled: Type.Boolean({ description: 'True if no actions are running or planned.' }),
     configuration: Type.Object({
-      version: Type.Integer({ description: '0 before the founding.' }),
+      version: Type.Integer({ description: '0 before the cluster is created.' }),
       digest: Type.String(),
-      author: Type.String({ description: 'Who asked for it: a user, a token or a node.' }),
+      author: Type.String({ description: 'The user, token or node that requested this version.' }),
     }),
-    overrides: Type.Array(Type.Ref('Override'), { description: 'What people want to be left alone or kept stopped.' }),
+    overrides: Type.Array(Type.Ref('Override'), {
+      description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
+    }),
     tickets: Type.Optional(
       Type.Array(Type.Object({ id: Type.String(), granted: Type.Boolean(), standby: Type.Boolean() }), {
-        description: 'The tickets that constraints are about; absent where there is none.',
+        description: 'The tickets named in constraints; absent if there are none.',
       }),
     ),
     fencing: Type.Ref('FencingStatus'),
     nodes: Type.Array(Type.Ref('NodeStatus')),
     resources: Type.Array(Type.Ref('ResourceStatus')),
-    replicas: Type.Array(Type.Ref('ReplicaStatus'), { description: 'What present nodes have of replicated disks.' }),
+    replicas: Type.Array(Type.Ref('ReplicaStatus'), {
+      description: 'The state of each replicated disk on each present node.',
+    }),
     takeoverGaps: Nullable(
       Type.Array(Type.Ref('TakeoverGap'), {
         description:
-          'The nodes whose death would end a service now. Empty: another node could take over. Null: nothing runs, or it is not known yet.',
+          'The nodes whose failure would stop a service now. Empty if every service could fail over. Null if nothing runs or the answer is not known yet.',
       }),
     ),
     lastFailoverTest: Nullable(Type.Ref('FailoverTestResult')),
     failures: Type.Array(Type.Ref('FailureStatus')),
     warnings: Type.Array(Type.Ref('Warning')),
-    lastEvent: Type.Integer({ description: 'The seq of the newest journal entry, to follow the events from.' }),
+    lastEvent: Type.Integer({
+      description: 'The seq of the newest event. Pass it as `after` to follow the events from here.',
+    }),
   },
   { $id: 'StatusView', additionalProperties: false },
 );

@@ -5,8 +5,8 @@
 import { type Static, Type } from 'typebox';
 
 export const TokenScope = Type.Union([
-  Type.Literal('read', { description: 'May ask.' }),
-  Type.Literal('admin', { description: 'May ask and change.' }),
+  Type.Literal('read', { description: 'Read-only access.' }),
+  Type.Literal('admin', { description: 'Read and write access.' }),
 ]);
 export type TokenScope = Static<typeof TokenScope>;
 
@@ -36,18 +36,18 @@ export const PutUser = Type.Object(
     user: UserCredentials,
     replaces: Type.Union([Type.String(), Type.Null()], {
       description:
-        'The session secret of the user as they were read: refused where they have changed since. Null: whatever they are.',
+        "The user's session secret when the record was read. The command is refused if it has changed since. Null skips this check.",
     }),
   },
-  { description: 'Let somebody sign in with this password from now on, and end their sessions.' },
+  { description: 'Create or update a user, and revoke their sessions.' },
 );
 export const RemoveUser = Type.Object(
   { type: Type.Literal('remove-user'), name: Type.String() },
-  { description: 'Let a user sign in no more, and end their sessions.' },
+  { description: 'Delete a user and revoke their sessions.' },
 );
 export const EndSessions = Type.Object(
   { type: Type.Literal('end-sessions'), name: Type.String(), sessionSecret: SessionSecret },
-  { description: 'End the sessions of a user on all nodes. They may sign in again.' },
+  { description: 'Revoke the sessions of a user on all nodes. The user can sign in again.' },
 );
 
 /** The cluster users known to this node. */
