@@ -8,8 +8,8 @@ import type { EventList } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
-import { readTold } from './model/told.ts';
-import { ApiRefusal, get, send, session } from './session.ts';
+import { parseSanitized } from './model/told.ts';
+import { ApiError, get, send, session } from './session.ts';
 
 /** The number of events loaded initially. Older ones are fetched on demand. */
 const ENTRIES_AT_FIRST = 300;
@@ -20,7 +20,7 @@ const RETRY_MS = 1000;
 /** How often components that display a time are redrawn. */
 const TICK_MS = 500;
 
-export const picture = signal<StatusView | null>(null);
+export const liveStatus = signal<StatusView | null>(null);
 /** The loaded events, oldest first. */
 export const journal = signal<readonly JournalEntry[]>([]);
 /** True if the node has older events than those loaded. */
@@ -60,12 +60,12 @@ function append(entries: readonly JournalEntry[]): void {
 }
 
 async function follow(signal: AbortSignal): Promise<void> {
-  if (picture.value === null) {
-    picture.value = await get<StatusView>('status', signal);
+  if (liveStatus.value === null) {
+    liveStatus.value = await get<StatusView>('status', signal);
     // Start the staleness timer now, in case the stream never opens.
-    heard(picture.value.at);
+    heard(liveStatus.value.at);
   }
-  const after = journal.value.at(-1)?.seq ?? Math.max(0, picture.value.lastEvent - ENTRIES_AT_FIRST);
+  const after = journal.value.at(-1)?.seq ?? Math.max(0, liveStatus.value.lastEvent - ENTRIES_AT_FIRST);
   hasOlder.value ||= journal.value.length === 0 && after > 0;
   const { body } = await send('GET', `live?after=${after}`, undefined, signal);
   if (!body) return;
@@ -73,10 +73,10 @@ async function follow(signal: AbortSignal): Promise<void> {
   let waiting: JournalEntry[] = [];
   const parser = createParser({
     onEvent({ event, data }) {
-      const told = readTold(data);
-      if (event === undefined) waiting.push(told as JournalEntry);
-      if (event === 'status') picture.value = told as StatusView;
-      if (event === 'status' || event === 'alive') heard((told as Pick<StatusView, 'at'>).at);
+      const reported = parseSanitized(data);
+      if (event === undefined) waiting.push(reported as JournalEntry);
+      if (event === 'status') liveStatus.value = reported as StatusView;
+      if (event === 'status' || event === 'alive') heard((reported as Pick<StatusView, 'at'>).at);
     },
   });
   // Not every browser supports `for await` on a stream.
@@ -102,7 +102,7 @@ export function followCluster(): void {
     following?.abort();
     following = null;
     if (signedIn === null) {
-      picture.value = null;
+      liveStatus.value = null;
       journal.value = [];
       return;
     }
@@ -112,13 +112,13 @@ export function followCluster(): void {
       const attempt = new AbortController();
       const beganMs = Date.now();
       // Reconnect when heartbeats stop, because an idle connection to a powered-off host never closes by itself.
-      const impatience = setInterval(() => {
+      const stallTimer = setInterval(() => {
         if (Date.now() - Math.max(beganMs, heardAtMs.peek()) > OLD_AFTER_MS) attempt.abort();
       }, TICK_MS);
       await follow(AbortSignal.any([own.signal, attempt.signal])).catch((error) => {
-        if (!(error instanceof ApiRefusal) && !attempt.signal.aborted && !own.signal.aborted) console.error(error);
+        if (!(error instanceof ApiError) && !attempt.signal.aborted && !own.signal.aborted) console.error(error);
       });
-      clearInterval(impatience);
+      clearInterval(stallTimer);
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   });

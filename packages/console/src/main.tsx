@@ -2,31 +2,37 @@
 import './style/index.css';
 import type { StatusView } from '@nyx/crm/contract';
 import { render } from 'preact';
-import { followCluster, picture, silentS } from './live.ts';
+import { followCluster, liveStatus, silentS } from './live.ts';
 import { ActDialog } from './parts/act-dialog.tsx';
 import { Keys } from './parts/keys.tsx';
-import { Old } from './parts/old.tsx';
+import { StaleBanner } from './parts/old.tsx';
 import { openPanelOf, Panel } from './parts/panel.tsx';
 import { TopBar } from './parts/top-bar.tsx';
 import { place } from './place.ts';
 import { ClusterScreen } from './screens/cluster.tsx';
-import { Later } from './screens/later.tsx';
+import { LazyScreen } from './screens/later.tsx';
 import { SignInScreen } from './screens/sign-in.tsx';
-import { StoriesScreen } from './screens/stories.tsx';
+import { IncidentsScreen } from './screens/stories.tsx';
 import { comesByLink, session } from './session.ts';
-import { speakAsBefore, texts } from './texts/index.ts';
+import { restoreLanguage, texts } from './texts/index.ts';
 
 function Screen({ view }: { readonly view: StatusView }) {
   switch (place.value.screen) {
     case 'cluster':
       return <ClusterScreen status={view} />;
     case 'incidents':
-      return <StoriesScreen />;
+      return <IncidentsScreen />;
     case 'simulate':
-      return <Later key="simulate" load={async () => (await import('./screens/try.tsx')).TryScreen} status={view} />;
+      return (
+        <LazyScreen
+          key="simulate"
+          load={async () => (await import('./screens/try.tsx')).SimulateScreen}
+          status={view}
+        />
+      );
     case 'configuration':
       return (
-        <Later
+        <LazyScreen
           key="configuration"
           load={async () => (await import('./screens/configuration.tsx')).ConfigurationScreen}
           status={view}
@@ -34,13 +40,13 @@ function Screen({ view }: { readonly view: StatusView }) {
       );
     case 'health':
       return (
-        <Later key="health" load={async () => (await import('./screens/health.tsx')).HealthScreen} status={view} />
+        <LazyScreen key="health" load={async () => (await import('./screens/health.tsx')).HealthScreen} status={view} />
       );
   }
 }
 
 function Page() {
-  const view = picture.value;
+  const view = liveStatus.value;
   if (session.value === null || comesByLink.value) return <SignInScreen />;
   if (view === null) return <p class="waiting">{texts().page.loading}</p>;
   return (
@@ -49,7 +55,7 @@ function Page() {
         {texts().page.skip}
       </button>
       <TopBar status={view} />
-      <Old status={view} />
+      <StaleBanner status={view} />
       <div class="body" data-old={silentS.value > 0} data-panel={openPanelOf(view) !== null}>
         <main tabIndex={-1}>
           <Screen view={view} />
@@ -67,6 +73,6 @@ function Page() {
 addEventListener('hashchange', () => {
   if (location.hash.startsWith('#code=')) location.reload();
 });
-await speakAsBefore();
+await restoreLanguage();
 followCluster();
 render(<Page />, document.body);

@@ -6,7 +6,7 @@
  */
 import type { CreatedSession } from '@nyx/api/client';
 import { signal } from '@preact/signals';
-import { readTold } from './model/told.ts';
+import { parseSanitized } from './model/told.ts';
 import { texts } from './texts/index.ts';
 
 /** The session token, with its user name, scope and expiry time. */
@@ -37,7 +37,7 @@ export function keepSession(next: Session | null): void {
 }
 
 /** An error response from the API, or a failure to reach the node. */
-export class ApiRefusal extends Error {
+export class ApiError extends Error {
   /** The HTTP status; 0 if there was no response. */
   readonly status: number;
   readonly remedy: string;
@@ -54,17 +54,18 @@ interface Problem {
   readonly remedy: string;
 }
 
-const toldBy = async <Answer>(answer: Response): Promise<Answer> => readTold(await answer.text()) as Answer;
+const parseResponse = async <Answer>(answer: Response): Promise<Answer> =>
+  parseSanitized(await answer.text()) as Answer;
 
 /** Signs in, replacing any existing session. Throws like {@link send}. */
 export async function signIn(
   by: { readonly name: string; readonly password: string } | { readonly code: string },
 ): Promise<void> {
-  keepSession(await toldBy<Session>(await send('POST', 'session', by, undefined, null)));
+  keepSession(await parseResponse<Session>(await send('POST', 'session', by, undefined, null)));
 }
 
 /**
- * Sends an API request, with the session token if there is one. Throws {@link ApiRefusal} for an error response or a
+ * Sends an API request, with the session token if there is one. Throws {@link ApiError} for an error response or a
  * network failure.
  */
 export async function send(
@@ -89,20 +90,20 @@ export async function send(
     });
   } catch (cause) {
     if (signal?.aborted) throw cause;
-    throw new ApiRefusal(0, texts().page.unreachable);
+    throw new ApiError(0, texts().page.unreachable);
   }
   if (answer.ok) return answer;
-  const problem = await toldBy<Partial<Problem>>(answer).catch((): Partial<Problem> => ({}));
+  const problem = await parseResponse<Partial<Problem>>(answer).catch((): Partial<Problem> => ({}));
   // Sign out only if the rejected token is still the current one: another tab may have signed in again meanwhile.
   if (answer.status === 401 && token !== undefined && session.value?.token === token) keepSession(null);
-  throw new ApiRefusal(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
+  throw new ApiError(answer.status, problem.detail ?? texts().page.unreachable, problem.remedy);
 }
 
 export const get = async <Answer>(path: string, signal?: AbortSignal): Promise<Answer> =>
-  toldBy(await send('GET', path, undefined, signal));
+  parseResponse(await send('GET', path, undefined, signal));
 
 export const post = async <Answer>(path: string, body?: unknown, signal?: AbortSignal): Promise<Answer> =>
-  toldBy(await send('POST', path, body, signal));
+  parseResponse(await send('POST', path, body, signal));
 
 addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) session.value = stored();

@@ -1,6 +1,6 @@
 /** Tests the comparison of the views that partitioned nodes have of the cluster. */
 import { expect, it } from 'vitest';
-import { differingBeliefs } from '../src/model/beliefs.ts';
+import { disagreementsOf } from '../src/model/beliefs.ts';
 import { picture, resource } from './pictures.ts';
 
 const nodesWith = (name: string, state: 'online' | 'lost') =>
@@ -8,15 +8,15 @@ const nodesWith = (name: string, state: 'online' | 'lost') =>
 const viewOf = (status: ReturnType<typeof picture>) => [{ node: status.seenBy, status, reason: null }];
 
 it('reports no disagreement if all nodes agree or no peer responds', () => {
-  expect(differingBeliefs(picture(), viewOf(picture({ seenBy: 'alpha' })))).toEqual([]);
+  expect(disagreementsOf(picture(), viewOf(picture({ seenBy: 'alpha' })))).toEqual([]);
   const silent = { node: 'alpha', status: null, reason: 'the node does not respond' };
-  expect(differingBeliefs(picture({ nodes: nodesWith('alpha', 'lost') }), [silent])).toEqual([]);
+  expect(disagreementsOf(picture({ nodes: nodesWith('alpha', 'lost') }), [silent])).toEqual([]);
 });
 
 it("lists each node's view of lost peers and of the service location", () => {
   const here = picture({ nodes: nodesWith('alpha', 'lost'), resources: [resource('web', { state: 'unknown' })] });
   const there = picture({ seenBy: 'alpha', nodes: nodesWith('beta', 'lost'), resources: [resource('web')] });
-  expect(differingBeliefs(here, viewOf(there)).map(({ subject, by }) => [subject, Object.fromEntries(by)])).toEqual([
+  expect(disagreementsOf(here, viewOf(there)).map(({ subject, by }) => [subject, Object.fromEntries(by)])).toEqual([
     ['alpha', { beta: 'lost' }],
     ['shop', { beta: 'unknown', alpha: 'alpha' }],
     ['beta', { alpha: 'lost' }],

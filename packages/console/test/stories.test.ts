@@ -1,16 +1,16 @@
 /** Tests the grouping of events into incidents, and the splitting of an outage into phases. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isPlain, storiesOf } from '../src/model/stories.ts';
+import { incidentsOf, isRoutine } from '../src/model/stories.ts';
 import { reportOf } from '../src/texts/stories.ts';
 import { entry, failover } from './pictures.ts';
 
 it('groups a failover into one incident with its phases and downtime', () => {
-  const [story, ...others] = storiesOf(failover);
+  const [incident, ...others] = incidentsOf(failover);
   expect(others).toEqual([]);
-  expect(story?.entries).toEqual(failover);
-  expect(story).toMatchObject({ awayMs: 350, isEstimated: true });
-  expect(story?.parts.map(({ kind, subject, durationMs }) => [kind, subject, durationMs])).toEqual([
+  expect(incident?.entries).toEqual(failover);
+  expect(incident).toMatchObject({ awayMs: 350, isEstimated: true });
+  expect(incident?.parts.map(({ kind, subject, durationMs }) => [kind, subject, durationMs])).toEqual([
     ['detection', 'alpha', 200],
     ['fencing', 'alpha', 50],
     ['operation', 'disk', 30],
@@ -20,7 +20,7 @@ it('groups a failover into one incident with its phases and downtime', () => {
 
 it('starts a new incident at an event without a cause, and lists the newest first', () => {
   const later = entry(20, 90_000, 'command', { message: 'alpha may run resources again' });
-  expect(storiesOf([...failover, later]).map(({ first }) => first.seq)).toEqual([20, 1]);
+  expect(incidentsOf([...failover, later]).map(({ first }) => first.seq)).toEqual([20, 1]);
 });
 
 it('reports a full cluster restart as a separate outage with unknown downtime', () => {
@@ -31,15 +31,15 @@ it('reports a full cluster restart as a separate outage with unknown downtime', 
     entry(22, 22_000, 'operation-finished', { cause: 21, data: { operation: 'start' } }),
     back,
   ];
-  expect(storiesOf([...failover, ...again])).toMatchObject([
+  expect(incidentsOf([...failover, ...again])).toMatchObject([
     { entries: again, isOutage: true, awayMs: null, parts: [] },
     { entries: failover, isOutage: true, awayMs: 350 },
   ]);
-  expect(storiesOf([back])).toMatchObject([{ isOutage: true }]);
+  expect(incidentsOf([back])).toMatchObject([{ isOutage: true }]);
 });
 
 it('the text report has the downtime and phases before the events', () => {
-  expect(storiesOf(failover).map(reportOf).join().split('\n').slice(0, 7)).toEqual([
+  expect(incidentsOf(failover).map(reportOf).join().split('\n').slice(0, 7)).toEqual([
     'down for about 350 ms',
     '  detection: 200 ms',
     '  fencing: 50 ms',
@@ -60,14 +60,14 @@ it('puts every event in exactly one incident, except for standalone routine even
     );
   fc.assert(
     fc.property(journal, (entries) => {
-      const told = storiesOf(entries).flatMap((story) => story.entries.map(({ seq }) => seq));
-      expect(new Set(told).size).toBe(told.length);
-      const missing = entries.filter(({ seq }) => !told.includes(seq));
+      const grouped = incidentsOf(entries).flatMap((incident) => incident.entries.map(({ seq }) => seq));
+      expect(new Set(grouped).size).toBe(grouped.length);
+      const missing = entries.filter(({ seq }) => !grouped.includes(seq));
       expect(missing.every(({ kind }) => kind === 'settled' || kind === 'link-down')).toBe(true);
     }),
   );
 });
 
 it('hides routine and redundant events by default', () => {
-  expect(failover.filter((each) => !isPlain(each)).map(({ seq }) => seq)).toEqual([1, 3, 5, 7, 8, 10]);
+  expect(failover.filter((each) => !isRoutine(each)).map(({ seq }) => seq)).toEqual([1, 3, 5, 7, 8, 10]);
 });

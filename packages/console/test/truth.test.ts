@@ -1,7 +1,7 @@
 /** Tests the headline: the most severe fact wins, and no problem is reported as healthy. */
 import type { StatusView } from '@nyx/crm/contract';
 import { expect, it } from 'vitest';
-import { truthOf } from '../src/model/truth.ts';
+import { clusterVerdictOf } from '../src/model/truth.ts';
 import { entry, failover, picture, resource } from './pictures.ts';
 
 const AWAY = [resource('disk'), resource('web', { state: 'unknown' })];
@@ -41,13 +41,13 @@ it.each<[string, Partial<StatusView>, string, string]>([
   ['lost quorum while resources are running', { quorum: { ...picture().quorum, quorate: false } }, 'apart', 'bad'],
   ['no resources', { resources: [] }, 'empty', 'good'],
 ])('%s', (_, change, type, tone) => {
-  expect(truthOf(picture(change), [])).toMatchObject({ type, tone });
+  expect(clusterVerdictOf(picture(change), [])).toMatchObject({ type, tone });
 });
 
 it('does not report a service on an unreachable node as certainly down, because the node may only be partitioned', () => {
-  expect(truthOf(picture({ resources: AWAY }), [])).toMatchObject({ type: 'down', isCertain: false });
+  expect(clusterVerdictOf(picture({ resources: AWAY }), [])).toMatchObject({ type: 'down', isCertain: false });
   const failed = resource('mail', { group: null, state: 'failed' });
-  expect(truthOf(picture({ resources: [...AWAY, failed] }), [])).toMatchObject({
+  expect(clusterVerdictOf(picture({ resources: [...AWAY, failed] }), [])).toMatchObject({
     isCertain: true,
     services: [{ id: 'mail' }],
   });
@@ -56,8 +56,8 @@ it('does not report a service on an unreachable node as certainly down, because 
 it("measures downtime from the lost node's last response, ignoring earlier outages", () => {
   const before = entry(0, -60_000, 'node-lost', { data: { silentMs: 9 } });
   const settled = entry(0, -50_000, 'settled');
-  const truth = truthOf(picture({ resources: AWAY }), [before, settled, ...failover.slice(0, 4)]);
-  expect(truth).toMatchObject({ sinceMs: Date.parse('2026-12-21T02:59:59.800Z') });
+  const verdict = clusterVerdictOf(picture({ resources: AWAY }), [before, settled, ...failover.slice(0, 4)]);
+  expect(verdict).toMatchObject({ sinceMs: Date.parse('2026-12-21T02:59:59.800Z') });
 });
 
 it('keeps counting downtime after the cluster has settled in a blocked state', () => {
@@ -66,7 +66,7 @@ it('keeps counting downtime after the cluster has settled in a blocked state', (
     entry(2, 10, 'settled'),
     entry(3, 9000, 'service-down', { resource: 'shop', cause: 1 }),
   ];
-  expect(truthOf(picture({ resources: AWAY }), journal)).toMatchObject({
+  expect(clusterVerdictOf(picture({ resources: AWAY }), journal)).toMatchObject({
     sinceMs: Date.parse('2026-12-21T02:59:59.800Z'),
   });
 });

@@ -1,7 +1,7 @@
 /** "Did you mean" suggestions: finds the known word closest to an unknown one. */
 
 /** The largest edit distance that still counts as a typo. The limit also bounds the cost of a comparison. */
-const SLIPS_MAX = 5;
+const EDIT_DISTANCE_MAX = 5;
 
 /**
  * Returns the number of insertions, deletions, substitutions and adjacent transpositions that turn one word into the
@@ -52,7 +52,7 @@ function abbreviated(word: string, known: readonly string[]): string | null {
 }
 
 function misspelt(word: string, known: readonly string[]): string | null {
-  const distanceMax = Math.min(SLIPS_MAX, Math.max(1, Math.floor(word.length / 3)));
+  const distanceMax = Math.min(EDIT_DISTANCE_MAX, Math.max(1, Math.floor(word.length / 3)));
   const lowered = word.toLowerCase();
   let best: string | null = null;
   let bestDistance = distanceMax + 1;

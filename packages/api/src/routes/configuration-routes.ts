@@ -87,7 +87,7 @@ function applyRoute(app: App, service: ClusterService): void {
 }
 
 /** Only admins get file checks, which would reveal the existence, size and permissions of any file on the host. */
-const sightOf = (request: FastifyRequest): FileAccess =>
+const fileAccessOf = (request: FastifyRequest): FileAccess =>
   sessionOf(request).scope === 'admin' ? 'with-files' : 'without-files';
 
 function checkRoute(app: App, service: ClusterService): void {
@@ -111,7 +111,7 @@ function checkRoute(app: App, service: ClusterService): void {
         body.document,
         body.origin ?? query.origin ?? ORIGIN_DEFAULT,
         caller,
-        sightOf(request),
+        fileAccessOf(request),
       ),
   );
 }
@@ -132,7 +132,7 @@ function planRoute(app: App, service: ClusterService): void {
       },
     },
     async ({ body, query, caller }, { request }) =>
-      service.planConfiguration(changeOf(body, query), caller, sightOf(request)),
+      service.planConfiguration(changeOf(body, query), caller, fileAccessOf(request)),
   );
 }
 

@@ -17,17 +17,17 @@ const NO_VERSION = -1;
 async function admitInvited(
   { service, invitations }: Pick<RouteOptions, 'service' | 'invitations'>,
   invitation: string,
-  newcomer: JoiningNode,
+  joiningNode: JoiningNode,
 ): Promise<NodeFiles> {
-  const inForce = (): number => service.configurationHistory()[0]?.version ?? 0;
-  const { by, given } = await invitations.use(invitation, newcomer.name);
-  if (given !== undefined && given !== inForce()) {
-    const detail = `The invitation was used by ${newcomer.name}, and the configuration has changed since.`;
+  const currentVersion = (): number => service.configurationHistory()[0]?.version ?? 0;
+  const { by, given } = await invitations.use(invitation, joiningNode.name);
+  if (given !== undefined && given !== currentVersion()) {
+    const detail = `The invitation was used by ${joiningNode.name}, and the configuration has changed since.`;
     throw new NyxError('NYX_API_INVITATION_OVER', detail);
   }
-  const files = await service.admit(newcomer, { by, reason: `invited ${newcomer.name}` });
+  const files = await service.admit(joiningNode, { by, reason: `invited ${joiningNode.name}` });
   const isOvertaken = files.document !== service.configurationDocument().document;
-  await invitations.noteGiven(invitation, isOvertaken ? NO_VERSION : inForce());
+  await invitations.noteGiven(invitation, isOvertaken ? NO_VERSION : currentVersion());
   return files;
 }
 

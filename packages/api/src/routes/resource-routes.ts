@@ -46,14 +46,14 @@ function moveRoute(app: App, service: ClusterService): void {
   );
 }
 
-const HOLDING = {
+const LIFECYCLE_TEXTS = {
   stop: ['Stop a resource', 'The resource stays stopped until `start` is called, even if the configuration changes.'],
   start: ['Start a stopped resource', 'Undoes `stop` for the resource and all its members.'],
   restart: ['Restart a resource', 'With `wait=settled`, responds once the resource has stopped and started again.'],
 } as const;
 
-function holdingRoute(app: App, service: ClusterService, type: keyof typeof HOLDING): void {
-  const [summary, description] = HOLDING[type];
+function lifecycleRoute(app: App, service: ClusterService, type: keyof typeof LIFECYCLE_TEXTS): void {
+  const [summary, description] = LIFECYCLE_TEXTS[type];
   app.post(
     `/resources/:id/${type}`,
     {
@@ -130,6 +130,6 @@ export const resourceRoutes: RoutePlugin = async (app, { service }) => {
     async () => service.status().resources,
   );
   moveRoute(app, service);
-  for (const type of ['stop', 'start', 'restart'] as const) holdingRoute(app, service, type);
+  for (const type of ['stop', 'start', 'restart'] as const) lifecycleRoute(app, service, type);
   cleanupRoutes(app, service);
 };

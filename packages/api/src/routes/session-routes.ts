@@ -87,8 +87,10 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
       },
     },
     async (request, reply) => {
-      const asker = sessionOf(request);
-      const created = sessions.createCode(request.body?.name ?? (asker.expires === null ? USER_DEFAULT : asker.name));
+      const principal = sessionOf(request);
+      const created = sessions.createCode(
+        request.body?.name ?? (principal.expires === null ? USER_DEFAULT : principal.name),
+      );
       reply.code(201).header('cache-control', 'no-store');
       return created;
     },

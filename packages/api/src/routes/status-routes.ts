@@ -58,7 +58,7 @@ class StatusFeed {
 }
 
 /** One heartbeat timer shared by all open streams, so the process wakes once a second however many there are. */
-class Signs {
+class Heartbeats {
   readonly #readers = new Set<() => void>();
   #timer: NodeJS.Timeout | null = null;
 
@@ -80,18 +80,18 @@ class Signs {
 
 /** Returns a function that yields the status once per change, and null while it is unchanged. */
 function changesOf(feed: StatusFeed): () => string | null {
-  let told: string | null = null;
+  let lastSent: string | null = null;
   return () => {
     const text = feed.text();
-    if (text === told) return null;
-    told = text;
+    if (text === lastSent) return null;
+    lastSent = text;
     return text;
   };
 }
 
 export const statusRoutes: RoutePlugin = async (app, options) => {
   const feed = new StatusFeed(options);
-  const signs = new Signs();
+  const signs = new Heartbeats();
   app.get(
     '/live',
     {

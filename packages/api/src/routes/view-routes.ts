@@ -16,34 +16,38 @@ const ADDRESSES_VALID_MS = 60_000;
 const urlOf = (host: string, port: string): string => `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 
 /** The host names and addresses that each peer last reported, by node name. */
-type Told = Map<string, readonly string[]>;
+type ReportedHosts = Map<string, readonly string[]>;
 
-const hostsOf = ({ name, links }: NodeStatus, told: Told): string[] => [
-  ...new Set([name, ...(told.get(name) ?? []), ...links.map(({ peerAddress }) => peerAddress)]),
+const hostsOf = ({ name, links }: NodeStatus, reported: ReportedHosts): string[] => [
+  ...new Set([name, ...(reported.get(name) ?? []), ...links.map(({ peerAddress }) => peerAddress)]),
 ];
 
-async function viewOf(peer: NodeStatus, { sessions, certificate }: RouteOptions, told: Told): Promise<PeerView> {
+async function viewOf(
+  peer: NodeStatus,
+  { sessions, certificate }: RouteOptions,
+  reported: ReportedHosts,
+): Promise<PeerView> {
   const { fingerprint, address, names: own = [] } = await certificate();
   // A user session is valid on every node, and a caller with read access here may also read the peers' status.
   const user = sessions.anyUser();
-  const nobody = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
+  const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)
-    return nobody('this node has no TLS listener, so it cannot query its peers');
-  if (user === null) return nobody('querying a peer requires a cluster user, and none exists');
+    return unavailable('this node has no TLS listener, so it cannot query its peers');
+  if (user === null) return unavailable('querying a peer requires a cluster user, and none exists');
   const { token } = sessions.begin(user);
   const port = address.slice(address.lastIndexOf(':') + 1);
-  const asked = hostsOf(peer, told).map(async (host) => {
+  const asked = hostsOf(peer, reported).map(async (host) => {
     const client = createApiClient({ url: urlOf(host, port), token, fingerprint });
     const status = await client.status();
     if (status.seenBy !== peer.name) throw new Error('the address now belongs to another node');
     return { client, status };
   });
-  let view = nobody('the node does not respond');
+  let view = unavailable('the node does not respond');
   const learned = Promise.any(asked).then(async ({ client, status }) => {
     view = { node: peer.name, status, reason: null };
     const { names = [] } = await client.certificate();
     // Drop names that this host also has (loopback and floating addresses), because they do not identify the peer.
-    told.set(
+    reported.set(
       peer.name,
       names.filter((name) => !own.includes(name)),
     );
@@ -64,12 +68,12 @@ function shared<Answer>(validMs: number, seek: () => Promise<Answer>): () => Pro
 }
 
 export const viewRoutes: RoutePlugin = async (app, options) => {
-  const told: Told = new Map();
+  const reported: ReportedHosts = new Map();
   const peers = (): NodeStatus[] => {
     const { seenBy, nodes } = options.service.status();
     return nodes.filter(({ name }) => name !== seenBy);
   };
-  const views = shared(VIEWS_VALID_MS, () => Promise.all(peers().map((peer) => viewOf(peer, options, told))));
+  const views = shared(VIEWS_VALID_MS, () => Promise.all(peers().map((peer) => viewOf(peer, options, reported))));
   const learnAddresses = shared(ADDRESSES_VALID_MS, views);
 
   app.get(
@@ -100,7 +104,7 @@ export const viewRoutes: RoutePlugin = async (app, options) => {
     },
     async () => {
       await learnAddresses();
-      return peers().map((peer) => ({ node: peer.name, hosts: hostsOf(peer, told) }));
+      return peers().map((peer) => ({ node: peer.name, hosts: hostsOf(peer, reported) }));
     },
   );
 };

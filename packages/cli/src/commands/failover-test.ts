@@ -6,7 +6,13 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { listed, NyxError, printable } from '@nyx/foundation';
-import { asks, SERVICE_ADDRESS_WORDS, type ServiceWatch, serviceAddress, watchService } from '@nyx/foundation/service';
+import {
+  SERVICE_ADDRESS_WORDS,
+  type ServiceWatch,
+  serviceAddress,
+  serviceResponds,
+  watchService,
+} from '@nyx/foundation/service';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -102,7 +108,7 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
   if (given !== null) {
     const url = serviceAddress(given);
     if (url === null) throw new UsageError(`Invalid value for --ask: ${given}.`, `Use ${SERVICE_ADDRESS_WORDS}.`);
-    if (!(await asks(url))) throw refusal(`${given} is not responding, so the downtime cannot be measured`);
+    if (!(await serviceResponds(url))) throw refusal(`${given} is not responding, so the downtime cannot be measured`);
     return url;
   }
   const { floatingAddresses, readConfiguration } = await import('@nyx/crm/configuration');
@@ -110,14 +116,14 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
   if (!read.ok) return null;
   for (const { address } of read.configuration.clients) {
     const url = serviceAddress(address);
-    if (url !== null && (await asks(url))) return url;
+    if (url !== null && (await serviceResponds(url))) return url;
   }
   const addresses = floatingAddresses(read.configuration).map(({ address }) => address);
   for (const address of addresses) {
     const host = address.includes(':') ? `[${address}]` : address;
     for (const place of DEFAULT_URLS) {
       const url = new URL(place.replace('HOST', host));
-      if (await asks(url)) return url;
+      if (await serviceResponds(url)) return url;
     }
   }
   return null;

@@ -5,7 +5,7 @@
 import type { PeerView } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
 
-export interface Belief {
+export interface Disagreement {
   readonly subject: string;
   /**
    * Each node's view, by node name: a node state, or the node that runs a service (`null` if stopped, `unknown` if not
@@ -24,7 +24,7 @@ function beliefsOf({ seenBy, nodes, resources }: StatusView): ReadonlyMap<string
 }
 
 /** Returns the nodes and services about which the responding nodes disagree. A node's view of itself is ignored. */
-export function differingBeliefs(own: StatusView, views: readonly PeerView[]): readonly Belief[] {
+export function disagreementsOf(own: StatusView, views: readonly PeerView[]): readonly Disagreement[] {
   const all = [own, ...views.flatMap(({ status }) => status ?? [])].map(
     (status) => [status.seenBy, beliefsOf(status)] as const,
   );

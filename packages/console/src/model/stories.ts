@@ -7,7 +7,7 @@
 import type { JournalEntry, JournalKind } from '@nyx/crm/contract';
 
 /** One phase of an outage, between the failure and the moment when the service ran again. */
-export interface Part {
+export interface OutagePhase {
   readonly kind: 'detection' | 'fencing' | 'operation';
   /** The name of the resource or node. */
   readonly subject: string;
@@ -16,19 +16,19 @@ export interface Part {
   readonly durationMs: number;
 }
 
-export interface Story {
+export interface Incident {
   readonly first: JournalEntry;
   /** All events of the incident in order, including the first. */
   readonly entries: readonly JournalEntry[];
   /** True if the incident includes the recovery of a service, even if the downtime is unknown. */
   readonly isOutage: boolean;
   /** The service downtime in milliseconds; `null` if there was none or it is unknown. */
-  readonly awayMs: number | null;
+  readonly downtimeMs: number | null;
   readonly isEstimated: boolean;
-  readonly parts: readonly Part[];
+  readonly parts: readonly OutagePhase[];
 }
 
-const FOLLOWS_BY_ITSELF: readonly JournalKind[] = [
+const SIDE_EFFECT_KINDS: readonly JournalKind[] = [
   'link-down',
   'link-up',
   'settled',
@@ -46,16 +46,16 @@ const FOLLOWS_BY_ITSELF: readonly JournalKind[] = [
 const BELONGS_WITHIN_MS = 30_000;
 
 /** True if the event marks a restart of the cluster after all its nodes were down. */
-const isNewBeginning = ({ kind, data }: JournalEntry): boolean => kind === 'quorum' && data.fromDisk === true;
-const followsByItself = (entry: JournalEntry): boolean =>
-  FOLLOWS_BY_ITSELF.includes(entry.kind) && !isNewBeginning(entry);
+const isClusterRestart = ({ kind, data }: JournalEntry): boolean => kind === 'quorum' && data.fromDisk === true;
+const isSideEffect = (entry: JournalEntry): boolean =>
+  SIDE_EFFECT_KINDS.includes(entry.kind) && !isClusterRestart(entry);
 
 const timeOf = ({ at }: JournalEntry): number => Date.parse(at);
 
 /** Splits an incident into phases, from the lost node's last response to the last operation that changed a resource. */
-function partsOf(entries: readonly JournalEntry[]): readonly Part[] {
+function phasesOf(entries: readonly JournalEntry[]): readonly OutagePhase[] {
   const last = entries.findLastIndex(({ kind, data }) => kind === 'operation-finished' && isChange(data.operation));
-  const parts: Part[] = [];
+  const parts: OutagePhase[] = [];
   let beforeMs: number | null = null;
   for (const entry of entries.slice(0, last + 1)) {
     const { kind, node, resource, data } = entry;
@@ -77,43 +77,43 @@ function partsOf(entries: readonly JournalEntry[]): readonly Part[] {
 const isChange = (operation: JournalEntry['data'][string] | undefined): boolean =>
   ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'].includes(String(operation));
 
-function storyOf(entries: readonly JournalEntry[]): Story | null {
+function incidentOf(entries: readonly JournalEntry[]): Incident | null {
   const [first] = entries;
   if (!first) return null;
   const back = entries.findLast(({ kind }) => kind === 'service-back');
-  const { awayMs = null, estimated = false } = back?.data ?? {};
+  const { downtimeMs = null, estimated = false } = back?.data ?? {};
   return {
     first,
     entries,
     isOutage: back !== undefined,
-    awayMs: typeof awayMs === 'number' ? awayMs : null,
+    downtimeMs: typeof downtimeMs === 'number' ? downtimeMs : null,
     isEstimated: estimated === true,
     // After a full cluster restart, the time spent waiting for nodes would be misreported as the first resource's start
     // time.
-    parts: isNewBeginning(first) ? [] : partsOf(entries),
+    parts: isClusterRestart(first) ? [] : phasesOf(entries),
   };
 }
 
 /** Groups events into incidents, and returns these newest first. */
-export function storiesOf(journal: readonly JournalEntry[]): readonly Story[] {
+export function incidentsOf(journal: readonly JournalEntry[]): readonly Incident[] {
   const places = new Map<number, JournalEntry[]>();
-  const told: JournalEntry[][] = [];
+  const grouped: JournalEntry[][] = [];
   for (const entry of journal) {
-    const latest = told.at(-1);
+    const latest = grouped.at(-1);
     const isNear = latest !== undefined && timeOf(entry) - timeOf(latest.at(-1) ?? entry) < BELONGS_WITHIN_MS;
     const led = entry.cause === null ? undefined : places.get(entry.cause);
-    const place = led ?? (isNear && followsByItself(entry) ? latest : undefined) ?? [];
-    if (place.length === 0) told.push(place);
+    const place = led ?? (isNear && isSideEffect(entry) ? latest : undefined) ?? [];
+    if (place.length === 0) grouped.push(place);
     place.push(entry);
     places.set(entry.seq, place);
   }
-  return told
+  return grouped
     .reverse()
-    .flatMap((entries) => storyOf(entries) ?? [])
-    .filter(({ first, entries, isOutage }) => isOutage || entries.length > 1 || !followsByItself(first));
+    .flatMap((entries) => incidentOf(entries) ?? [])
+    .filter(({ first, entries, isOutage }) => isOutage || entries.length > 1 || !isSideEffect(first));
 }
 
 /** True for routine or redundant events, which are hidden unless the user asks to see all events. */
-export const isPlain = ({ kind, data }: JournalEntry): boolean =>
+export const isRoutine = ({ kind, data }: JournalEntry): boolean =>
   ['settled', 'dc', 'operation-started', 'failover', 'transition-started'].includes(kind) ||
   (kind === 'operation-finished' && !isChange(data.operation));

@@ -11,5 +11,5 @@ const KEPT_AS_GIVEN = 'document';
  * Parses JSON, reducing every string to one printable line. Responses contain text from agents, hosts and users, in
  * which invisible characters such as bidirectional overrides could change what a sentence appears to say.
  */
-export const readTold = (json: string): unknown =>
+export const parseSanitized = (json: string): unknown =>
   JSON.parse(json, (key, value) => (typeof value === 'string' && key !== KEPT_AS_GIVEN ? printable(value) : value));

@@ -3,7 +3,7 @@ import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { type Service, servicesOf } from './services.ts';
 
 /** The headline as data. The translations turn it into a sentence. */
-export type Truth =
+export type Verdict =
   | { readonly type: 'runs'; readonly tone: 'good' | 'warn'; readonly services: readonly Service[] }
   | {
       readonly type: 'down';
@@ -25,12 +25,17 @@ export type Truth =
  * Returns the start of the current outage according to the event log: the lost node's last response, or the resource's
  * failure.
  */
-export function awaySinceMs(journal: readonly JournalEntry[], services: readonly Service[]): number | null {
+export function outageStartMs(journal: readonly JournalEntry[], services: readonly Service[]): number | null {
   const names = services.flatMap(({ id, members }) => [id, ...members.map((member) => member.id)]);
   const back = journal.findLastIndex(({ kind }) => kind === 'settled');
   // The cluster also logs `settled` when it is blocked, so an ongoing outage may have begun before the last such event.
-  const told = journal.findLast(({ kind, resource }) => kind.startsWith('service-') && names.includes(resource ?? ''));
-  const lasting = told?.kind === 'service-down' ? (journal.find(({ seq }) => seq === told.cause) ?? told) : undefined;
+  const lastServiceEvent = journal.findLast(
+    ({ kind, resource }) => kind.startsWith('service-') && names.includes(resource ?? ''),
+  );
+  const lasting =
+    lastServiceEvent?.kind === 'service-down'
+      ? (journal.find(({ seq }) => seq === lastServiceEvent.cause) ?? lastServiceEvent)
+      : undefined;
   const cause =
     lasting ??
     journal
@@ -45,14 +50,14 @@ export function awaySinceMs(journal: readonly JournalEntry[], services: readonly
   return Date.parse(cause.at) - (typeof silentMs === 'number' ? silentMs : 0);
 }
 
-export const isClusterLeftAlone = ({ overrides }: StatusView): boolean =>
+export const isClusterInMaintenance = ({ overrides }: StatusView): boolean =>
   overrides.some(({ kind, node, resource }) => kind === 'maintenance' && node === null && resource === null);
 
 const mayRun = ({ members }: Service): boolean =>
   members.some(({ state }) => state === 'unknown') &&
   members.every(({ state }) => state === 'unknown' || state === 'started');
 
-export function truthOf(status: StatusView, journal: readonly JournalEntry[]): Truth {
+export function clusterVerdictOf(status: StatusView, journal: readonly JournalEntry[]): Verdict {
   const { manager, quorum, nodes } = status;
   const services = servicesOf(status);
   if (manager.state === 'down' || manager.state === 'refused')
@@ -65,9 +70,9 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
     const away = missing.filter((service) => !mayRun(service));
     const isCertain = away.length > 0;
     const named = isCertain ? away : missing;
-    return { type: 'down', tone, services: named, sinceMs: awaySinceMs(journal, named), isCertain };
+    return { type: 'down', tone, services: named, sinceMs: outageStartMs(journal, named), isCertain };
   }
-  if (isClusterLeftAlone(status)) {
+  if (isClusterInMaintenance(status)) {
     return { type: 'maintenance', tone: 'warn' };
   }
   if (services.length === 0) return { type: 'empty', tone: 'good' };
@@ -80,7 +85,7 @@ export function truthOf(status: StatusView, journal: readonly JournalEntry[]): T
 }
 
 /** Returns the key of the short status label that is shown above the headline and in the tab title. */
-export function moodOf(truth: Truth): Truth['tone'] | 'uncertain' | 'held' {
-  if (truth.type === 'down' && !truth.isCertain) return 'uncertain';
-  return ['stopped', 'unwatched', 'maintenance'].includes(truth.type) ? 'held' : truth.tone;
+export function statusLabelOf(verdict: Verdict): Verdict['tone'] | 'uncertain' | 'held' {
+  if (verdict.type === 'down' && !verdict.isCertain) return 'uncertain';
+  return ['stopped', 'unwatched', 'maintenance'].includes(verdict.type) ? 'held' : verdict.tone;
 }

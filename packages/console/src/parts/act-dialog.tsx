@@ -6,7 +6,7 @@ import type { CommandAcceptance, CommandPlan, WhatIfAnswer } from '@nyx/crm/cont
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Act } from '../model/acts.ts';
-import { ApiRefusal, post, session } from '../session.ts';
+import { ApiError, post, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 const asked = signal<Act | null>(null);
@@ -25,8 +25,8 @@ export const ActButton = ({ act, words }: { readonly act: Act; readonly words?: 
     </button>
   ) : null;
 
-const refusalOf = (error: unknown): ApiRefusal =>
-  error instanceof ApiRefusal ? error : new ApiRefusal(0, texts().page.failed);
+const refusalOf = (error: unknown): ApiError =>
+  error instanceof ApiError ? error : new ApiError(0, texts().page.failed);
 
 type Foreseen = Pick<WhatIfAnswer, 'changes'> & Pick<CommandPlan, 'blocked'>;
 
@@ -38,7 +38,7 @@ async function foresee({ assume }: Act, signal: AbortSignal): Promise<Foreseen> 
 
 function Consequences({ act }: { readonly act: Act }) {
   const t = texts();
-  const [answer, setAnswer] = useState<Foreseen | ApiRefusal | null>(null);
+  const [answer, setAnswer] = useState<Foreseen | ApiError | null>(null);
   useEffect(() => {
     const own = new AbortController();
     foresee(act, own.signal).then(setAnswer, (error) => {
@@ -47,7 +47,7 @@ function Consequences({ act }: { readonly act: Act }) {
     return () => own.abort();
   }, [act]);
   if (answer === null) return <p class="muted">{t.page.loading}</p>;
-  if (answer instanceof ApiRefusal) return <p class="muted">{answer.message}</p>;
+  if (answer instanceof ApiError) return <p class="muted">{answer.message}</p>;
   const { changes, blocked } = answer;
   return (
     <section class="consequences">
@@ -75,7 +75,7 @@ function Question({ act }: { readonly act: Act }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [typed, setTyped] = useState('');
   const [reason, setReason] = useState('');
-  const [state, setState] = useState<'asked' | 'working' | ApiRefusal>('asked');
+  const [state, setState] = useState<'asked' | 'working' | ApiError>('asked');
   useEffect(() => dialog.current?.showModal(), []);
   const close = (): void => dialog.current?.close();
   const mayGo = act.weight !== 'grave' || typed === act.target;
@@ -118,7 +118,7 @@ function Question({ act }: { readonly act: Act }) {
             <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
           </label>
         )}
-        {state instanceof ApiRefusal ? (
+        {state instanceof ApiError ? (
           <p role="alert" class="refusal">
             {state.message} {state.remedy}
           </p>

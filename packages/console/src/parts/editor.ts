@@ -125,7 +125,12 @@ const place = (state: EditorState, { line, column, severity, message, remedy }: 
  * Opens an editor in `parent` that shows `text` as a diff against `original`. The callback receives the text initially
  * and after each change.
  */
-export function openEditor(parent: HTMLElement, original: string, text: string, tell: (text: string) => void): Editor {
+export function openEditor(
+  parent: HTMLElement,
+  original: string,
+  text: string,
+  onChange: (text: string) => void,
+): Editor {
   const root = parent.shadowRoot ?? parent.attachShadow({ mode: 'open' });
   const state = EditorState.create({
     doc: text,
@@ -147,7 +152,7 @@ export function openEditor(parent: HTMLElement, original: string, text: string, 
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': texts().configuration.title }),
       EditorView.updateListener.of(({ docChanged, state: next }) => {
-        if (docChanged) tell(next.doc.toString());
+        if (docChanged) onChange(next.doc.toString());
       }),
       LOOK,
     ],
@@ -155,7 +160,7 @@ export function openEditor(parent: HTMLElement, original: string, text: string, 
   const view = new EditorView({ state, parent: root, root });
   // Make the scrollable area focusable, so that it can be scrolled by keyboard without editing.
   view.scrollDOM.tabIndex = 0;
-  tell(text);
+  onChange(text);
   return {
     replace: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),
     mark: (problems) =>

@@ -58,7 +58,7 @@ export function DeviceCard({ status }: { readonly status: StatusView }) {
         <CardRow
           key={id}
           name={id}
-          detail={[t.isolates(targets), agent, ...(lastOffMs === null ? [] : [t.lastOff(duration(lastOffMs))])].join(
+          detail={[t.targets(targets), agent, ...(lastOffMs === null ? [] : [t.lastOff(duration(lastOffMs))])].join(
             ' · ',
           )}
         >

@@ -158,8 +158,8 @@ export const Host = ({ status, node, children }: HostProperties) => (
       </h2>
       <span class="state">{texts().nodeStates[node.state]}</span>
       {node.dc ? (
-        <span class="badge" title={texts().node.inChargeHelp}>
-          {texts().node.inCharge}
+        <span class="badge" title={texts().node.dcHelp}>
+          {texts().node.dc}
         </span>
       ) : null}
     </header>

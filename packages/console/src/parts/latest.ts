@@ -2,10 +2,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import { get } from '../session.ts';
 
-const AS_A_RULE_MS = 10_000;
+const DEFAULT_INTERVAL_MS = 10_000;
 
 /** Polls `GET path` while the tab is visible. Returns the latest response, or null until the first one arrives. */
-export function useLatest<Answer>(path: string, everyMs = AS_A_RULE_MS): Answer | null {
+export function useLatest<Answer>(path: string, everyMs = DEFAULT_INTERVAL_MS): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null);
   useEffect(() => {
     const own = new AbortController();

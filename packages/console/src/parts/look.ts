@@ -7,7 +7,7 @@ export type Look = (typeof LOOKS)[number];
 const KEY = 'nyx-look';
 export const look = signal<Look>(LOOKS.find((each) => each === localStorage.getItem(KEY)) ?? 'system');
 
-export function wear(wanted: Look): void {
+export function setTheme(wanted: Look): void {
   localStorage.setItem(KEY, wanted);
   look.value = wanted;
 }

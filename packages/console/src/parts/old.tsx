@@ -8,11 +8,11 @@ import { useLatest } from './latest.ts';
 const ASK_EVERY_MS = 30_000;
 
 function hostsOf({ name, links }: NodeStatus, known: readonly PeerAddresses[] | null): readonly string[] {
-  const told = known?.find(({ node }) => node === name)?.hosts ?? [];
-  return [...new Set([name, ...told, ...links.map(({ peerAddress }) => peerAddress)])];
+  const reported = known?.find(({ node }) => node === name)?.hosts ?? [];
+  return [...new Set([name, ...reported, ...links.map(({ peerAddress }) => peerAddress)])];
 }
 
-export function Old({ status }: { readonly status: StatusView }) {
+export function StaleBanner({ status }: { readonly status: StatusView }) {
   const t = texts().old;
   // Fetch the peers' addresses in advance, while the node still responds. A browser usually cannot reach their link
   // addresses.

@@ -2,7 +2,7 @@
 import type { PeerView } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
-import { differingBeliefs } from '../model/beliefs.ts';
+import { disagreementsOf } from '../model/beliefs.ts';
 import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
@@ -27,10 +27,11 @@ function useViews(isWanted: boolean): readonly PeerView[] {
 
 export function OtherViews({ status }: { readonly status: StatusView }) {
   const t = texts();
-  const isAmiss = !status.quorum.quorate || status.nodes.some(({ state }) => state === 'lost' || state === 'fencing');
-  const views = useViews(isAmiss);
-  const beliefs = differingBeliefs(status, views);
-  if (beliefs.length === 0) return null;
+  const isDegraded =
+    !status.quorum.quorate || status.nodes.some(({ state }) => state === 'lost' || state === 'fencing');
+  const views = useViews(isDegraded);
+  const disagreements = disagreementsOf(status, views);
+  if (disagreements.length === 0) return null;
   const nodes = [status.seenBy, ...views.flatMap(({ node, status: view }) => (view === null ? [] : [node]))];
   const words = (belief: string | null | undefined): string => {
     if (belief === undefined) return '';
@@ -40,7 +41,7 @@ export function OtherViews({ status }: { readonly status: StatusView }) {
   };
   return (
     <section class="peer-views">
-      <h2>{t.beliefs}</h2>
+      <h2>{t.disagreements}</h2>
       <table>
         <thead>
           <tr>
@@ -53,7 +54,7 @@ export function OtherViews({ status }: { readonly status: StatusView }) {
           </tr>
         </thead>
         <tbody>
-          {beliefs.map(({ subject, by }) => (
+          {disagreements.map(({ subject, by }) => (
             <tr key={subject}>
               <th scope="row">{subject}</th>
               {nodes.map((node) => (

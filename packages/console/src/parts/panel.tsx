@@ -7,9 +7,9 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { journal, minuteMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
-import { isPlain } from '../model/stories.ts';
+import { isRoutine } from '../model/stories.ts';
 import { closePanel, place } from '../place.ts';
-import { ApiRefusal, get } from '../session.ts';
+import { ApiError, get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
 import { ActButton } from './act-dialog.tsx';
@@ -19,16 +19,16 @@ const RECENT = 12;
 
 function Why({ resource }: { readonly resource: string }) {
   const t = texts();
-  const [answer, setAnswer] = useState<WhyAnswer | ApiRefusal | null>(null);
+  const [answer, setAnswer] = useState<WhyAnswer | ApiError | null>(null);
   useEffect(() => {
     const own = new AbortController();
     get<WhyAnswer>(`resources/${encodeURIComponent(resource)}/why`, own.signal).then(setAnswer, (error) => {
-      if (error instanceof ApiRefusal) setAnswer(error);
+      if (error instanceof ApiError) setAnswer(error);
     });
     return () => own.abort();
   }, [resource]);
   if (answer === null) return <p class="muted">{t.page.loading}</p>;
-  if (answer instanceof ApiRefusal) return <p class="muted">{answer.message}</p>;
+  if (answer instanceof ApiError) return <p class="muted">{answer.message}</p>;
   const { sentence, reasons, because, remarks } = answer;
   const facts = because?.sets.flatMap((set) => set.facts) ?? [];
   return (
@@ -52,7 +52,7 @@ function Recent({
   readonly of: (entry: { readonly node: string | null; readonly resource: string | null }) => boolean;
 }) {
   const entries = journal.value
-    .filter((entry) => of(entry) && !isPlain(entry))
+    .filter((entry) => of(entry) && !isRoutine(entry))
     .slice(-RECENT)
     .reverse();
   return entries.length === 0 ? null : (
@@ -111,7 +111,7 @@ function ResourceFacts({ status, resource }: ResourceProperties) {
         <dd>{resource.agent}</dd>
         {resource.detection === null ? null : (
           <>
-            <dt>{t.resource.noticed}</dt>
+            <dt>{t.resource.detection}</dt>
             <dd>{resource.detection}</dd>
           </>
         )}
@@ -123,22 +123,22 @@ function ResourceFacts({ status, resource }: ResourceProperties) {
 function ResourceActs({ status, resource }: ResourceProperties) {
   const { id, group, state, node } = resource;
   const service = group ?? id;
-  const holdOf = (kind: 'stop' | 'maintenance') =>
+  const overrideOf = (kind: 'stop' | 'maintenance') =>
     status.overrides.find((hold) => hold.kind === kind && [id, service].includes(hold.resource ?? ''));
   // Maintenance mode must be ended on the same resource or group on which it was started.
-  const leftAlone = holdOf('maintenance')?.resource ?? null;
+  const maintenance = overrideOf('maintenance')?.resource ?? null;
   const elsewhere = status.nodes.filter((each) => each.state === 'online' && each.name !== node);
   const hasFailed = status.failures.some((failure) => failure.resource === id);
   return (
     <div class="acts">
-      {holdOf('stop') ? <ActButton act={ACTS.start(service)} /> : null}
+      {overrideOf('stop') ? <ActButton act={ACTS.start(service)} /> : null}
       {state === 'started'
         ? elsewhere.map(({ name }) => <ActButton key={name} act={ACTS.move(service, name)} />)
         : null}
       {state === 'started' ? <ActButton act={ACTS.restart(id)} /> : null}
       {hasFailed ? <ActButton act={ACTS.cleanup(id)} /> : null}
-      <ActButton act={ACTS.maintenance(leftAlone === null, leftAlone ?? service, 'resources')} />
-      {holdOf('stop') ? null : <ActButton act={ACTS.stop(service)} />}
+      <ActButton act={ACTS.maintenance(maintenance === null, maintenance ?? service, 'resources')} />
+      {overrideOf('stop') ? null : <ActButton act={ACTS.stop(service)} />}
     </div>
   );
 }
@@ -171,8 +171,8 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
   if (!node) return null;
   const isPresent = ['online', 'standby', 'joining'].includes(node.state);
   const endsService = status.takeoverGaps?.some((gap) => gap.node === name) ?? false;
-  const isAlone = status.overrides.some((hold) => hold.kind === 'maintenance' && hold.node === name);
-  const isAwaited = node.state === 'lost' || node.state === 'fencing';
+  const isInMaintenance = status.overrides.some((hold) => hold.kind === 'maintenance' && hold.node === name);
+  const isUnfenced = node.state === 'lost' || node.state === 'fencing';
   return (
     <>
       <p class="muted">{t.nodeStates[node.state]}</p>
@@ -190,8 +190,8 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
         ) : isPresent ? (
           <ActButton act={ACTS.standby(name, endsService)} />
         ) : null}
-        {isPresent ? <ActButton act={ACTS.maintenance(!isAlone, name, 'nodes')} /> : null}
-        {isAwaited ? <ActButton act={ACTS.confirmOff(name)} /> : null}
+        {isPresent ? <ActButton act={ACTS.maintenance(!isInMaintenance, name, 'nodes')} /> : null}
+        {isUnfenced ? <ActButton act={ACTS.confirmOff(name)} /> : null}
         <ActButton act={ACTS.fence(name)} />
       </div>
       <Recent of={(entry) => entry.node === name && entry.resource === null} />

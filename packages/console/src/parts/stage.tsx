@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Host, Nowhere } from './host.tsx';
 import { useMoving } from './moving.ts';
-import { Wires } from './wires.tsx';
+import { LinkLines } from './wires.tsx';
 
 interface StageProperties {
   readonly status: StatusView;
@@ -25,7 +25,7 @@ function Nodes({ status, footOf }: StageProperties) {
             <Host status={status} node={node}>
               {footOf?.(node.name)}
             </Host>
-            {node.links.length === 0 ? null : <Wires node={node} />}
+            {node.links.length === 0 ? null : <LinkLines node={node} />}
           </div>
         ))}
       </div>
@@ -36,7 +36,7 @@ function Nodes({ status, footOf }: StageProperties) {
       <Host status={status} node={first}>
         {footOf?.(first.name)}
       </Host>
-      <Wires node={first.links.length > 0 ? first : second} />
+      <LinkLines node={first.links.length > 0 ? first : second} />
       <Host status={status} node={second}>
         {footOf?.(second.name)}
       </Host>
@@ -44,7 +44,7 @@ function Nodes({ status, footOf }: StageProperties) {
   );
 }
 
-export const Stage = (properties: StageProperties) => (
+export const ClusterDiagram = (properties: StageProperties) => (
   <>
     <Nodes {...properties} />
     <Nowhere status={properties.status} />

@@ -2,11 +2,11 @@
 import type { JournalEntry } from '@nyx/crm/contract';
 import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
-import { isPlain, type Story } from '../model/stories.ts';
+import { type Incident, isRoutine } from '../model/stories.ts';
 import { texts } from '../texts/index.ts';
-import { awayWords, reportOf, since } from '../texts/stories.ts';
+import { downtimeText, reportOf, since } from '../texts/stories.ts';
 import { duration, moment, secondsOf } from '../texts/times.ts';
-import { Tape } from './tape.tsx';
+import { Timeline } from './tape.tsx';
 
 const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'node-lost': 'bad',
@@ -27,26 +27,26 @@ const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'redundancy-back': 'good',
 };
 
-export function StoryCard({ story, isOpen = false }: { readonly story: Story; readonly isOpen?: boolean }) {
-  const t = texts().story;
+export function IncidentCard({ incident, isOpen = false }: { readonly incident: Incident; readonly isOpen?: boolean }) {
+  const t = texts().incident;
   const [isWhole, setWhole] = useState(false);
   const [isCopied, setCopied] = useState(false);
-  const { first, entries, isOutage, parts } = story;
+  const { first, entries, isOutage, parts } = incident;
   const last = entries.at(-1) ?? first;
   const following = entries.slice(1);
-  const shown = isWhole ? following : following.filter((entry) => !isPlain(entry));
+  const shown = isWhole ? following : following.filter((entry) => !isRoutine(entry));
   const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(reportOf(story));
+    await navigator.clipboard.writeText(reportOf(incident));
     setCopied(true);
   };
   return (
     <details class="incident" data-tone={TONES[first.kind] ?? 'none'} open={isOpen}>
       <summary>
         <span class="title">{first.message}</span>
-        {isOutage ? <span class="away">{awayWords(story)}</span> : null}
+        {isOutage ? <span class="away">{downtimeText(incident)}</span> : null}
         <time dateTime={first.at}>{moment(first.at, minuteMs.value)}</time>
       </summary>
-      <Tape parts={parts} />
+      <Timeline parts={parts} />
       <ol class="steps">
         {shown.map((entry) => (
           <li key={entry.seq} data-tone={TONES[entry.kind] ?? 'none'}>

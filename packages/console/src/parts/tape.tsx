@@ -1,9 +1,9 @@
 /** The timeline of an outage, in which the width of each phase reflects its duration. */
-import type { Part } from '../model/stories.ts';
+import type { OutagePhase } from '../model/stories.ts';
 import { labelOf } from '../texts/stories.ts';
 import { duration } from '../texts/times.ts';
 
-export const Tape = ({ parts }: { readonly parts: readonly Part[] }) =>
+export const Timeline = ({ parts }: { readonly parts: readonly OutagePhase[] }) =>
   parts.length < 2 ? null : (
     <ol class="timeline">
       {parts.map((part, index) => (

@@ -2,12 +2,12 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs, silentS } from '../live.ts';
-import { moodOf, truthOf } from '../model/truth.ts';
+import { clusterVerdictOf, statusLabelOf } from '../model/truth.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
-import { LANGUAGES, type Language, language, speak, texts } from '../texts/index.ts';
+import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts/index.ts';
 import { secondsOf } from '../texts/times.ts';
-import { LOOKS, type Look, look, wear } from './look.ts';
+import { LOOKS, type Look, look, setTheme } from './look.ts';
 
 function Own() {
   const t = texts().page;
@@ -26,7 +26,7 @@ function Own() {
         <p class="muted">{t.signedInAs(own.name, own.scope === 'admin')}</p>
         <label>
           {t.lookLabel}
-          <select value={look.value} onChange={({ currentTarget }) => wear(currentTarget.value as Look)}>
+          <select value={look.value} onChange={({ currentTarget }) => setTheme(currentTarget.value as Look)}>
             {LOOKS.map((each) => (
               <option key={each} value={each}>
                 {t.look[each]}
@@ -36,7 +36,10 @@ function Own() {
         </label>
         <label>
           {t.language}
-          <select value={language.value} onChange={({ currentTarget }) => void speak(currentTarget.value as Language)}>
+          <select
+            value={language.value}
+            onChange={({ currentTarget }) => void setLanguage(currentTarget.value as Language)}
+          >
             {Object.entries(LANGUAGES).map(([code, name]) => (
               <option key={code} value={code} lang={code}>
                 {name}
@@ -68,8 +71,8 @@ const Seen = ({ node }: { readonly node: string }) => (
 
 /** Puts the cluster's health and name in the tab title, so that the health is visible from every screen. */
 function Title({ status }: { readonly status: StatusView }) {
-  const mood = silentS.value > 0 ? 'uncertain' : moodOf(truthOf(status, []));
-  const title = `${texts().truth[mood]} · ${status.cluster}`;
+  const mood = silentS.value > 0 ? 'uncertain' : statusLabelOf(clusterVerdictOf(status, []));
+  const title = `${texts().verdict[mood]} · ${status.cluster}`;
   useEffect(() => {
     const before = document.title;
     document.title = title;

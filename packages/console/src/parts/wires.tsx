@@ -3,7 +3,7 @@ import type { NodeStatus } from '@nyx/crm/contract';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';
 
-export const Wires = ({ node }: { readonly node: NodeStatus }) => {
+export const LinkLines = ({ node }: { readonly node: NodeStatus }) => {
   const t = texts().node;
   return (
     <ul class="wires" aria-label={`${t.links}: ${node.name}`}>

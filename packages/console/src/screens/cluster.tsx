@@ -4,37 +4,37 @@ import { useEffect, useState } from 'preact/hooks';
 import { journal, minuteMs, nodeMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import type { Service } from '../model/services.ts';
-import { storiesOf } from '../model/stories.ts';
-import { isClusterLeftAlone, moodOf, type Truth, truthOf } from '../model/truth.ts';
+import { incidentsOf } from '../model/stories.ts';
+import { clusterVerdictOf, isClusterInMaintenance, statusLabelOf, type Verdict } from '../model/truth.ts';
 import { ActButton } from '../parts/act-dialog.tsx';
 import { OtherViews } from '../parts/other-views.tsx';
-import { Stage } from '../parts/stage.tsx';
-import { StoryCard } from '../parts/story-card.tsx';
+import { ClusterDiagram } from '../parts/stage.tsx';
+import { IncidentCard } from '../parts/story-card.tsx';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { moment, stopwatch } from '../texts/times.ts';
 
 const LATEST = 3;
 
-function Headline({ truth }: { readonly truth: Truth }) {
-  const t = texts().truth;
-  switch (truth.type) {
+function Headline({ verdict }: { readonly verdict: Verdict }) {
+  const t = texts().verdict;
+  switch (verdict.type) {
     case 'apart':
       return <h1>{t.apart}</h1>;
     case 'maintenance':
-      return <h1>{t.leftAlone}</h1>;
+      return <h1>{t.maintenance}</h1>;
     case 'stopped':
     case 'unwatched':
-      return <h1>{t[truth.type](truth.services.map(({ id }) => id))}</h1>;
+      return <h1>{t[verdict.type](verdict.services.map(({ id }) => id))}</h1>;
     case 'empty':
       return <h1>{t.empty}</h1>;
     case 'down': {
-      const names = truth.services.map(({ id }) => id);
-      if (!truth.isCertain) return <h1>{t.mayBeDown(names)}</h1>;
-      return <h1>{truth.tone === 'busy' ? t.moving(names) : t.down(names)}</h1>;
+      const names = verdict.services.map(({ id }) => id);
+      if (!verdict.isCertain) return <h1>{t.mayBeDown(names)}</h1>;
+      return <h1>{verdict.tone === 'busy' ? t.moving(names) : t.down(names)}</h1>;
     }
     case 'runs': {
-      const whole = truth.services.filter(({ node }) => node !== null);
+      const whole = verdict.services.filter(({ node }) => node !== null);
       const [only] = whole;
       if (whole.length === 1 && only?.node) {
         const [service, between, node] = t.runs(only.id, only.node);
@@ -46,22 +46,22 @@ function Headline({ truth }: { readonly truth: Truth }) {
           </h1>
         );
       }
-      return <h1>{t.allRun(truth.services.length)}</h1>;
+      return <h1>{t.allRun(verdict.services.length)}</h1>;
     }
   }
 }
 
 /** Returns sentences that say whether failover is possible, or that this is not known yet. */
 function takeoverWords(status: StatusView, services: readonly Service[]): readonly string[] {
-  const t = texts().truth;
+  const t = texts().verdict;
   const { takeoverGaps, nodes } = status;
   if (takeoverGaps === null) return [t.unknownTakesOver];
-  if (takeoverGaps.length > 0) return takeoverGaps.map(({ node, why }) => t.nobodyTakesOver(node, `${why}.`));
+  if (takeoverGaps.length > 0) return takeoverGaps.map(({ node, why }) => t.noFailover(node, `${why}.`));
   const holders = [...new Set(services.flatMap(({ node }) => node ?? []))];
   return holders.map((holder) => {
     const others = nodes.filter(({ name, state }) => name !== holder && state === 'online');
     const [other] = others;
-    if (!other) return t.nobodyTakesOver(holder, t.noOther);
+    if (!other) return t.noFailover(holder, t.noOther);
     return others.length === 1 ? t.takesOver(holder, other.name) : t.takesOverOther(holder);
   });
 }
@@ -70,7 +70,7 @@ const CLOCK_TICK_MS = 100;
 
 /** A running clock of the current downtime. */
 function Clock({ sinceMs, words }: { readonly sinceMs: number; readonly words: string }) {
-  const [begun] = useState(() => ({ awayMs: nodeMs.peek() - sinceMs, atMs: performance.now() }));
+  const [begun] = useState(() => ({ downtimeMs: nodeMs.peek() - sinceMs, atMs: performance.now() }));
   const [, draw] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => draw(performance.now()), CLOCK_TICK_MS);
@@ -78,38 +78,42 @@ function Clock({ sinceMs, words }: { readonly sinceMs: number; readonly words: s
   }, []);
   return (
     <p class="clock" role="timer">
-      <b>{stopwatch(begun.awayMs + performance.now() - begun.atMs)}</b> {words}
+      <b>{stopwatch(begun.downtimeMs + performance.now() - begun.atMs)}</b> {words}
     </p>
   );
 }
 
-function Detail({ status, truth }: { readonly status: StatusView; readonly truth: Truth }) {
-  const t = texts().truth;
-  if (truth.type === 'apart') return <p>{truth.reason}</p>;
-  if (truth.type === 'down') {
-    const awaited = status.nodes.flatMap(({ name, pending }) => (pending === null ? [] : [`${name}: ${pending}`]));
-    const missing = truth.services.flatMap(({ members }) => members.filter(({ state }) => state !== 'started'));
+function Detail({ status, verdict }: { readonly status: StatusView; readonly verdict: Verdict }) {
+  const t = texts().verdict;
+  if (verdict.type === 'apart') return <p>{verdict.reason}</p>;
+  if (verdict.type === 'down') {
+    const pendingReasons = status.nodes.flatMap(({ name, pending }) =>
+      pending === null ? [] : [`${name}: ${pending}`],
+    );
+    const missing = verdict.services.flatMap(({ members }) => members.filter(({ state }) => state !== 'started'));
     const reasons = new Set(
       missing.map(({ id, operation, why }) => (operation === null ? why : `${id}: ${operation}`)),
     );
     return (
       <>
-        {truth.sinceMs === null ? null : <Clock sinceMs={truth.sinceMs} words={truth.isCertain ? t.away : t.unheard} />}
-        {(awaited.length > 0 ? awaited : [...reasons].slice(0, 2)).map((sentence) => (
+        {verdict.sinceMs === null ? null : (
+          <Clock sinceMs={verdict.sinceMs} words={verdict.isCertain ? t.away : t.unheard} />
+        )}
+        {(pendingReasons.length > 0 ? pendingReasons : [...reasons].slice(0, 2)).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
       </>
     );
   }
-  if (truth.type !== 'runs') return null;
-  const [since] = truth.services
+  if (verdict.type !== 'runs') return null;
+  const [since] = verdict.services
     .flatMap((service) => service.since ?? [])
     .toSorted()
     .reverse();
   return (
     <>
       {since === undefined ? null : <p>{t.since(moment(since, minuteMs.value))}</p>}
-      {takeoverWords(status, truth.services).map((sentence) => (
+      {takeoverWords(status, verdict.services).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
     </>
@@ -134,35 +138,38 @@ function Warnings({ status }: { readonly status: StatusView }) {
 
 export function ClusterScreen({ status }: { readonly status: StatusView }) {
   const t = texts();
-  const truth = truthOf(status, journal.value);
-  const isAlone = isClusterLeftAlone(status);
+  const verdict = clusterVerdictOf(status, journal.value);
+  const isInMaintenance = isClusterInMaintenance(status);
   const footOf = (node: string) =>
     status.nodes.some(({ name, state }) => name === node && (state === 'lost' || state === 'fencing')) ? (
       <ActButton act={ACTS.confirmOff(node)} />
     ) : null;
-  const latest = storiesOf(journal.value).slice(0, LATEST);
+  const latest = incidentsOf(journal.value).slice(0, LATEST);
   return (
     <>
-      <section class="verdict" data-tone={truth.tone} aria-live="polite">
-        <p class="mood">{t.truth[moodOf(truth)]}</p>
-        <Headline truth={truth} />
-        <Detail status={status} truth={truth} />
-        {truth.type === 'apart' || (truth.type === 'down' && !isAlone) ? null : (
-          <ActButton act={ACTS.maintenance(!isAlone, '', null)} words={t.wholeCluster[isAlone ? 'end' : 'begin']} />
+      <section class="verdict" data-tone={verdict.tone} aria-live="polite">
+        <p class="mood">{t.verdict[statusLabelOf(verdict)]}</p>
+        <Headline verdict={verdict} />
+        <Detail status={status} verdict={verdict} />
+        {verdict.type === 'apart' || (verdict.type === 'down' && !isInMaintenance) ? null : (
+          <ActButton
+            act={ACTS.maintenance(!isInMaintenance, '', null)}
+            words={t.wholeCluster[isInMaintenance ? 'end' : 'begin']}
+          />
         )}
       </section>
-      <Stage status={status} footOf={footOf} />
+      <ClusterDiagram status={status} footOf={footOf} />
       <OtherViews status={status} />
       <Warnings status={status} />
       {latest.length === 0 ? null : (
         <section class="latest">
           <header>
             <h2>{t.latest}</h2>
-            <a href={linkTo('incidents')}>{t.allStories}</a>
+            <a href={linkTo('incidents')}>{t.allIncidents}</a>
           </header>
           <div class="incidents">
-            {latest.map((story) => (
-              <StoryCard key={story.first.seq} story={story} />
+            {latest.map((incident) => (
+              <IncidentCard key={incident.first.seq} incident={incident} />
             ))}
           </div>
         </section>

@@ -9,7 +9,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
 import { Card, CardRow } from '../parts/card.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
-import { ApiRefusal, get, post, send, session } from '../session.ts';
+import { ApiError, get, post, send, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
 
@@ -40,8 +40,8 @@ addEventListener('beforeunload', (event) => {
 function Consequences({ plan }: { readonly plan: ConfigurationPlan }) {
   const t = texts().configuration;
   const { check, refusal, consequences } = plan;
-  const mistakes = check.problems.filter(({ severity }) => severity === 'error');
-  if (mistakes.length > 0) {
+  const errors = check.problems.filter(({ severity }) => severity === 'error');
+  if (errors.length > 0) {
     return (
       <ul>
         {check.problems.map(({ line, column, message, remedy }) => (
@@ -112,8 +112,8 @@ function Versions({ current, take }: { readonly current: number; readonly take: 
 function usePlan(
   draft: string | undefined,
   { configuration, lastEvent }: StatusView,
-): ConfigurationPlan | ApiRefusal | null {
-  const [plan, setPlan] = useState<ConfigurationPlan | ApiRefusal | null>(null);
+): ConfigurationPlan | ApiError | null {
+  const [plan, setPlan] = useState<ConfigurationPlan | ApiError | null>(null);
   useEffect(() => setPlan(null), [draft, configuration.version]);
   useEffect(() => {
     if (draft === undefined) return;
@@ -122,7 +122,7 @@ function usePlan(
       post<ConfigurationPlan>('configuration/plan', { document: draft, origin: ORIGIN }, own.signal).then(
         setPlan,
         (error) => {
-          if (error instanceof ApiRefusal) setPlan(error);
+          if (error instanceof ApiError) setPlan(error);
         },
       );
     }, PAUSE_MS);
@@ -138,26 +138,26 @@ interface FollowsProperties {
   readonly draft: Draft | null;
   /** The current configuration version. */
   readonly version: number | undefined;
-  readonly plan: ConfigurationPlan | ApiRefusal | null;
+  readonly plan: ConfigurationPlan | ApiError | null;
   readonly revert: () => void;
 }
 
 /** Shows the actions that the draft would cause, and the buttons to apply or discard it. */
 function Follows({ draft, version, plan, revert }: FollowsProperties) {
   const t = texts().configuration;
-  const [refused, setRefused] = useState<ApiRefusal | null>(null);
+  const [refused, setRefused] = useState<ApiError | null>(null);
   useEffect(() => setRefused(null), [draft?.text, version]);
   const isChanged = draft !== null;
-  const usable = plan !== null && !(plan instanceof ApiRefusal) && plan.check.valid && !plan.refusal ? plan : null;
+  const usable = plan !== null && !(plan instanceof ApiError) && plan.check.valid && !plan.refusal ? plan : null;
   const apply = async (): Promise<void> => {
     if (!usable || !draft) return;
     await send('PUT', 'configuration', { document: draft.text, origin: ORIGIN, base: usable.version }).catch(
       (error) => {
-        if (error instanceof ApiRefusal) setRefused(error);
+        if (error instanceof ApiError) setRefused(error);
       },
     );
   };
-  const said = refused ?? (plan instanceof ApiRefusal ? plan : null);
+  const said = refused ?? (plan instanceof ApiError ? plan : null);
   return (
     <section class="follows" aria-live="polite">
       <h2>{t.consequences}</h2>
@@ -171,7 +171,7 @@ function Follows({ draft, version, plan, revert }: FollowsProperties) {
           {said.message} {said.remedy}
         </p>
       )}
-      {plan === null || plan instanceof ApiRefusal ? null : <Consequences plan={plan} />}
+      {plan === null || plan instanceof ApiError ? null : <Consequences plan={plan} />}
       {session.value?.scope !== 'admin' ? (
         <p class="muted">{t.readOnly}</p>
       ) : (
@@ -198,29 +198,29 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   const t = texts().configuration;
   const place = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | null>(null);
-  const [inForce, setInForce] = useState<CurrentConfiguration | null>(null);
+  const [current, setCurrent] = useState<CurrentConfiguration | null>(null);
   const draft = ownDraft();
   const { version, author } = status.configuration;
   const plan = usePlan(draft?.text, status);
   useEffect(() => {
-    get<CurrentConfiguration>('configuration').then(setInForce, () => {});
+    get<CurrentConfiguration>('configuration').then(setCurrent, () => {});
   }, [version]);
   useEffect(() => {
-    if (!inForce || !place.current) return;
+    if (!current || !place.current) return;
     // If another user applies a new version, keep the draft and diff it against that version.
-    const text = ownDraft()?.text ?? inForce.document;
-    const own = openEditor(place.current, inForce.document, text, (written) => keep(written, inForce));
+    const text = ownDraft()?.text ?? current.document;
+    const own = openEditor(place.current, current.document, text, (written) => keep(written, current));
     editor.current = own;
     return () => own.close();
-  }, [inForce]);
+  }, [current]);
   useEffect(() => {
-    editor.current?.mark(plan === null || plan instanceof ApiRefusal ? [] : plan.check.problems);
-  }, [plan, inForce]);
+    editor.current?.mark(plan === null || plan instanceof ApiError ? [] : plan.check.problems);
+  }, [plan, current]);
   return (
     <>
       <header class="screen-head">
         <h1>{t.title}</h1>
-        <p class="muted">{t.inForce(version, author)}</p>
+        <p class="muted">{t.current(version, author)}</p>
       </header>
       <div class="draft">
         <div>
@@ -229,9 +229,9 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
         </div>
         <Follows
           draft={draft}
-          version={inForce?.version}
+          version={current?.version}
           plan={plan}
-          revert={() => editor.current?.replace(inForce?.document ?? '')}
+          revert={() => editor.current?.replace(current?.document ?? '')}
         />
       </div>
       <Versions current={version} take={(document) => editor.current?.replace(document)} />

@@ -146,7 +146,7 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
           <dd>{t.votes(quorum.votes, quorum.expectedVotes)}</dd>
         </div>
         <div>
-          <dt>{t.inCharge}</dt>
+          <dt>{t.dc}</dt>
           <dd>{dc ?? '–'}</dd>
         </div>
         <div>

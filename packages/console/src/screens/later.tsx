@@ -6,7 +6,7 @@ import { texts } from '../texts/index.ts';
 
 type Loaded = ComponentType<{ readonly status: StatusView }>;
 
-export function Later({ load, status }: { readonly load: () => Promise<Loaded>; readonly status: StatusView }) {
+export function LazyScreen({ load, status }: { readonly load: () => Promise<Loaded>; readonly status: StatusView }) {
   const [Screen, setScreen] = useState<Loaded | null>(null);
   useEffect(() => {
     void load().then((loaded) => setScreen(() => loaded));

@@ -1,6 +1,6 @@
 /** The sign-in screen. Users sign in with a name and password, or with the link that `nyxctl console` prints. */
 import { useEffect, useState } from 'preact/hooks';
-import { ApiRefusal, comesByLink, signIn } from '../session.ts';
+import { ApiError, comesByLink, signIn } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 /**
@@ -30,7 +30,7 @@ export function SignInScreen() {
   const t = texts();
   const [name, setName] = useState('hacluster');
   const [password, setPassword] = useState('');
-  const [state, setState] = useState<'asked' | 'working' | 'over' | ApiRefusal>('asked');
+  const [state, setState] = useState<'asked' | 'working' | 'over' | ApiError>('asked');
   useEffect(() => {
     // A code that appears in the URL after the page has loaded triggers a reload, and is handled after that reload.
     if (!comesByLink.peek()) return;
@@ -38,13 +38,13 @@ export function SignInScreen() {
     if (code !== null) setState('working');
     void arriveBy(code).then((isOver) => setState(isOver ? 'over' : 'asked'));
   }, []);
-  const isHeldOff = state instanceof ApiRefusal && state.status === 429;
+  const isHeldOff = state instanceof ApiError && state.status === 429;
   const hint = isHeldOff ? t.signIn.byLink : t.signIn.hint;
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     setState('working');
     await signIn({ name, password }).catch((error) => {
-      setState(error instanceof ApiRefusal ? error : new ApiRefusal(0, t.page.failed));
+      setState(error instanceof ApiError ? error : new ApiError(0, t.page.failed));
       setPassword('');
     });
   };
@@ -77,7 +77,7 @@ export function SignInScreen() {
             onInput={({ currentTarget }) => setPassword(currentTarget.value)}
           />
         </label>
-        {state instanceof ApiRefusal ? (
+        {state instanceof ApiError ? (
           <p role="alert" class="refusal">
             {{ 401: t.signIn.wrong, 429: t.signIn.tooMany }[state.status] ?? state.message}
           </p>

@@ -1,13 +1,13 @@
 /** The Incidents screen: the event log grouped by root cause, newest first. */
 import { useEffect, useState } from 'preact/hooks';
 import { fetchOlder, hasOlder, journal } from '../live.ts';
-import { storiesOf } from '../model/stories.ts';
-import { StoryCard } from '../parts/story-card.tsx';
+import { incidentsOf } from '../model/stories.ts';
+import { IncidentCard } from '../parts/story-card.tsx';
 import { texts } from '../texts/index.ts';
 
 const AT_ONCE = 60;
 
-export function StoriesScreen() {
+export function IncidentsScreen() {
   const t = texts();
   const [wanted, setWanted] = useState('');
   const [isOutagesOnly, setOutagesOnly] = useState(false);
@@ -17,43 +17,45 @@ export function StoriesScreen() {
     if (hasOlder.value) fetchOlder().catch(() => {});
   }, [hasOlder.value]);
   const word = wanted.trim().toLowerCase();
-  const stories = storiesOf(journal.value)
+  const incidents = incidentsOf(journal.value)
     .filter(({ isOutage }) => !isOutagesOnly || isOutage)
     .filter(({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)));
   // Expand the latest outage by default, because most visitors are looking for it.
-  const outage = word === '' ? stories.find(({ isOutage }) => isOutage) : undefined;
+  const outage = word === '' ? incidents.find(({ isOutage }) => isOutage) : undefined;
   return (
     <>
       <header class="screen-head">
         <h1>{t.screens.incidents}</h1>
         <button type="button" aria-pressed={isOutagesOnly} onClick={() => setOutagesOnly(!isOutagesOnly)}>
-          {t.story.outagesOnly}
+          {t.incident.outagesOnly}
         </button>
         <input
           type="search"
           id="find"
-          aria-label={t.story.filter}
-          placeholder={t.story.filter}
+          aria-label={t.incident.filter}
+          placeholder={t.incident.filter}
           value={wanted}
           onInput={({ currentTarget }) => setWanted(currentTarget.value)}
         />
       </header>
-      {stories.length === 0 ? <p class="muted">{journal.value.length === 0 ? t.story.empty : t.story.none}</p> : null}
+      {incidents.length === 0 ? (
+        <p class="muted">{journal.value.length === 0 ? t.incident.empty : t.incident.none}</p>
+      ) : null}
       <div class="incidents">
-        {stories.slice(0, count).map((story) => (
-          <StoryCard key={story.first.seq} story={story} isOpen={story === outage} />
+        {incidents.slice(0, count).map((incident) => (
+          <IncidentCard key={incident.first.seq} incident={incident} isOpen={incident === outage} />
         ))}
       </div>
-      {hasOlder.value || stories.length > count ? (
+      {hasOlder.value || incidents.length > count ? (
         <button
           type="button"
           class="quiet"
           onClick={() => {
-            if (stories.length > count) setCount(count + AT_ONCE);
+            if (incidents.length > count) setCount(count + AT_ONCE);
             else void fetchOlder();
           }}
         >
-          {t.story.older}
+          {t.incident.older}
         </button>
       ) : null}
     </>

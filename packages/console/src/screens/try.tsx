@@ -3,8 +3,8 @@ import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { assumedStatus } from '../model/assumed.ts';
 import { type Service, servicesOf } from '../model/services.ts';
-import { Stage } from '../parts/stage.tsx';
-import { ApiRefusal, post } from '../session.ts';
+import { ClusterDiagram } from '../parts/stage.tsx';
+import { ApiError, post } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 interface Question {
@@ -20,7 +20,7 @@ async function ask(assume: string, signal: AbortSignal): Promise<WhatIfAnswer> {
     try {
       return await post<WhatIfAnswer>('what-if', { assume: [assume] }, signal);
     } catch (error) {
-      if (!(error instanceof ApiRefusal) || error.status !== 0) throw error;
+      if (!(error instanceof ApiError) || error.status !== 0) throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }
@@ -57,14 +57,14 @@ type Gap = NonNullable<StatusView['takeoverGaps']>[number];
  */
 function gapOf({ takeoverGaps }: StatusView, assume: string, answers: Answers): Gap | undefined {
   const answer = answers.get(assume);
-  if (answer === undefined || answer instanceof ApiRefusal) return undefined;
+  if (answer === undefined || answer instanceof ApiError) return undefined;
   const lost = lostBy(answer);
   return takeoverGaps?.find(
     ({ node, resources }) => deathOf(node) === assume && resources.some((resource) => !lost.includes(resource)),
   );
 }
 
-type Answers = ReadonlyMap<string, WhatIfAnswer | ApiRefusal>;
+type Answers = ReadonlyMap<string, WhatIfAnswer | ApiError>;
 
 /** Runs the simulations one at a time, to limit the load on the node, and returns the results so far. */
 function useAnswers(questions: readonly Question[], version: number): Answers {
@@ -75,7 +75,7 @@ function useAnswers(questions: readonly Question[], version: number): Answers {
     const askAll = async (): Promise<void> => {
       for (const assume of asked.split('\n')) {
         const answer = await ask(assume, own.signal).catch((error) => {
-          if (error instanceof ApiRefusal) return error;
+          if (error instanceof ApiError) return error;
           throw error;
         });
         setAnswers((before) => new Map(before).set(assume, answer));
@@ -90,7 +90,7 @@ function useAnswers(questions: readonly Question[], version: number): Answers {
 
 interface RowProperties {
   readonly title: string;
-  readonly answer: WhatIfAnswer | ApiRefusal | undefined;
+  readonly answer: WhatIfAnswer | ApiError | undefined;
   readonly gap: Gap | undefined;
   readonly isChosen: boolean;
   readonly choose: () => void;
@@ -98,10 +98,10 @@ interface RowProperties {
 
 function Row({ title, answer, gap, isChosen, choose }: RowProperties) {
   const t = texts().simulate;
-  const lost = answer === undefined || answer instanceof ApiRefusal ? [] : (gap?.resources ?? lostBy(answer));
+  const lost = answer === undefined || answer instanceof ApiError ? [] : (gap?.resources ?? lostBy(answer));
   const words = (): string => {
     if (answer === undefined) return '';
-    if (answer instanceof ApiRefusal) return answer.message;
+    if (answer instanceof ApiError) return answer.message;
     if (lost.length > 0) return `${lost.join(', ')} ${t.stops}`;
     return answer.summary.some(({ fenceOperation }) => fenceOperation === null) ? t.recovers : t.survives;
   };
@@ -112,7 +112,7 @@ function Row({ title, answer, gap, isChosen, choose }: RowProperties) {
           {title}
         </button>
       </th>
-      <td data-tone={answer === undefined || answer instanceof ApiRefusal ? 'none' : lost.length > 0 ? 'bad' : 'good'}>
+      <td data-tone={answer === undefined || answer instanceof ApiError ? 'none' : lost.length > 0 ? 'bad' : 'good'}>
         {words()}
       </td>
     </tr>
@@ -155,14 +155,14 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
   );
 };
 
-export function TryScreen({ status }: { readonly status: StatusView }) {
+export function SimulateScreen({ status }: { readonly status: StatusView }) {
   const t = texts().simulate;
   const questions = failuresOf(status, servicesOf(status));
   const answers = useAnswers(questions, status.configuration.version);
   const [chosen, setChosen] = useState('');
   const answer = answers.get(chosen);
   const gap = gapOf(status, chosen, answers);
-  const drawn = gap || answer === undefined || answer instanceof ApiRefusal ? null : answer;
+  const drawn = gap || answer === undefined || answer instanceof ApiError ? null : answer;
   const toggle = (assume: string): void => setChosen(chosen === assume ? '' : assume);
   const footOf = (node: string) =>
     questions.some(({ assume }) => assume === deathOf(node)) ? (
@@ -179,7 +179,7 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
         </div>
       </header>
       <div class="assumed" data-assumed={drawn !== null}>
-        <Stage status={drawn === null ? status : assumedStatus(status, drawn)} footOf={footOf} />
+        <ClusterDiagram status={drawn === null ? status : assumedStatus(status, drawn)} footOf={footOf} />
       </div>
       <div class="trial">
         <section>
@@ -203,7 +203,7 @@ export function TryScreen({ status }: { readonly status: StatusView }) {
           <Answer answer={drawn} />
         ) : gap ? (
           <p class="refusal" role="status">
-            {texts().truth.nobodyTakesOver(gap.node, `${gap.why}.`)}
+            {texts().verdict.noFailover(gap.node, `${gap.why}.`)}
           </p>
         ) : (
           <p class="muted">{t.choose}</p>

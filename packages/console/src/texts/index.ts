@@ -14,7 +14,7 @@ export const language = computed(() => loaded.value.language);
 /** Returns the texts in the selected language. */
 export const texts = (): Wording => loaded.value.texts;
 
-export async function speak(wanted: Language): Promise<void> {
+export async function setLanguage(wanted: Language): Promise<void> {
   localStorage.setItem(KEY, wanted);
   const spoken = wanted === 'ja' ? (await import('./japanese.ts')).japanese : english;
   loaded.value = { language: wanted, texts: spoken };
@@ -22,5 +22,5 @@ export async function speak(wanted: Language): Promise<void> {
 }
 
 /** Loads the language last selected in this browser, or else the browser's preferred language. */
-export const speakAsBefore = (): Promise<void> =>
-  speak(known(localStorage.getItem(KEY)) ?? known(navigator.language.slice(0, 2)) ?? 'en');
+export const restoreLanguage = (): Promise<void> =>
+  setLanguage(known(localStorage.getItem(KEY)) ?? known(navigator.language.slice(0, 2)) ?? 'en');

@@ -52,12 +52,17 @@ export interface ClusterQueries {
    * limits. Callers, identified by `caller`, are served in turn. Each query may reject with `NYX_CLUSTER_TOO_MANY_QUERIES`
    * or `NYX_CLUSTER_QUERY_TOO_COSTLY`.
    */
-  checkConfiguration(document: string, origin: string, caller: string, sight?: FileAccess): Promise<ConfigurationCheck>;
+  checkConfiguration(
+    document: string,
+    origin: string,
+    caller: string,
+    fileAccess?: FileAccess,
+  ): Promise<ConfigurationCheck>;
   /**
    * Returns the actions that applying the configuration would cause. Changes nothing. Validation errors are returned in
    * the result. Rejects with `NYX_CLUSTER_NOT_READY` if this node has no cluster state yet.
    */
-  planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan>;
+  planConfiguration(change: ConfigurationChange, caller: string, fileAccess?: FileAccess): Promise<ConfigurationPlan>;
   /**
    * Returns the actions that the command would cause. Changes nothing, and does not check whether absent nodes respond.
    * Rejects with the error that the real command would get, or with `NYX_CLUSTER_NOT_READY` if this node lacks the
@@ -91,7 +96,7 @@ export interface ClusterCommands {
    * refused. The requester defaults to this node. A new configuration is first validated as by {@link
    * ClusterQueries.checkConfiguration}, with the requester as the caller.
    */
-  submit(command: ClusterCommand, asker?: Requester): Promise<CommandAcceptance>;
+  submit(command: ClusterCommand, requester?: Requester): Promise<CommandAcceptance>;
   /** Resolves once all actions caused by the command are done or blocked, or after `timeoutMs`. */
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome>;
 }
@@ -102,7 +107,7 @@ export interface ClusterMembers {
    * ring has the new node list. May be repeated until the node has joined. Rejects with `NYX_CLUSTER_NODE_EXISTS`,
    * `NYX_CLUSTER_NO_COMMON_NETWORK`, or any error of a configuration change.
    */
-  admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles>;
+  admit(joiningNode: JoiningNode, requester: Requester): Promise<NodeFiles>;
 }
 
 export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {

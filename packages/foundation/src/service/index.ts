@@ -24,7 +24,7 @@ export function serviceAddress(text: string): URL | null {
  * True if the service responds: an HTTP(S) GET returns a status below 500, or `tcp://ADDRESS:PORT` accepts a
  * connection.
  */
-export function asks(url: URL): Promise<boolean> {
+export function serviceResponds(url: URL): Promise<boolean> {
   return url.protocol === 'tcp:' ? takesConnection(url.hostname, Number(url.port)) : answersPage(url);
 }
 
@@ -71,7 +71,7 @@ export function watchService(url: URL, everyMs: number, onSilence: (ms: number) 
   let waiting: { readonly sinceMs: number; readonly resolve: () => void }[] = [];
   const ask = async (): Promise<void> => {
     const askedMs = performance.now();
-    if (!(await asks(url))) return;
+    if (!(await serviceResponds(url))) return;
     const nowMs = performance.now();
     if (hasAnswered && nowMs - lastMs > 2 * everyMs) onSilence(nowMs - lastMs);
     hasAnswered = true;
