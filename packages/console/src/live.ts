@@ -8,7 +8,7 @@ import type { EventList } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
-import { parseSanitized } from './model/told.ts';
+import { parseSanitized } from './model/sanitize.ts';
 import { ApiError, get, send, session } from './session.ts';
 
 /** The number of events loaded initially. Older ones are fetched on demand. */

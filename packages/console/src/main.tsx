@@ -5,14 +5,14 @@ import { render } from 'preact';
 import { followCluster, liveStatus, silentS } from './live.ts';
 import { ActDialog } from './parts/act-dialog.tsx';
 import { Keys } from './parts/keys.tsx';
-import { StaleBanner } from './parts/old.tsx';
 import { openPanelOf, Panel } from './parts/panel.tsx';
+import { StaleBanner } from './parts/stale-banner.tsx';
 import { TopBar } from './parts/top-bar.tsx';
 import { place } from './place.ts';
 import { ClusterScreen } from './screens/cluster.tsx';
-import { LazyScreen } from './screens/later.tsx';
+import { IncidentsScreen } from './screens/incidents.tsx';
+import { LazyScreen } from './screens/lazy-screen.tsx';
 import { SignInScreen } from './screens/sign-in.tsx';
-import { IncidentsScreen } from './screens/stories.tsx';
 import { comesByLink, session } from './session.ts';
 import { restoreLanguage, texts } from './texts/index.ts';
 
@@ -26,7 +26,7 @@ function Screen({ view }: { readonly view: StatusView }) {
       return (
         <LazyScreen
           key="simulate"
-          load={async () => (await import('./screens/try.tsx')).SimulateScreen}
+          load={async () => (await import('./screens/simulate.tsx')).SimulateScreen}
           status={view}
         />
       );

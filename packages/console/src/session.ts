@@ -6,7 +6,7 @@
  */
 import type { CreatedSession } from '@nyx/api/client';
 import { signal } from '@preact/signals';
-import { parseSanitized } from './model/told.ts';
+import { parseSanitized } from './model/sanitize.ts';
 import { texts } from './texts/index.ts';
 
 /** The session token, with its user name, scope and expiry time. */

@@ -2,7 +2,7 @@
 import type { PeerView } from '@nyx/api/client';
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
-import { disagreementsOf } from '../model/beliefs.ts';
+import { disagreementsOf } from '../model/disagreements.ts';
 import { get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 

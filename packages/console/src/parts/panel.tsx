@@ -7,7 +7,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { journal, minuteMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
-import { isRoutine } from '../model/stories.ts';
+import { isRoutine } from '../model/incidents.ts';
 import { closePanel, place } from '../place.ts';
 import { ApiError, get } from '../session.ts';
 import { texts } from '../texts/index.ts';

@@ -2,7 +2,7 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { seenMs, silentS } from '../live.ts';
-import { clusterVerdictOf, statusLabelOf } from '../model/truth.ts';
+import { clusterVerdictOf, statusLabelOf } from '../model/verdict.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
 import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts/index.ts';

@@ -32,10 +32,10 @@ export {
   type WhyNotAnswer,
   WhyNotAnswerSchema,
 } from './explanation.ts';
-export { Override } from './holds.ts';
 export { JoiningNode, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKind } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
+export { Override } from './overrides.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';

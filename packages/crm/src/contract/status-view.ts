@@ -5,7 +5,7 @@
  * configuration. Absent values are `null` rather than omitted.
  */
 import { type Static, Type } from 'typebox';
-import type { Override } from './holds.ts';
+import type { Override } from './overrides.ts';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);

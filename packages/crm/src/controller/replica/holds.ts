@@ -4,7 +4,7 @@
  */
 import { type ClusterConfiguration, isPromotable, type PlacedPrimitive } from '../../configuration/index.ts';
 import type { ClusterCommand, Requester } from '../../contract/commands.ts';
-import type { Override } from '../../contract/holds.ts';
+import type { Override } from '../../contract/overrides.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { isOfCluster, maintenanceOf, stopOf } from '../state/holds.ts';
 import type { Refusal } from './context.ts';

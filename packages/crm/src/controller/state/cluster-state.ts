@@ -7,8 +7,8 @@
  */
 import type { FailCount, ResourceHistory } from '@nyx/scheduler';
 import type { Requester } from '../../contract/commands.ts';
-import type { Override } from '../../contract/holds.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
+import type { Override } from '../../contract/overrides.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentAdvice, ReplicatedCopy } from '../../ports.ts';

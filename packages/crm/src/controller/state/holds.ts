@@ -1,6 +1,6 @@
 /** Which resources are held, and by what: by their own name, that of their group or clone, their node's, or with the whole cluster. */
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
-import type { Override } from '../../contract/holds.ts';
+import type { Override } from '../../contract/overrides.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 type Holds = readonly Readonly<Override>[];

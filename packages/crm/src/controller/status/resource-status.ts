@@ -15,7 +15,7 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
 } from '../../configuration/index.ts';
-import type { Override } from '../../contract/holds.ts';
+import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';

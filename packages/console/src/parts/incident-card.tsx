@@ -2,11 +2,11 @@
 import type { JournalEntry } from '@nyx/crm/contract';
 import { useState } from 'preact/hooks';
 import { minuteMs } from '../live.ts';
-import { type Incident, isRoutine } from '../model/stories.ts';
+import { type Incident, isRoutine } from '../model/incidents.ts';
+import { downtimeText, reportOf, since } from '../texts/incidents.ts';
 import { texts } from '../texts/index.ts';
-import { downtimeText, reportOf, since } from '../texts/stories.ts';
 import { duration, moment, secondsOf } from '../texts/times.ts';
-import { Timeline } from './tape.tsx';
+import { Timeline } from './timeline.tsx';
 
 const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'node-lost': 'bad',

@@ -1,6 +1,6 @@
 /** Formats an incident as text, for the page and for the copied report. */
 import type { JournalEntry } from '@nyx/crm/contract';
-import type { Incident, OutagePhase } from '../model/stories.ts';
+import type { Incident, OutagePhase } from '../model/incidents.ts';
 import { texts } from './index.ts';
 import { duration } from './times.ts';
 

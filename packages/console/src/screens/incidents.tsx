@@ -1,8 +1,8 @@
 /** The Incidents screen: the event log grouped by root cause, newest first. */
 import { useEffect, useState } from 'preact/hooks';
 import { fetchOlder, hasOlder, journal } from '../live.ts';
-import { incidentsOf } from '../model/stories.ts';
-import { IncidentCard } from '../parts/story-card.tsx';
+import { incidentsOf } from '../model/incidents.ts';
+import { IncidentCard } from '../parts/incident-card.tsx';
 import { texts } from '../texts/index.ts';
 
 const AT_ONCE = 60;

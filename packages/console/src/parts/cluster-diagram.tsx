@@ -3,8 +3,8 @@ import type { StatusView } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Host, Nowhere } from './host.tsx';
+import { LinkLines } from './link-lines.tsx';
 import { useMoving } from './moving.ts';
-import { LinkLines } from './wires.tsx';
 
 interface StageProperties {
   readonly status: StatusView;

@@ -1,8 +1,8 @@
 /** Tests the grouping of events into incidents, and the splitting of an outage into phases. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { incidentsOf, isRoutine } from '../src/model/stories.ts';
-import { reportOf } from '../src/texts/stories.ts';
+import { incidentsOf, isRoutine } from '../src/model/incidents.ts';
+import { reportOf } from '../src/texts/incidents.ts';
 import { entry, failover } from './pictures.ts';
 
 it('groups a failover into one incident with its phases and downtime', () => {

@@ -1,6 +1,6 @@
 /** Tests the comparison of the views that partitioned nodes have of the cluster. */
 import { expect, it } from 'vitest';
-import { disagreementsOf } from '../src/model/beliefs.ts';
+import { disagreementsOf } from '../src/model/disagreements.ts';
 import { picture, resource } from './pictures.ts';
 
 const nodesWith = (name: string, state: 'online' | 'lost') =>

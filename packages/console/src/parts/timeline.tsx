@@ -1,6 +1,6 @@
 /** The timeline of an outage, in which the width of each phase reflects its duration. */
-import type { OutagePhase } from '../model/stories.ts';
-import { labelOf } from '../texts/stories.ts';
+import type { OutagePhase } from '../model/incidents.ts';
+import { labelOf } from '../texts/incidents.ts';
 import { duration } from '../texts/times.ts';
 
 export const Timeline = ({ parts }: { readonly parts: readonly OutagePhase[] }) =>

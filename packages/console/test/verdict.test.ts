@@ -1,7 +1,7 @@
 /** Tests the headline: the most severe fact wins, and no problem is reported as healthy. */
 import type { StatusView } from '@nyx/crm/contract';
 import { expect, it } from 'vitest';
-import { clusterVerdictOf } from '../src/model/truth.ts';
+import { clusterVerdictOf } from '../src/model/verdict.ts';
 import { entry, failover, picture, resource } from './pictures.ts';
 
 const AWAY = [resource('disk'), resource('web', { state: 'unknown' })];

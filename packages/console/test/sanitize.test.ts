@@ -1,6 +1,6 @@
 /** Tests that untrusted text in API responses is sanitized for display. */
 import { expect, it } from 'vitest';
-import { parseSanitized } from '../src/model/told.ts';
+import { parseSanitized } from '../src/model/sanitize.ts';
 
 const TURNED = 'start failed:\u202edekrow ti\u202c\u0007\n\u200b<b>';
 

@@ -3,7 +3,7 @@ import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { assumedStatus } from '../model/assumed.ts';
 import { type Service, servicesOf } from '../model/services.ts';
-import { ClusterDiagram } from '../parts/stage.tsx';
+import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
 import { ApiError, post } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
