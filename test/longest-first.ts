@@ -6,7 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The ends of the paths of the longest files, in the order in which they start. */
 const LONGEST = [
-  'agents/test/twins',
+  'agents/test/builtin-parity',
   'simulator/test/seeds',
   'simulator/test/cluster-scripts',
   'namespaces/console',

@@ -365,7 +365,7 @@ export interface HostUnit {
 }
 
 /** A cluster event in the form that is sent to alert recipients. */
-export interface AlertEvent {
+export interface AlertPayload {
   readonly cluster: string;
   /** The category that the alert configuration filters on; `test` for a test alert requested by an operator. */
   readonly kind: 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation' | 'test';
@@ -400,7 +400,7 @@ export type AlertAddress =
 
 export interface AlertDelivery {
   readonly address: AlertAddress;
-  readonly news: AlertEvent;
+  readonly payload: AlertPayload;
   /** The timeout of the delivery attempt. */
   readonly timeoutMs: number;
 }

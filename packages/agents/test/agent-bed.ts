@@ -140,7 +140,7 @@ const DEADLINE_MS = 20_000;
 export async function until(what: string, condition: () => boolean): Promise<void> {
   const startMs = performance.now();
   while (!condition()) {
-    if (performance.now() - startMs > DEADLINE_MS) throw new Error(`waited in vain for this: ${what}`);
+    if (performance.now() - startMs > DEADLINE_MS) throw new Error(`timed out waiting until: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => bed.close());
 
-test('an agent is given its action as the only argument and everything else by its environment', async () => {
+test('passes the action as the only argument and everything else in the environment', async () => {
   bed.ocfAgent('Env', `echo "args=$*" > ${bed.path('seen')}; env >> ${bed.path('seen')}; exit 0`);
   const { executor } = bed.agents();
   process.env.NOTIFY_SOCKET = '/run/elsewhere';
@@ -52,7 +52,7 @@ test('an agent is given its action as the only argument and everything else by i
   expect(seen.some((line) => line.startsWith('NOTIFY_SOCKET='))).toBe(false);
 });
 
-test('an agent finds the programs of the cluster before those of the host, by either way of looking', async () => {
+test("an agent finds Nyx's programs before the host's, through both PATH and HA_SBIN_DIR", async () => {
   bed.ocfAgent('Calls', `{ crm_node -n; "$HA_SBIN_DIR/crm_node" -n; which true; } > ${bed.path('seen')}`);
   writeFileSync(bed.path('crm_node'), '#!/bin/sh\necho "$NYX_PROGRAM_SOCKET $1"\n', { mode: 0o755 });
   const { executor } = bed.agents({ programs: { directory: bed.directory, socket: '/run/nyx/programs.sock' } });
@@ -61,7 +61,7 @@ test('an agent finds the programs of the cluster before those of the host, by ei
   expect(bed.read('seen')).toMatch(new RegExp(`^${asked}\n${asked}\n/(usr/)?bin/true\n$`));
 });
 
-test('the exit reason is the last that the agent gave, and secrets are blanked in all that it printed', async () => {
+test("uses the agent's last exit reason and redacts secrets from all output", async () => {
   bed.ocfAgent(
     'Reason',
     `echo "ocf-exit-reason:first" >&2
@@ -82,27 +82,27 @@ test('the exit reason is the last that the agent gave, and secrets are blanked i
 
 test.each([
   [
-    'an exit code with a meaning and a line',
+    'the meaning of its exit code and its error line',
     'echo "Dec 18 18:42:44 ERROR: no such directive" >&2; exit 5',
     'not installed: no such directive',
   ],
-  ['a line alone', 'echo "port 80 is taken" >&2; exit 1', 'port 80 is taken'],
-  ['an exit code alone', 'exit 6', 'not configured'],
-  ['nothing of a success', 'echo "ocf-exit-reason:it was not there" >&2; exit 0', ''],
-])('an agent without an exit reason gives %s', async (_, script, exitReason) => {
+  ['only its error line for a generic error', 'echo "port 80 is taken" >&2; exit 1', 'port 80 is taken'],
+  ['only the meaning of its exit code if it is silent', 'exit 6', 'not configured'],
+  ['no reason on success', 'echo "ocf-exit-reason:it was not there" >&2; exit 0', ''],
+])('an agent without an exit reason reports %s', async (_, script, exitReason) => {
   bed.ocfAgent('Terse', script);
   const { executor } = bed.agents();
   expect(await executor.execute(bed.request('Terse', 'start'))).toMatchObject({ exitReason });
 });
 
-test('an agent without an exit reason gives what was said until the time was up', async () => {
+test("includes the agent's error output in the reason for a timeout", async () => {
   bed.ocfAgent('Terse', 'echo "ERROR: no answer yet" >&2; sleep 600');
   const { executor } = bed.agents();
   const { exitReason } = await executor.execute(bed.request('Terse', 'start', { timeoutMs: TIME_TO_BEGIN_MS }));
-  expect(exitReason).toBe(`it did not end within ${TIME_TO_BEGIN_MS} ms: no answer yet`);
+  expect(exitReason).toBe(`it timed out after ${TIME_TO_BEGIN_MS} ms: no answer yet`);
 });
 
-test('garbage of any length is bounded and made printable, and its agent still ends by itself', async () => {
+test('truncates and sanitizes large binary output without blocking the agent', async () => {
   bed.ocfAgent('Garbage', `head -c 3000000 /dev/urandom; printf '\\033[31mred\\033[0m\\033]0;title\\007' >&2; exit 1`);
   const { executor } = bed.agents();
   const result = await executor.execute(bed.request('Garbage', 'start'));
@@ -111,21 +111,21 @@ test('garbage of any length is bounded and made printable, and its agent still e
   expect(result.stdoutTail).not.toMatch(/[\p{Cc}--[\n\t]]/v);
 });
 
-test('an agent that hangs, deaf to SIGTERM, is killed with every process of its group when its time is up', async () => {
+test('kills the whole process group of a hung agent that ignores SIGTERM', async () => {
   bed.ocfAgent('Hang', `trap '' TERM; sleep 600 & echo "$! $$" > ${bed.path('pids')}; while :; do wait; done`);
   const { executor } = bed.agents();
   const result = await executor.execute(bed.request('Hang', 'start', { timeoutMs: TIME_TO_BEGIN_MS }));
   expect(result).toMatchObject({
     status: 'timed-out',
     exitCode: 1,
-    exitReason: `it did not end within ${TIME_TO_BEGIN_MS} ms`,
+    exitReason: `it timed out after ${TIME_TO_BEGIN_MS} ms`,
   });
   const pids = bed.read('pids').trim().split(' ').map(Number);
   expect(pids).toHaveLength(2);
   await until('the whole group is gone', () => pids.every((pid) => !isAlive(pid)));
 });
 
-test('an agent that heeds SIGTERM gets it when the time that it was told is over, and may clean up', async () => {
+test("sends SIGTERM at the agent's timeout and gives it time to clean up", async () => {
   bed.ocfAgent('Polite', `trap 'echo cleaned > ${bed.path('cleaned')}; exit 1' TERM; sleep 600 & wait`);
   const { executor } = bed.agents();
   const timers = vi.spyOn(globalThis, 'setTimeout');
@@ -137,7 +137,7 @@ test('an agent that heeds SIGTERM gets it when the time that it was told is over
   expect(bed.read('cleaned')).toBe('cleaned\n');
 });
 
-test('a daemon that the agent leaves behind with its pipes open holds up nothing and lives on', async () => {
+test("a daemon that keeps the agent's pipes open does not delay the result and keeps running", async () => {
   bed.ocfAgent('Daemon', `setsid sleep 600 & echo $! > ${bed.path('pid')}; echo up; exit 0`);
   const { executor } = bed.agents();
   const result = await executor.execute(bed.request('Daemon', 'start'));
@@ -147,7 +147,7 @@ test('a daemon that the agent leaves behind with its pipes open holds up nothing
   process.kill(pid, 'SIGKILL');
 });
 
-test('an agent that closes its streams at once is waited for', async () => {
+test('waits for an agent that closes its output streams early', async () => {
   bed.ocfAgent('Closer', `exec >&- 2>&-; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done; exit 7`);
   const { executor } = bed.agents();
   const running = executor.execute(bed.request('Closer', 'monitor'));
@@ -158,17 +158,20 @@ test('an agent that closes its streams at once is waited for', async () => {
 
 test.each([
   ['missing', 'ocf:test:Nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no agent Nothing/],
-  ['an init script that is missing', 'lsb:nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no init script/],
+  ['a missing init script', 'lsb:nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no init script/],
   ['a fence agent', 'fence_ipmilan', 'error', 1, 'NYX_AGENT_NAME_INVALID', /fence agent/],
-  ['no agent at all', 'ocf:../../bin/sh', 'error', 1, 'NYX_AGENT_NAME_INVALID', /does not name an agent/],
-  ['an unknown built-in one', 'ocf:nyx:Slack', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /ocf:nyx:Mattermost/],
-])('an agent that is %s is a result with its reason', async (_, agent, status, exitCode, errorCode, reason) => {
-  const { executor } = bed.agents();
-  const result = await executor.execute({ ...bed.request('x', 'start'), agent });
-  expect(result).toMatchObject({ status, exitCode, errorCode, exitReason: expect.stringMatching(reason) });
-});
+  ['an invalid name', 'ocf:../../bin/sh', 'error', 1, 'NYX_AGENT_NAME_INVALID', /does not name an agent/],
+  ['an unknown built-in agent', 'ocf:nyx:Slack', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /ocf:nyx:Mattermost/],
+])(
+  'returns an error result with a reason if the agent is %s',
+  async (_, agent, status, exitCode, errorCode, reason) => {
+    const { executor } = bed.agents();
+    const result = await executor.execute({ ...bed.request('x', 'start'), agent });
+    expect(result).toMatchObject({ status, exitCode, errorCode, exitReason: expect.stringMatching(reason) });
+  },
+);
 
-test('an agent without its interpreter, not executable, or ended by a signal is a result', async () => {
+test('returns an error result if the agent lacks its interpreter, is not executable, or is killed by a signal', async () => {
   bed.ocfAgent('NoInterpreter', '#!/nonexistent/interpreter\n');
   bed.ocfAgent('NotExecutable', 'exit 0', 0o644);
   bed.ocfAgent('Crash', 'kill -SEGV $$');
@@ -184,13 +187,13 @@ test('an agent without its interpreter, not executable, or ended by a signal is 
   });
   expect(await run('Crash')).toMatchObject({
     status: 'error',
-    exitReason: 'the agent was ended by the signal SIGSEGV',
+    exitReason: 'the agent was killed by SIGSEGV',
   });
   expect(await run('Fine', { zero: 'a\0b' })).toMatchObject({ status: 'error', errorCode: 'NYX_AGENT_NOT_RUNNABLE' });
   expect(readdirSync(bed.path('run/operations'))).toEqual([]);
 });
 
-test('actions of one resource run one at a time in the order of the calls, those of others beside them', async () => {
+test('runs the actions of one resource serially in call order, and those of different resources concurrently', async () => {
   bed.ocfAgent('Order', `echo "begin $1" >> ${bed.path('order')}; sleep 0.05; echo "end $1" >> ${bed.path('order')}`);
   bed.ocfAgent('Wait', `touch ${bed.path('waiting')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done`);
   bed.ocfAgent('Go', `touch ${bed.path('go')}`);
@@ -209,7 +212,7 @@ test('actions of one resource run one at a time in the order of the calls, those
   expect(await waiting).toMatchObject({ exitCode: 0 });
 });
 
-test('a waiting operation is cancelled without having run, a running one is killed', async () => {
+test('canceling drops a queued operation and kills a running one', async () => {
   bed.ocfAgent('Sleep', `echo $$ >> ${bed.path('ran')}; sleep 600 & wait`);
   const { executor } = bed.agents();
   const first = bed.request('Sleep', 'start');
@@ -217,19 +220,19 @@ test('a waiting operation is cancelled without having run, a running one is kill
   const [running, waiting] = [executor.execute(first), executor.execute(second)];
   await until('the first runs', () => bed.read('ran') !== '');
   expect(executor.cancel(second.operationId)).toBe(true);
-  expect(await waiting).toMatchObject({ status: 'cancelled', exitReason: 'it was cancelled before it began' });
+  expect(await waiting).toMatchObject({ status: 'cancelled', exitReason: 'it was canceled before it started' });
   expect(executor.cancel(first.operationId)).toBe(true);
   expect(await running).toMatchObject({ status: 'cancelled' });
   expect(executor.cancel(first.operationId)).toBe(false);
   expect(bed.read('ran').trim().split('\n')).toHaveLength(1);
 });
 
-test('an operation id that is under way is refused a second time', async () => {
+test('rejects an operation whose ID is already in progress', async () => {
   bed.ocfAgent('Sleep', 'sleep 600 & wait');
   const { executor } = bed.agents();
   const request = bed.request('Sleep', 'start');
   const running = executor.execute(request);
-  expect(await executor.execute(request)).toMatchObject({ status: 'error', exitReason: /is under way/ });
+  expect(await executor.execute(request)).toMatchObject({ status: 'error', exitReason: /is already in progress/ });
   executor.cancel(request.operationId);
   await running;
 });
@@ -243,7 +246,7 @@ function recurringBed(script: string) {
   return { executor, reports, codes };
 }
 
-test('a recurring monitor reports its first result, changes and each failure, and nothing else', async () => {
+test('a recurring monitor reports only its first result, changes and failures', async () => {
   const { executor, codes } = recurringBed(
     `echo run >> ${bed.path('runs')}; n=$(wc -l < ${bed.path('runs')})
      case $n in 1|2|3) exit 0;; 4|5) exit 1;; 6) exit 7;; *) exit 0;; esac`,
@@ -257,7 +260,7 @@ test('a recurring monitor reports its first result, changes and each failure, an
   expect(executor.recurring()).toHaveLength(0);
 });
 
-test('a promoted instance is well with 8 and has failed with 0', async () => {
+test('exit code 8 is healthy and 0 is a failure for a promoted instance', async () => {
   const { executor, codes } = recurringBed(`[ -e ${bed.path('demoted')} ] && exit 0; exit 8`);
   executor.scheduleRecurring(bed.request('Watched', 'monitor', { intervalMs: 5, expectedExitCodes: [8] }));
   await until('the first report', () => codes().length === 1);
@@ -267,7 +270,7 @@ test('a promoted instance is well with 8 and has failed with 0', async () => {
   expect(codes().slice(0, 4)).toEqual(['first 8', 'changed 0', 'failed 0', 'failed 0']);
 });
 
-test('a stop ends the recurring monitors of its resource and kills one that hangs', async () => {
+test("a stop cancels the resource's recurring monitors and kills a hung one", async () => {
   const { executor, reports } = recurringBed(
     `[ $1 = stop ] && exit 0; echo $$ >> ${bed.path('monitors')}; sleep 600 & wait`,
   );
@@ -279,7 +282,7 @@ test('a stop ends the recurring monitors of its resource and kills one that hang
   await until('the monitor is gone', () => !isAlive(Number(bed.read('monitors').trim())));
 });
 
-test('a recurring monitor that times out is a failure, reported each time', async () => {
+test('reports every timeout of a recurring monitor as a failure', async () => {
   const { executor, reports } = recurringBed('sleep 600 & wait');
   executor.scheduleRecurring(bed.request('Watched', 'monitor', { intervalMs: 5, timeoutMs: 100 }));
   await until('two reports', () => reports.length >= 2);
@@ -287,7 +290,7 @@ test('a recurring monitor that times out is a failure, reported each time', asyn
   expect(reports[1]).toMatchObject({ cause: 'failed', result: { status: 'timed-out' } });
 });
 
-test('an action of the same resource is not overtaken by recurring monitors, however many come due', async () => {
+test('recurring monitors wait while another action on the resource is running', async () => {
   const { executor } = recurringBed(
     `echo $1 >> ${bed.path('order')}; [ $1 = notify ] && while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done; exit 0`,
   );
@@ -300,10 +303,10 @@ test('an action of the same resource is not overtaken by recurring monitors, how
   await executor.execute(bed.request('Go', 'start', { resource: 'other' }));
   await notified;
   const countAtEnd = bed.read('order').split('\n').length;
-  await until('the monitors go on', () => bed.read('order').split('\n').length > countAtEnd + 3);
+  await until('the monitors resume', () => bed.read('order').split('\n').length > countAtEnd + 3);
 });
 
-test('closing ends what runs and leaves no record and no pipe', async () => {
+test('closing cancels running operations and leaves no records or pipes', async () => {
   bed.ocfAgent('Sleep', `echo $$ > ${bed.path('pid')}; sleep 600 & wait`);
   const agents = bed.agents();
   const running = agents.executor.execute(bed.request('Sleep', 'start'));
@@ -330,7 +333,7 @@ async function crashWhileRunning(agent: string, timeoutMs: number): Promise<void
   await gone;
 }
 
-test('an agent that outlives its manager is waited for by the next one', async () => {
+test('a restarted manager waits for an agent left by its predecessor', async () => {
   bed.ocfAgent('Slow', `echo $$ > ${bed.path('pid')}; while [ ! -e ${bed.path('go')} ]; do sleep 0.02; done; exit 0`);
   await crashWhileRunning('Slow', 600_000);
   expect(isAlive(Number(bed.read('pid')))).toBe(true);
@@ -344,7 +347,7 @@ test('an agent that outlives its manager is waited for by the next one', async (
   expect(await executor.sweepLeftovers(60_000)).toEqual([]);
 });
 
-test('an agent that outlives its manager and its own time is killed by the next one', async () => {
+test('a restarted manager kills a leftover agent that does not finish in time', async () => {
   bed.ocfAgent('Slow', `trap '' TERM; echo $$ > ${bed.path('pid')}; sleep 600 & while :; do wait; done`);
   await crashWhileRunning('Slow', 600_000);
   const { executor } = bed.agents();

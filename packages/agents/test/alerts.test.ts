@@ -2,10 +2,10 @@ import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { AlertAddress, AlertEvent, Delivery } from '../src/index.ts';
+import type { AlertAddress, AlertPayload, Delivery } from '../src/index.ts';
 import { AgentBed } from './agent-bed.ts';
 
-const NEWS: AlertEvent = {
+const PAYLOAD: AlertPayload = {
   cluster: 'nyx',
   kind: 'fencing',
   event: 'fencing-succeeded',
@@ -47,8 +47,8 @@ afterEach(async () => {
 
 const webhook = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/hooks/opensesame`;
 
-const send = (address: AlertAddress, news = NEWS): Promise<Delivery> =>
-  bed.agents({ mailProgram: bed.path('sendmail') }).alerts.send({ address, news, timeoutMs: 20_000 });
+const send = (address: AlertAddress, payload = PAYLOAD): Promise<Delivery> =>
+  bed.agents({ mailProgram: bed.path('sendmail') }).alerts.send({ address, payload, timeoutMs: 20_000 });
 
 const program = (script: string): Extract<AlertAddress, { to: 'ocf' }> => {
   const path = bed.initScript('alert', script);
@@ -59,14 +59,14 @@ test('sends the event as JSON to a webhook and as a post to Mattermost', async (
   expect(await send({ to: 'webhook', webhook: webhook() })).toEqual({ delivered: true });
   expect(await send({ to: 'mattermost', webhook: webhook() })).toEqual({ delivered: true });
   expect(posts).toMatchObject([
-    NEWS,
-    { username: 'Nyx', attachments: [{ title: 'Nyx: fencing', text: expect.stringContaining(NEWS.text) }] },
+    PAYLOAD,
+    { username: 'Nyx', attachments: [{ title: 'Nyx: fencing', text: expect.stringContaining(PAYLOAD.text) }] },
   ]);
 });
 
 test('service alerts omit the alert kind and event number, so that they read well on a phone', async () => {
   const text = 'web is back on beta. Away for about 6 seconds (estimated).';
-  const back: AlertEvent = { ...NEWS, kind: 'service', event: 'service-back', text };
+  const back: AlertPayload = { ...PAYLOAD, kind: 'service', event: 'service-back', text };
   await send({ to: 'mattermost', webhook: webhook() }, back);
   expect(posts).toMatchObject([{ attachments: [{ title: 'nyx', text, fallback: `nyx: ${text}` }] }]);
   bed.program('sendmail', `cat > ${bed.path('mail')}`);
@@ -95,7 +95,7 @@ test("sends mail through the host's sendmail and reports its errors", async () =
   expect(head.split('\n')).toContain('To: root, ops@example.org');
   // The dash in the text is not ASCII, so the header must be encoded.
   expect(head).toMatch(/^[\x20-\x7e\n]*$/);
-  expect(body).toBe(NEWS.text);
+  expect(body).toBe(PAYLOAD.text);
   bed.program('sendmail', 'echo "sendmail: fatal: the queue is full" >&2; exit 75');
   expect(await send({ to: 'mail', recipients })).toMatchObject({
     reason: expect.stringContaining('the queue is full'),
@@ -121,7 +121,7 @@ test('passes the event and the parameters to an alert agent in its environment',
 
 test('passes the actual and the expected exit code of an operation to an alert agent', async () => {
   const data = { operation: 'monitor', intervalMs: 10_000, exitCode: 7, expectedExitCode: 0, durationMs: 12.4 };
-  const failed: AlertEvent = { ...NEWS, kind: 'failure', event: 'failure', resource: 'web', data };
+  const failed: AlertPayload = { ...PAYLOAD, kind: 'failure', event: 'failure', resource: 'web', data };
   await send(program(`env > ${bed.path('environment')}`), failed);
   const environment = bed.read('environment').split('\n');
   expect(environment).toEqual(

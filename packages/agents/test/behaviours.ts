@@ -1,6 +1,6 @@
 /**
  * A table of scenarios in which an OCF script and its built-in version must behave the same: the setup, the actions,
- * and the expected exit codes. `twins-session.ts` runs the table in private namespaces.
+ * and the expected exit codes. `builtin-parity-session.ts` runs the table in private namespaces.
  */
 
 type Action = 'start' | 'stop' | 'monitor';

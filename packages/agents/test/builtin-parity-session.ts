@@ -1,6 +1,6 @@
 /**
  * Runs the scenario table with the OCF scripts and with their built-in versions in private namespaces, and prints one
- * JSON line per scenario. `twins.test.ts` starts this program with `unshare`.
+ * JSON line per scenario. `builtin-parity.test.ts` starts this program with `unshare`.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { EventProgram } from '../src/io/event-program.ts';
 import { isAlive, until } from './agent-bed.ts';
 
-test('a program that ends is started anew, which is told, and none is left in the end', async () => {
+test('restarts a program that exits, reports the gap, and kills the program on stop', async () => {
   const pids: number[] = [];
   let gaps = 0;
   const program = new EventProgram(['sh', '-c', 'echo $$; exec sleep 600'], {
@@ -16,7 +16,7 @@ test('a program that ends is started anew, which is told, and none is left in th
   program.start();
   await until('its first line', () => pids.length === 1);
   process.kill(pids[0] ?? 0, 'SIGKILL');
-  await until('its end is noticed', () => !program.isRunning);
+  await until('its exit is detected', () => !program.isRunning);
   await until('it runs again', () => pids.length === 2);
   expect([program.isRunning, gaps]).toEqual([true, 1]);
   program.stop();
@@ -24,9 +24,9 @@ test('a program that ends is started anew, which is told, and none is left in th
   expect(program.isRunning).toBe(false);
 });
 
-test('a program that this host does not have tells nothing, and disturbs nobody', async () => {
+test('tolerates a program that is not installed', async () => {
   const program = new EventProgram(['nyx-no-such-program'], { onLine: () => {}, onResumed: () => {} });
   program.start();
-  await until('that is noticed', () => !program.isRunning);
+  await until('the failure is detected', () => !program.isRunning);
   program.stop();
 });

@@ -25,7 +25,7 @@ XML
   printf '%s\\n' "$input" > ${bed.path('input')}; printf '%s\\n' "$*" > ${bed.path('arguments')}; env > ${bed.path('environment')}
   ${body}`;
 
-test('a fence agent is given everything on its standard input, and no secret anywhere else', async () => {
+test('passes all parameters on stdin, and no secrets in arguments or the environment', async () => {
   bed.fenceAgent('fence_test', script('exit 0'));
   const { fencing } = bed.agents();
   const result = await fencing.execute(
@@ -47,7 +47,7 @@ test('a fence agent is given everything on its standard input, and no secret any
   expect(bed.read('environment')).not.toContain('opensesame');
 });
 
-test('the target is called port where the agent knows no plug, and not at all where the device has a fixed one', async () => {
+test('passes the target as port if the agent has no plug parameter, unless the device has a fixed port', async () => {
   const oldMetadata = METADATA.replace('<parameter name="plug" required="1" obsoletes="port"/>', '');
   bed.fenceAgent('fence_test', script('exit 0', oldMetadata));
   const { fencing } = bed.agents();
@@ -57,7 +57,7 @@ test('the target is called port where the agent knows no plug, and not at all wh
   expect(bed.read('input').trim().split('\n')).toEqual(['action=off', 'nodename=nyx-secondary', 'port=7']);
 });
 
-test('an agent that knows nodes by keys is given one: what the device calls the node, else its number', async () => {
+test("passes a key to an agent that needs one: the device's name for the node, or else the node ID", async () => {
   bed.fenceAgent(
     'fence_test',
     script('exit 0', METADATA.replace('<parameters>', '<parameters><parameter name="key"/>')),
@@ -79,35 +79,35 @@ test.each<[string, string, Partial<FenceResult>]>([
     'echo "Unable to connect" >&2; exit 1',
     { succeeded: false, exitReason: 'Unable to connect' },
   ],
-  ['code 2, which means off of a status alone, is failure', 'exit 2', { succeeded: false, exitCode: 2 }],
+  ['exit code 2 is failure, because it means off only for status', 'exit 2', { succeeded: false, exitCode: 2 }],
   ['a crash is failure', 'kill -SEGV $$', { status: 'error', succeeded: false }],
-])('of off, %s', async (_, body, expected) => {
+])('for the off action, %s', async (_, body, expected) => {
   bed.fenceAgent('fence_test', script(body));
   const { fencing } = bed.agents();
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ power: 'unknown', ...expected });
 });
 
 test.each<[string, string, boolean, FenceResult['power']]>([
-  ['the agent says that it is on', 'echo "Status: ON"; exit 0', true, 'on'],
-  ['the agent says that it is off', 'echo "Status: OFF"; exit 2', true, 'off'],
-  ['the agent was called wrongly, and ends with the same code', 'echo "usage: on, off" >&2; exit 2', true, 'unknown'],
+  ['the agent reports on', 'echo "Status: ON"; exit 0', true, 'on'],
+  ['the agent reports off', 'echo "Status: OFF"; exit 2', true, 'off'],
+  ['the agent exits with 2 on a usage error', 'echo "usage: on, off" >&2; exit 2', true, 'unknown'],
   ['the agent fails', 'echo "Status: OFF"; exit 1', false, 'unknown'],
-])('of status, %s', async (_, body, succeeded, power) => {
+])('interprets the status action when %s', async (_, body, succeeded, power) => {
   bed.fenceAgent('fence_test', script(body));
   const { fencing } = bed.agents();
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'status'))).toMatchObject({ succeeded, power });
 });
 
 test.each([
-  ['cuts nodes off and cannot reboot them', 'fence_port', METADATA.replace('<action name="reboot"/>', '')],
-  ['has to let nodes in again', 'fence_port', METADATA.replace('name="on"', 'name="on" automatic="1"')],
-])('an agent that %s says nothing of their power', async (_, agent, metadata) => {
+  ['cannot reboot nodes', 'fence_port', METADATA.replace('<action name="reboot"/>', '')],
+  ['unfences nodes automatically', 'fence_port', METADATA.replace('name="on"', 'name="on" automatic="1"')],
+])('the power state is unknown with a fabric fencing agent that %s', async (_, agent, metadata) => {
   bed.fenceAgent(agent, script('echo "Status: OFF"; exit 2', metadata));
   const { fencing } = bed.agents();
   expect(await fencing.execute(bed.fenceRequest(agent, 'status'))).toMatchObject({ power: 'unknown' });
 });
 
-test('a timeout is never success, also where the agent, told to end, exits with 0', async () => {
+test('a timeout is a failure even if the agent exits with 0 on SIGTERM', async () => {
   bed.fenceAgent('fence_test', script(`trap 'exit 0' TERM; echo $$ > ${bed.path('pid')}; sleep 600 & wait`));
   const { fencing } = bed.agents();
   await fencing.prepare('fence_test');
@@ -116,7 +116,7 @@ test('a timeout is never success, also where the agent, told to end, exits with 
   await until('the agent is gone', () => !isAlive(Number(bed.read('pid'))));
 });
 
-test('an agent that cannot switch a node off isolates it by a reboot', async () => {
+test('fences by reboot if the agent has no off action', async () => {
   bed.fenceAgent('fence_test', script('exit 0', METADATA.replace('<action name="off"/>', '')));
   const { fencing } = bed.agents();
   const result = await fencing.execute(bed.fenceRequest('fence_test', 'off'));
@@ -124,14 +124,14 @@ test('an agent that cannot switch a node off isolates it by a reboot', async () 
   expect(bed.read('actions')).toBe('reboot\n');
 });
 
-test('an agent without readable metadata is run all the same', async () => {
+test('runs an agent even if its metadata is unreadable', async () => {
   bed.fenceAgent('fence_test', script('exit 0', 'no xml at all'));
   const { fencing } = bed.agents();
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'off'))).toMatchObject({ succeeded: true });
   expect(bed.read('actions')).toBe('off\n');
 });
 
-test('an agent that hangs over its metadata costs a part of the time, not all of it', async () => {
+test('a hung metadata action uses up only part of the timeout', async () => {
   bed.fenceAgent('fence_test', `input=$(cat); case "$input" in *action=metadata*) sleep 600;; esac; exit 0`);
   const { fencing } = bed.agents();
   expect(await fencing.execute(bed.fenceRequest('fence_test', 'off', { timeoutMs: 2000 }))).toMatchObject({
@@ -139,7 +139,7 @@ test('an agent that hangs over its metadata costs a part of the time, not all of
   });
 });
 
-test('a missing agent, a name that leads elsewhere and a value that cannot be passed are results', async () => {
+test('returns error results for a missing agent, a path as agent name, and a value with a line break', async () => {
   bed.fenceAgent('fence_test', script('exit 0'));
   const { fencing } = bed.agents();
   const run = (agent: string, parameters = {}): Promise<FenceResult> =>
@@ -150,7 +150,7 @@ test('a missing agent, a name that leads elsewhere and a value that cannot be pa
   expect(refused).toMatchObject({ status: 'error', succeeded: false, errorCode: 'NYX_AGENT_PARAMETER_INVALID' });
 });
 
-test('a cancelled action is no success', async () => {
+test('a canceled action is not a success', async () => {
   bed.fenceAgent('fence_test', script(`echo $$ > ${bed.path('pid')}; sleep 600 & wait`));
   const { fencing } = bed.agents();
   const request = bed.fenceRequest('fence_test', 'off');
@@ -160,7 +160,7 @@ test('a cancelled action is no success', async () => {
   expect(await running).toMatchObject({ status: 'cancelled', succeeded: false });
 });
 
-test('agents are also found in the directories that the environment names', async () => {
+test('finds agents in the directories of NYX_FENCE_AGENT_PATH', async () => {
   bed.fenceAgent('fence_test', script('exit 0'));
   process.env.NYX_FENCE_AGENT_PATH = `relative:${bed.fenceDirectory}`;
   const { fencing, catalogue } = bed.agents({ fenceDirectories: [] });

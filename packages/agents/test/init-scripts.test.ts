@@ -17,7 +17,7 @@ const script = (marker: string): string => `case $1 in
   *) echo "Usage: $0 {start|stop|status}"; exit 2;;
 esac`;
 
-test('an init script starts, is watched, and stops', async () => {
+test('starts, monitors and stops an init script', async () => {
   bed.initScript('web', script(bed.path('runs')));
   const { executor } = bed.agents();
   const run = (action: string): Promise<OperationResult> =>
@@ -33,7 +33,7 @@ test('an init script starts, is watched, and stops', async () => {
   expect(bed.read('runs.direct')).toBe('true\n');
 });
 
-test('a service without a unit is its init script', async () => {
+test('the service class uses the init script if there is no unit', async () => {
   bed.initScript('nyx-test-only', script(bed.path('runs')));
   const { executor } = bed.agents();
   const started = await executor.execute({ ...bed.request('x', 'start'), agent: 'service:nyx-test-only' });
@@ -41,7 +41,7 @@ test('a service without a unit is its init script', async () => {
   expect(bed.read('runs.direct')).toBe('true\n');
 });
 
-test('an init script is listed, takes no parameters, and is disabled where it is started at boot', async () => {
+test('lists an init script without parameters, and gives a disable command if it starts at boot', async () => {
   bed.initScript('web', script(bed.path('runs')));
   const { catalogue } = bed.agents();
   expect(await catalogue.listResourceAgents()).toContain('lsb:web');
@@ -49,5 +49,7 @@ test('an init script is listed, takes no parameters, and is disabled where it is
   mkdirSync(bed.path('rc3.d'));
   symlinkSync('../init.d/web', bed.path('rc3.d/S20web'));
   expect(await catalogue.metadata('lsb:web')).toMatchObject({ disableCommand: expect.stringContaining('disable') });
-  expect(await catalogue.check('lsb:webb', {})).toMatchObject([{ remedy: expect.stringContaining('Write lsb:web,') }]);
+  expect(await catalogue.check('lsb:webb', {})).toMatchObject([
+    { remedy: expect.stringContaining('Did you mean lsb:web?') },
+  ]);
 });

@@ -23,7 +23,7 @@ export function ownNamespaces(): readonly string[] | string {
   ]) {
     if (spawnSync('unshare', [...flags, 'mount', '-t', 'tmpfs', 'tmpfs', '/run']).status === 0) return flags;
   }
-  return 'this user may make no namespaces';
+  return 'this user cannot create namespaces';
 }
 
 /**

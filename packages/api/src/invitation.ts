@@ -28,7 +28,7 @@ export function parseInvitation(text: string): Invitation {
   const bytes = Buffer.from(trimmed.slice(PREFIX.length), 'base64url');
   const isWhole = trimmed.startsWith(PREFIX) && bytes.length === FINGERPRINT_BYTES + INVITATION_SECRET_BYTES;
   if (!isWhole || PREFIX + bytes.toString('base64url') !== trimmed) {
-    throw new NyxError('NYX_API_INVITATION_INVALID', 'This is no whole invitation.');
+    throw new NyxError('NYX_API_INVITATION_INVALID', 'The invitation is incomplete or invalid.');
   }
   return {
     fingerprint: bytes.subarray(0, FINGERPRINT_BYTES).toString('hex'),

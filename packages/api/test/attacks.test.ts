@@ -41,7 +41,7 @@ async function ask(method: string, path: string, more: Record<string, string> = 
 const hasIpv6 = Object.values(networkInterfaces()).some((own) => own?.some(({ address }) => address === '::1'));
 
 it.each(hasIpv6 ? ['127.0.0.1', '[::1]'] : ['127.0.0.1'])(
-  'the page at %s runs nothing foreign, cannot be framed and tells no referrer',
+  'the page at %s runs no foreign scripts, cannot be framed and sends no referrer',
   async (host) => {
     const { status, headers } = await ask('GET', '/', {}, host);
     expect([status, headers['referrer-policy']]).toEqual([200, 'no-referrer']);
@@ -56,19 +56,22 @@ it.each(hasIpv6 ? ['127.0.0.1', '[::1]'] : ['127.0.0.1'])(
   },
 );
 
-it.each(['/../lib/tokens.json', '/assets/..%2f..%2flib/tokens.json'])('%s is no page', async (path) => {
+it.each(['/../lib/tokens.json', '/assets/..%2f..%2flib/tokens.json'])('does not serve %s', async (path) => {
   expect((await ask('GET', path)).status).toBe(401);
 });
 
 it.each([
   ['get', '/api/v1/status'],
   ['Put', '/api/v1/session/password'],
-])('%s %s is not handed on, since neither revocations nor the limit of guesses would know it', async (method, path) => {
-  const { status, body } = await ask(method, path, { authorization: `Bearer ${token}` });
-  expect([status, JSON.parse(body).detail]).toEqual([400, 'The method must be written in capitals.']);
-});
+])(
+  'rejects %s %s, whose lowercase method would bypass revocation and the password rate limit',
+  async (method, path) => {
+    const { status, body } = await ask(method, path, { authorization: `Bearer ${token}` });
+    expect([status, JSON.parse(body).detail]).toEqual([400, 'The HTTP method must be in uppercase.']);
+  },
+);
 
-it('a token in an address or a cookie lets nobody in, and is repeated in no answer and no log', async () => {
+it('ignores a token in a URL or cookie, and never repeats it in responses or logs', async () => {
   const { token } = await createApiClient({ socketPath: bed.socketPath }).createToken('careless', 'admin');
   const answers = [
     await ask('GET', `/api/v1/status?access_token=${token}`),
@@ -80,7 +83,7 @@ it('a token in an address or a cookie lets nobody in, and is repeated in no answ
   expect(JSON.stringify([answers, logged])).not.toContain(token);
 });
 
-it('a token that may read is refused by every route but those that change nothing', async () => {
+it('rejects a read-only token on every route that changes the cluster', async () => {
   const { paths } = JSON.parse((await ask('GET', '/openapi.json')).body);
   const changing = Object.entries<object>(paths).flatMap(([path, operations]) =>
     Object.keys(operations).flatMap((method) => (method === 'get' ? [] : [[method.toUpperCase(), path] as const])),

@@ -48,7 +48,7 @@ async function shownAt(address: string | null): Promise<X509Certificate> {
   const socket = await connectTo(address, null);
   const certificate = socket.getPeerX509Certificate();
   socket.destroy();
-  if (certificate === undefined) throw new Error('every server shows a certificate');
+  if (certificate === undefined) throw new Error('the server presented no certificate');
   return certificate;
 }
 
@@ -76,8 +76,8 @@ async function layOwnCertificate(validDays: number): Promise<string> {
   return new X509Certificate(certificate.toString('pem')).fingerprint256;
 }
 
-describe('the authority of a cluster', () => {
-  it('is the same on every node and in every release, because people have imported it', async () => {
+describe('the cluster CA', () => {
+  it('is the same on every node and in every release, because operators import it', async () => {
     const { fingerprint } = (await start()).certificate();
     expect(fingerprint).toBe(
       '0C:82:4F:F4:3F:D6:46:B3:AE:D2:47:E3:59:A8:2F:06:01:DC:C5:2A:A7:62:C9:18:81:96:03:2C:4F:AD:A6:68',
@@ -90,7 +90,7 @@ describe('the authority of a cluster', () => {
     ).toBe(fingerprint);
   });
 
-  it('vouches for each name and address of the node, and for no other', async () => {
+  it('certifies exactly the names and addresses of the node', async () => {
     const { authority, address } = (await start()).certificate();
     for (const name of ['nyx-primary', 'localhost']) (await connectTo(address, authority, name)).destroy();
     (await connectTo(address, authority)).destroy();
@@ -99,7 +99,7 @@ describe('the authority of a cluster', () => {
     });
   });
 
-  it('is another one with another key of the cluster, whose former authority vouches for nobody any more', async () => {
+  it('changes with the cluster key, after which the old CA no longer verifies the node', async () => {
     const api = await start();
     const { authority, fingerprint, address } = api.certificate();
     source = { ...source, clusterKey: new Uint8Array(32).fill(8) };
@@ -138,8 +138,8 @@ async function impostor(authority: string): Promise<Server> {
   return server;
 }
 
-describe('a client that has pinned the authority', () => {
-  it('says nothing to whoever merely shows it', async () => {
+describe('a client that has pinned the CA', () => {
+  it('sends nothing to a server that presents the CA certificate but was not signed by it', async () => {
     const { authority, fingerprint } = (await start()).certificate();
     const server = await impostor(authority ?? '');
     const heard: Buffer[] = [];
@@ -158,8 +158,8 @@ describe('a client that has pinned the authority', () => {
   });
 });
 
-describe('the certificate of a node', () => {
-  it('has a P-256 key that others cannot read, and is not too long valid for browsers', async () => {
+describe("a node's certificate", () => {
+  it('has a private P-256 key and a validity period that browsers accept', async () => {
     const { address } = (await start()).certificate();
     const certificate = await shownAt(address);
     expect(certificate.publicKey.asymmetricKeyDetails?.namedCurve).toBe('prime256v1');
@@ -170,18 +170,18 @@ describe('the certificate of a node', () => {
 
   it.each([
     [
-      'a month before its end',
+      'a month before it expires',
       () => {
         passedMs = 370 * DAY_MS;
       },
     ],
     [
-      'once the node has another address',
+      'when the node gets another address',
       () => {
         source = { ...source, names: [...source.names, '192.168.2.235'] };
       },
     ],
-  ])('is renewed %s, and no connection ends', async (_, happen) => {
+  ])('is renewed %s, without closing connections', async (_, happen) => {
     const api = await start();
     const { address, fingerprint } = api.certificate();
     const before = await shownAt(address);
@@ -203,7 +203,7 @@ describe('the certificate of a node', () => {
     expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
   });
 
-  it('is kept over a restart', async () => {
+  it('is kept across a restart', async () => {
     const first = await start();
     const before = await shownAt(first.certificate().address);
     await first.close();
@@ -211,8 +211,8 @@ describe('the certificate of a node', () => {
   });
 });
 
-describe('a certificate that people put there', () => {
-  it('is shown without a restart, and kept', async () => {
+describe('a custom certificate', () => {
+  it('is used without a restart and is not replaced', async () => {
     const api = await start();
     const { address } = api.certificate();
     const own = await layOwnCertificate(100);
@@ -227,7 +227,7 @@ describe('a certificate that people put there', () => {
   it.each([
     ['is broken', 'no certificate'],
     ['belongs to another key', null],
-  ])('and %s keeps the TLS listener down and nothing else', async (_, text) => {
+  ])('that %s disables only the TLS listener', async (_, text) => {
     await layOwnCertificate(100);
     if (text !== null) writeFileSync(fileOf('certificate.pem'), text);
     else {
@@ -238,7 +238,7 @@ describe('a certificate that people put there', () => {
     expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
   });
 
-  it('and breaks later leaves the former one in use, and is warned of until it is mended', async () => {
+  it('that breaks later leaves the previous one in use, with a warning until it is fixed', async () => {
     const api = await start();
     const before = api.certificate();
     writeFileSync(fileOf('certificate.pem'), 'half a certifi');
@@ -251,8 +251,8 @@ describe('a certificate that people put there', () => {
   });
 });
 
-describe('a certificate of an earlier version, which clients have pinned', () => {
-  it('stays as long as there is a token, and is replaced then', async () => {
+describe('a pinned certificate from an earlier Nyx version', () => {
+  it('is kept while any token exists, and replaced afterwards', async () => {
     const pinned = await layOwnCertificate(7305);
     const first = await bed.start({ tls: null });
     const { token } = await local().createToken('old', 'admin');

@@ -35,8 +35,8 @@ const append = (count: number): void => {
   for (let index = 0; index < count; index++) bed.service.append('settled', `Entry ${index}.`);
 };
 
-describe('following the journal', () => {
-  it('gives what is kept and then what comes, without a gap', async () => {
+describe('following the event log', () => {
+  it('yields stored entries and then new ones, without a gap', async () => {
     append(3);
     const following = client.followEvents(1, stop.signal)[Symbol.asyncIterator]();
     expect(await take(following, 2)).toEqual([2, 3]);
@@ -44,7 +44,7 @@ describe('following the journal', () => {
     expect(await take(following, 2)).toEqual([4, 5]);
   });
 
-  it('is resumed by Last-Event-ID, which wins over the query', async () => {
+  it('resumes at Last-Event-ID, which overrides the query', async () => {
     append(5);
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       const request = get(
@@ -62,7 +62,7 @@ describe('following the journal', () => {
     expect([...text.matchAll(/^id: (\d+)$/gm)].map((match) => match[1])).toEqual(['4', '5']);
   });
 
-  it('says first that older entries are no longer kept', async () => {
+  it('first reports that older entries were discarded', async () => {
     append(6);
     bed.service.oldest = 5;
     const following = client.followEvents(2, stop.signal)[Symbol.asyncIterator]();
@@ -71,7 +71,7 @@ describe('following the journal', () => {
     expect(await client.events(4)).toMatchObject({ missed: false });
   });
 
-  it('ends with an error when the API ends, and goes on with the last id afterwards', async () => {
+  it('throws when the API stops, and can resume from the last ID', async () => {
     append(2);
     const following = client.followEvents(0, stop.signal)[Symbol.asyncIterator]();
     expect(await take(following, 2)).toEqual([1, 2]);
@@ -83,7 +83,7 @@ describe('following the journal', () => {
     expect(await take(again, 1)).toEqual([3]);
   });
 
-  it('leaves no listener behind when the reader goes', async () => {
+  it('removes its listener when the client disconnects', async () => {
     const before = bed.service.listenerCount;
     const following = client.followEvents(0, stop.signal)[Symbol.asyncIterator]();
     append(1);
@@ -95,14 +95,14 @@ describe('following the journal', () => {
 });
 
 describe('following the status', () => {
-  it('gives it at once and after a change', async () => {
+  it('yields the status immediately and after a change', async () => {
     const following = client.followStatus(stop.signal)[Symbol.asyncIterator]();
     expect((await following.next()).value).toMatchObject({ settled: true });
     bed.service.show({ settled: false });
     expect((await following.next()).value).toMatchObject({ settled: false });
   });
 
-  it('ends with the latest status after many changes at once', async () => {
+  it('ends with the latest status after a burst of changes', async () => {
     const following = client.followStatus(stop.signal)[Symbol.asyncIterator]();
     await following.next();
     for (let version = 1; version <= 50; version++) {
@@ -114,8 +114,8 @@ describe('following the status', () => {
   });
 });
 
-describe('looking on', () => {
-  it('has the status made anew for nobody while nothing happens', async () => {
+describe('the live stream', () => {
+  it('does not recompute the status while nothing changes', async () => {
     append(1);
     const made = vi.spyOn(bed.service, 'status');
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {

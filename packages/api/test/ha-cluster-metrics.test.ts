@@ -35,7 +35,7 @@ const RUNNING = [
 ] as const;
 
 describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}`, () => {
-  it('show a cluster that is well as well', async () => {
+  it('show a healthy cluster as healthy', async () => {
     await expectAnswers(healthyStatus(), {
       // The query with which the dashboard finds the DC, whose metrics it shows.
       [`label_replace((${NODES}{job='$cluster',status='dc'} == 1), 'ip', '$1', 'instance', '(.*):.*') + on(node, ip) group_left label_replace(label_replace(0 * node_uname_info{job='$cluster'}, 'node', '$1', 'nodename', '(.*)'), 'ip', '$1', 'instance','(.*):.*')`]:
@@ -79,7 +79,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
     });
   });
 
-  it('show what has failed, how often, and what that leads to', async () => {
+  it('show failed resources, fail counts and migration thresholds', async () => {
     const failures = { node: 'nyx-primary', resource: 'res_nginx' };
     const labels = `node="${failures.node}",resource="${failures.resource}"`;
     await expectAnswers(failedResourceStatus(), {
@@ -96,7 +96,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
     });
   });
 
-  it('show a node that may still run something as unclean, and one that is isolated as gone', async () => {
+  it('show a lost node as unclean until it is fenced', async () => {
     const unclean = `sum(${NODES}{status="unclean"}) by (node)`;
     const online = `count(${NODES}{status="online"} == 1)`;
     const ofNode = (name: string, value: number) => [`node="${name}"`, value] as const;
@@ -108,7 +108,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
     await expectAnswers(failoverStatus(), { [unclean]: [ofNode('nyx-primary', 1), ofNode('nyx-secondary', 0)] });
   });
 
-  it('show a link on which a present node does not answer as a faulty ring', async () => {
+  it('show a link that is down to a member as a faulty ring', async () => {
     const rings = 'sum(ha_cluster_corosync_rings) by (address, number)';
     await expectAnswers(linkDownStatus(), {
       ha_cluster_corosync_ring_errors: [[`__name__="ha_cluster_corosync_ring_errors",${SCRAPED}`, 1]],
@@ -124,7 +124,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
   });
 });
 
-describe('replicated disks', () => {
+describe('DRBD metrics', () => {
   const volume: ReplicatedVolume = {
     ...{ resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: true },
     counters: { size: 1000, written: 4112, 'al-writes': 1 },
@@ -136,7 +136,7 @@ describe('replicated disks', () => {
       .filter((line) => line.startsWith('ha_cluster_drbd_'))
       .map((line) => line.slice('ha_cluster_drbd_'.length));
 
-  it('have their states and counters, and those of their copies elsewhere', async () => {
+  it('include the states and counters of local volumes and peer replicas', async () => {
     expect(await linesOf({})).toEqual([
       'resources{resource="r0",volume="0",role="Primary",disk_state="uptodate"} 1',
       'quorum{resource="r0",volume="0"} 1',
@@ -148,7 +148,7 @@ describe('replicated disks', () => {
     ]);
   });
 
-  it('have nothing that DRBD does not tell', async () => {
+  it('omit values that DRBD does not report', async () => {
     expect(await linesOf({ quorate: null, counters: {}, copies: [] })).toEqual([
       'resources{resource="r0",volume="0",role="Primary",disk_state="uptodate"} 1',
     ]);

@@ -301,7 +301,7 @@ describe('an invitation', () => {
     const { invited } = await invitingBed();
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx', key: 'a key\n', secrets: { bmc: 'word' } });
     expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
-    expect(bed.service.newcomers[0]).toMatchObject({ newcomer, asker: { reason: 'invited gamma' } });
+    expect(bed.service.newcomers[0]).toMatchObject({ newcomer, requester: { reason: 'invited gamma' } });
     await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
       code: 'NYX_API_INVITATION_OVER',
       message: 'The invitation was already used by gamma.',

@@ -15,7 +15,7 @@ import {
 
 const soleNodeStatus = () =>
   healthyStatus({
-    takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'nyx-secondary was isolated' }],
+    takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'nyx-secondary was fenced' }],
   });
 
 let service: ScriptedCluster;
@@ -40,7 +40,7 @@ async function samples(): Promise<Map<string, string>> {
 }
 
 describe('the metrics', () => {
-  it('have the same series whatever happens to the cluster', async () => {
+  it('have the same series in every cluster state', async () => {
     const names = await ownNames();
     for (const status of [failedResourceStatus(), linkDownStatus()]) {
       service.show(status);
@@ -48,7 +48,7 @@ describe('the metrics', () => {
     }
   });
 
-  it('follow the text format of Prometheus: help and type before the samples of a family', async () => {
+  it('follow the Prometheus text format, with HELP and TYPE before the samples of each family', async () => {
     const { body, headers } = await app.inject('/metrics');
     expect(headers['content-type']).toBe('text/plain; version=0.0.4; charset=utf-8');
     for (const family of body.trimEnd().split(/^(?=# HELP)/m)) {
@@ -62,7 +62,7 @@ describe('the metrics', () => {
     }
   });
 
-  it.skipIf(!hasPromtool)(`please Prometheus' own checks${NEEDS_PROMTOOL}`, async () => {
+  it.skipIf(!hasPromtool)(`pass the checks of promtool${NEEDS_PROMTOOL}`, async () => {
     for (const status of [healthyStatus(), failedResourceStatus(), failoverStatus(), managerDownStatus()]) {
       service.show(status);
       const { body } = await app.inject('/metrics');
@@ -94,7 +94,7 @@ describe('the metrics', () => {
     expect((await samples()).get(series)).toBe(value);
   });
 
-  it('count events by kind, from zero', async () => {
+  it('count events by kind, starting at zero', async () => {
     expect((await samples()).get('nyx_events_total{kind="fencing-started"}')).toBe('0');
     service.append('fencing-started', 'A fence agent was started.');
     service.append('fencing-failed', 'It failed.');
@@ -105,9 +105,9 @@ describe('the metrics', () => {
     expect(after.get('nyx_fencing_failures_total')).toBe('1');
   });
 
-  it('escape what would end a label', async () => {
+  it('escape special characters in labels', async () => {
     const [first] = service.status().resources;
-    if (first === undefined) throw new Error('the status has resources');
+    if (first === undefined) throw new Error('the status must have resources');
     service.show({ resources: [{ ...first, id: 'a"b\\c\nd' }] });
     expect((await samples()).get('nyx_resource_active{resource="a\\"b\\\\c\\nd",node="nyx-primary"}')).toBe('1');
   });

@@ -46,31 +46,31 @@ describe.skipIf(!hasPromtool)(`the alert rules${NEEDS_PROMTOOL}`, () => {
     expect(evaluate(series, { [firing]: answer }, [ALERTS])).toBe('');
   };
 
-  it('are rules', () => {
+  it('are valid', () => {
     expect(promtool(['check', 'rules', ALERTS])).toBe('');
   });
 
   it.each([
-    ['all is well', healthyStatus, []],
+    ['the cluster is healthy', healthyStatus, []],
     ['a resource has failed', failedResourceStatus, ['NyxServiceDown']],
     ['the quorum is lost', inquorateStatus, ['NyxQuorumLost']],
     ['a node is lost', lostUnfencedStatus, ['NyxNodeLost']],
-    ['a node cannot be isolated', failoverStatus, ['NyxFenceDeviceFailing', 'NyxNodeLost']],
-    ['nobody could take over', irreplaceableStatus, ['NyxRedundancyLost']],
+    ['a node cannot be fenced', failoverStatus, ['NyxFenceDeviceFailing', 'NyxNodeLost']],
+    ['no node could take over', irreplaceableStatus, ['NyxRedundancyLost']],
     ['a link is down', linkDownStatus, ['NyxLinkDown']],
     ['the cluster runs unfenced', unfencedStatus, ['NyxUnfenced']],
-  ] as const)('fire where %s, and no others', async (_, status, names) => {
+  ] as const)('fire only the expected alerts when %s', async (_, status, names) => {
     expectAlerts(await scraped(status()), names);
   });
 
-  it('fire before a certificate ends', async () => {
+  it('fire before a certificate expires', async () => {
     const series = await scraped(healthyStatus());
     const name = 'nyx_certificate_expiry_timestamp_seconds';
     expectAlerts(withSeries(series, name, String(10 * 86_400)), ['NyxCertificateEndsSoon']);
     expectAlerts(withSeries(series, name, String(30 * 86_400)), []);
   });
 
-  it('fire for a node that answered once and does not any more, and for nothing that is no node', () => {
+  it('fire for a node that stops responding, but not for other scrape targets', () => {
     const labels = `{job="${JOB}",instance="${INSTANCE}"}`;
     const down = { series: `up${labels}`, values: '1x20 0x50' };
     expectAlerts([down, { series: `nyx_up${labels}`, values: '1x20 stale' }], ['NyxNodeSilent']);
@@ -84,7 +84,7 @@ interface Panel {
 }
 
 describe.skipIf(!hasPromtool)(`the dashboard${NEEDS_PROMTOOL}`, () => {
-  it('has an answer for each query', async () => {
+  it('gets data for every query', async () => {
     const { panels } = JSON.parse(readFileSync(fileOf('nyx-dashboard.json'), 'utf8')) as { panels: readonly Panel[] };
     const queries = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
     expect(queries.length).toBeGreaterThanOrEqual(panels.length);

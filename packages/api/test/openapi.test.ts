@@ -148,15 +148,15 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
 ];
 
 describe('the OpenAPI document', () => {
-  it('names every operation once', () => {
+  it('gives every operation a unique ID', () => {
     const ids = Object.values(document.paths).flatMap((path) => Object.values(path).map((one) => one.operationId));
     expect(new Set(ids).size).toBe(ids.length);
     expect(ids).not.toContain(undefined);
   });
 });
 
-describe('the page on the API', () => {
-  it('lists every operation and no other', () => {
+describe('the API reference page', () => {
+  it('lists exactly the operations of the API', () => {
     const page = readFileSync(new URL('../../../docs/reference/api.md', import.meta.url), 'utf8');
     const listed = [...page.matchAll(/^\| `([A-Z]+ \/[^`]*)`/gm)].map((match) => match[1]);
     const all = Object.entries(document.paths).flatMap(([path, operations]) =>
@@ -166,7 +166,7 @@ describe('the page on the API', () => {
   });
 });
 
-describe('answers', () => {
+describe('responses', () => {
   let app: FastifyInstance;
   const service = new ScriptedCluster();
   beforeAll(async () => {
@@ -184,13 +184,13 @@ describe('answers', () => {
   });
   afterAll(() => app.close());
 
-  it.each(GOOD)('$method $url succeeds and is as described', async (request) => {
+  it.each(GOOD)('$method $url succeeds and matches the document', async (request) => {
     const response = await app.inject(request);
     expect(response.statusCode, response.body).toBeLessThan(300);
     expectDescribed(request, response);
   });
 
-  it.each(GOOD)('$method $url takes no key that it does not know', async (request) => {
+  it.each(GOOD)('$method $url rejects unknown keys', async (request) => {
     const before = service.commands.length;
     const url = `${request.url}${request.url.includes('?') ? '&' : '?'}unheard=1`;
     const payload = { ...(request.payload as object | undefined), unheard: 1 };
@@ -208,21 +208,21 @@ describe('answers', () => {
     expect([...asked, 'followCluster'].sort()).toEqual([...new Set(all)].sort());
   });
 
-  it.each(Object.entries(statuses))('the status %s is as described', async (_name, make) => {
+  it.each(Object.entries(statuses))('the status %s matches the document', async (_name, make) => {
     service.show(make());
     const request = { method: 'GET', url: '/api/v1/status' } as const;
     expectDescribed(request, await app.inject(request));
     service.show(statuses.healthyStatus());
   });
 
-  it.each(Object.entries(recoveries))('the evidence %s is as described', async (_name, make) => {
+  it.each(Object.entries(recoveries))('the recovery report %s matches the document', async (_name, make) => {
     service.evidence = make();
     const request = { method: 'GET', url: '/api/v1/recovery' } as const;
     expectDescribed(request, await app.inject(request));
   });
 
   it.each(GOOD.filter(({ method }) => method !== 'GET'))(
-    'a refusal of $method $url is as described',
+    'an error from $method $url matches the document',
     async (request) => {
       service.refusal = new NyxError('NYX_CLUSTER_NOT_QUORATE', 'One vote of three.', {
         data: { votes: 1, absent: ['b'] },

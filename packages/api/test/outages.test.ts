@@ -5,11 +5,11 @@ import { createApiClient } from '../src/client/index.ts';
 import { entriesOfOutages, OUTAGES_MAX, outagesToKeep } from '../src/server/outages.ts';
 import { apiBed } from './fixtures.ts';
 
-it('an outage is told with its causes after the journal has dropped it and the manager has restarted', async () => {
+it('keeps an outage and its causes after the event log has dropped them and the manager has restarted', async () => {
   const bed = apiBed();
   onTestFinished(() => bed.remove());
   const api = await bed.start({ tls: null });
-  bed.service.append('node-lost', 'alpha is silent');
+  bed.service.append('node-lost', 'alpha is unreachable');
   bed.service.append('link-down', 'something else');
   bed.service.append('fencing-succeeded', 'alpha is off', { cause: 1 });
   bed.service.append('service-back', 'shop is back', { cause: 1 });
@@ -36,13 +36,13 @@ const back = (seq: number, day: number, awayMs: number | null): JournalEntry => 
 it.each([
   ['a week', 8, true],
   ['a month', 31, false],
-])('whether a long outage outlasts a hundred short ones %s later', (_, day, isKept) => {
+])('chooses between a long outage and a hundred short ones %s later', (_, day, isKept) => {
   const short = Array.from({ length: 100 }, (_each, index) => back(index + 2, day, 200));
   const kept = entriesOfOutages(outagesToKeep([[back(1, 1, 60_000)]], short));
   expect([kept.length, kept[0]?.seq === 1]).toEqual([OUTAGES_MAX, isKept]);
 });
 
-it('an outage of all nodes is kept with how the cluster began again, and outlasts those that somebody has timed', () => {
+it('keeps an outage of all nodes with the restart of the cluster, in preference to outages of known duration', () => {
   const journal: JournalEntry[] = [
     { ...back(1, 1, 0), kind: 'quorum', data: { fromDisk: true } },
     { ...back(2, 1, 0), kind: 'node-joined', cause: 1, data: {} },

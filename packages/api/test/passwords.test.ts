@@ -6,7 +6,7 @@ import { systemPorts } from './fixtures.ts';
 
 const passwords = new Passwords(systemPorts.random);
 
-it('are PHC strings with a salt of their own, and match their password alone', async () => {
+it('hashes are salted PHC strings that match only their password', async () => {
   const [one, other] = [await passwords.digestOf('correct horse'), await passwords.digestOf('correct horse')];
   expect(one).toMatch(/^\$argon2id\$v=19\$m=19456,t=2,p=1\$[\w+/]{22}\$[\w+/]{43}$/);
   expect(one).not.toBe(other);
@@ -15,7 +15,7 @@ it('are PHC strings with a salt of their own, and match their password alone', a
   expect(await passwords.matches('correct horse', null)).toBe(false);
 });
 
-it('that were made at another cost still match', async () => {
+it('hashes made with other cost parameters still match', async () => {
   const nonce = Buffer.alloc(16, 1);
   const cost = { memory: 64, passes: 1, parallelism: 2, tagLength: 16 };
   const made = argon2Sync('argon2id', { ...cost, message: 'correct horse', nonce });
@@ -25,7 +25,7 @@ it('that were made at another cost still match', async () => {
   expect(await passwords.matches('another horse', kept)).toBe(false);
 });
 
-it('are refused where too many wait, and made again once these are done', async () => {
+it('rejects checks while too many are queued, and accepts them again afterwards', async () => {
   const asked = await Promise.allSettled(Array.from({ length: 30 }, () => passwords.matches('guess', null)));
   const refused = asked.filter((each) => each.status === 'rejected');
   expect(refused).toHaveLength(12);
@@ -33,7 +33,7 @@ it('are refused where too many wait, and made again once these are done', async 
   expect(await Promise.all(Array.from({ length: 18 }, () => passwords.matches('guess', null)))).not.toContain(true);
 });
 
-it('are made of a new password however many guesses wait', async () => {
+it('hashes a new password no matter how many checks are queued', async () => {
   const guesses = Promise.allSettled(Array.from({ length: 30 }, () => passwords.matches('guess', null)));
   await expect(passwords.digestOf('correct horse')).resolves.toContain('$argon2id$');
   await guesses;

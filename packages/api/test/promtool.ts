@@ -8,7 +8,7 @@ import { ScriptedCluster } from './scripted-cluster.ts';
 
 export const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 /** A suffix for the names of tests that are skipped without promtool. */
-export const NEEDS_PROMTOOL = hasPromtool ? '' : ' (skipped: needs promtool, of the Debian package prometheus)';
+export const NEEDS_PROMTOOL = hasPromtool ? '' : ' (skipped: needs promtool from the Debian package prometheus)';
 
 /** Runs promtool and returns its error output; empty on success. */
 export function promtool(args: readonly string[], input = ''): string {

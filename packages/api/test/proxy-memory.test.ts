@@ -152,7 +152,7 @@ it('headers of more than 16 KiB are refused', async () => {
   expect(await ask({ ...route('GET', '/healthz'), cookie: 'x'.repeat(17 * 1024) }, '')).toBeNull();
 });
 
-it('the bodies of one token have a common limit, which is free again when its requests end', async () => {
+it('the bodies of one token share a limit, which is released when the requests end', async () => {
   const check = { ...route('POST', '/api/v1/configuration/check'), authorization, 'content-type': 'text/x-unknown' };
   const unfinished = Array.from({ length: 20 }, () => ask(check, Buffer.alloc(MIB), false));
   expect(await Promise.race(unfinished)).toBe(429);

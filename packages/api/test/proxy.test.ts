@@ -63,7 +63,7 @@ const requestOf = (head: readonly string[], body = ''): string =>
   ['POST /api/v1/leave HTTP/1.1', 'Host: x', 'Connection: close', ...head, '', body].join('\r\n');
 
 describe('the manager', () => {
-  it('hears whole requests of known tokens alone, and by whom from nobody but the proxy', async () => {
+  it('receives only complete, authenticated requests, with caller headers that only the proxy can set', async () => {
     const { token } = await tokens.create('monitoring', 'read');
     const authorization = `Authorization: Bearer ${token}`;
     const listener = await start(PROXY_PROGRAM);
@@ -93,8 +93,8 @@ describe('the manager', () => {
   });
 });
 
-describe('a proxy that ends', () => {
-  it('is started again with the tokens of that moment, and holds up no change of them', async () => {
+describe('a proxy that exits', () => {
+  it('is restarted with the current tokens and does not block token changes', async () => {
     // This fake proxy exits on its first message, and reports its token count as its address.
     const program = `
       import { parentPort, workerData } from 'node:worker_threads';

@@ -40,7 +40,7 @@ async function callers(change: Parameters<ApiBed['start']>[0] = {}) {
   return { local, reader };
 }
 
-it('a reader with endless questions does not hold up the manager', async () => {
+it('endless queries from a read-only user do not block the manager', async () => {
   const { local, reader } = await callers();
   let underWay = 3;
   const hostile = Array.from({ length: underWay }, () =>
@@ -56,7 +56,7 @@ it('a reader with endless questions does not hold up the manager', async () => {
   expect(new Set(await Promise.all(hostile))).toEqual(new Set(['NYX_CLUSTER_NOT_READY']));
 });
 
-it('a reader learns nothing of the files of the host, by a check or by a plan', async () => {
+it("a read-only user cannot probe the host's files through a configuration check or plan", async () => {
   const { check } = adviceWith({ files: { inspect: () => null } });
   bed.service.checkConfiguration = async (text, origin, _caller, sight?: FileAccess) =>
     check(text, origin, null, sight);
@@ -77,7 +77,7 @@ it('a reader learns nothing of the files of the host, by a check or by a plan', 
   }
 });
 
-it('a reader has eight questions about agents open at most, and others may ask meanwhile', async () => {
+it('a read-only user is limited to eight concurrent agent queries, without blocking other users', async () => {
   const slow = Promise.withResolvers<void>();
   const agents = () => {
     asked += 1;

@@ -7,7 +7,7 @@ import { openTokenStore } from '../src/index.ts';
 import { tokenOf } from '../src/proxy/token-guard.ts';
 import { systemPorts } from './fixtures.ts';
 
-it('a token that cannot be stored is refused with the reason and not given out, and another try is a new one', async () => {
+it('rejects a token that cannot be stored, with the reason, and allows a retry', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-tokens-'));
   const path = join(directory, 'tokens.json');
   const tokens = await openTokenStore(path, systemPorts);

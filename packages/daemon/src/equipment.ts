@@ -1,5 +1,5 @@
 /** Exposes this node's agent catalog, fence device tests and alert tests to the REST API. */
-import { type Agents, type AlertEvent, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
+import { type Agents, type AlertPayload, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
 import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
 import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
 import type { Examiner } from '@nyx/doctor';
@@ -52,7 +52,7 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
   const { manager, agents, examiner, resolveSecret } = parts;
   const alert = named(examiner.configuration()?.alerts ?? [], id, 'NYX_CLUSTER_UNKNOWN_ALERT');
   const { cluster, seenBy, at, nodes } = manager.status();
-  const news: AlertEvent = {
+  const news: AlertPayload = {
     cluster,
     kind: 'test',
     event: 'test',

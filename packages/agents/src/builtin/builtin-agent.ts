@@ -61,7 +61,7 @@ export interface BuiltinAnswer {
  * `io/host-files.ts` has the same effect.
  */
 export class UnusualHostState extends Error {
-  override readonly name = 'NotPlain';
+  override readonly name = 'UnusualHostState';
 }
 
 export interface BuiltinAgent {

@@ -3,7 +3,7 @@
  * exit codes. Like the script, it reports the resource as running if anything is mounted at the directory.
  *
  * It handles only the simple case: a single mount that is not busy, with no mount below it and no other mount of its
- * device. `io/mount-verdict.ts` verifies the stop.
+ * device. `io/mount-verifier.ts` verifies the stop.
  */
 import { directoryOf, exclusiveDeviceOf } from '../core/filesystem-parameters.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';

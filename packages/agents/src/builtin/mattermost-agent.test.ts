@@ -55,7 +55,7 @@ const run = (action: string, parameters: Record<string, string> = {}, timeoutMs 
     secretParameters: ['webhook'],
   });
 
-test('a probe of a fresh node is 7, a start posts once and is idempotent, a stop ends it', async () => {
+test('a probe on a fresh node returns 7, start posts once and is idempotent, and stop ends the resource', async () => {
   expect(await run('monitor')).toMatchObject({ status: 'done', exitCode: 7 });
   expect(await run('start')).toMatchObject({ status: 'done', exitCode: 0, exitReason: '' });
   expect(await run('start')).toMatchObject({ status: 'done', exitCode: 0 });
@@ -66,12 +66,12 @@ test('a probe of a fresh node is 7, a start posts once and is idempotent, a stop
   expect(await run('monitor')).toMatchObject({ exitCode: 7 });
 });
 
-test('message, channel and name are taken from the parameters', async () => {
+test('takes the message, channel and user name from the parameters', async () => {
   await run('start', { message: '{resource} on {node}', channel: 'ops', username: 'cluster' });
   expect(receiver.posts).toEqual([{ text: 'res_mattermost on nyx-primary', channel: 'ops', username: 'cluster' }]);
 });
 
-test('a server that refuses, or none at all, does not keep the service down, unless that is asked for', async () => {
+test('a failed delivery fails the start only with undelivered=fail', async () => {
   await closeReceiver(receiver);
   const [started, failed] = [await run('start'), await run('start', { undelivered: 'fail' })];
   expect(started).toMatchObject({
@@ -86,7 +86,7 @@ test('a server that refuses, or none at all, does not keep the service down, unl
   expect(await run('start')).toMatchObject({ exitCode: 0, exitReason: /status 500/ });
 });
 
-test('a server that does not answer costs less than the time of the start', async () => {
+test('gives up on an unresponsive server before the start times out', async () => {
   await closeReceiver(receiver);
   receiver = await openReceiver(0);
   expect(await run('start', {}, 1500)).toMatchObject({
@@ -96,7 +96,7 @@ test('a server that does not answer costs less than the time of the start', asyn
   });
 });
 
-test('a cancelled start leaves it stopped', async () => {
+test('a canceled start leaves the resource stopped', async () => {
   await closeReceiver(receiver);
   receiver = await openReceiver(0);
   const request = { ...bed.request('x', 'start'), agent: 'ocf:nyx:Mattermost', parameters: { webhook: receiver.url } };
@@ -108,9 +108,9 @@ test('a cancelled start leaves it stopped', async () => {
 
 test.each([
   ['no webhook', { webhook: '' }, 6, /webhook/],
-  ['a webhook that is no address', { webhook: 'mattermost' }, 6, /webhook/],
+  ['a webhook that is not a URL', { webhook: 'mattermost' }, 6, /webhook/],
   ['an unknown choice', { undelivered: 'perhaps' }, 6, /undelivered/],
-])('%s is a configuration error, found by validate-all and by start', async (_, parameters, exitCode, exitReason) => {
+])('validate-all and start report %s as a configuration error', async (_, parameters, exitCode, exitReason) => {
   for (const action of ['validate-all', 'start']) {
     expect(await run(action, parameters as Record<string, string>)).toMatchObject({ exitCode, exitReason });
   }

@@ -54,13 +54,13 @@ const action = (name: string, timeoutMs: number, intervalMs: number | null = nul
 const METADATA: AgentMetadata = {
   name: 'Mattermost',
   version: '1.0',
-  shortDescription: 'Tells a Mattermost channel where a service has started',
+  shortDescription: 'Posts to a Mattermost channel when a service starts on a node',
   parameters: [
-    parameter('webhook', 'address of the incoming webhook, a secret', { required: true }),
-    parameter('message', 'text to post; {node} and {resource} are filled in', { defaultValue: DEFAULT_MESSAGE }),
-    parameter('channel', 'another channel than the one of the webhook'),
-    parameter('username', 'name to post under', { defaultValue: 'Nyx' }),
-    parameter('undelivered', 'what an undelivered message means for the start', {
+    parameter('webhook', 'URL of the incoming webhook (a secret)', { required: true }),
+    parameter('message', 'text to post; {node} and {resource} are substituted', { defaultValue: DEFAULT_MESSAGE }),
+    parameter('channel', 'channel to post to, instead of the default of the webhook'),
+    parameter('username', 'user name to post as', { defaultValue: 'Nyx' }),
+    parameter('undelivered', 'whether an undelivered message fails the start', {
       type: 'select',
       options: ['ignore', 'fail'],
       defaultValue: 'ignore',
@@ -89,10 +89,11 @@ async function isStarted(call: BuiltinCall): Promise<boolean> {
 
 function validate({ parameters }: BuiltinCall): BuiltinAnswer {
   const refuse = (exitReason: string): BuiltinAnswer => ({ exitCode: OCF_EXIT.notConfigured, exitReason });
-  if (parameters.webhook === undefined) return refuse('the parameter webhook is not given');
-  if (!isWebhookAddress(parameters.webhook)) return refuse('the parameter webhook is no http or https address');
+  if (parameters.webhook === undefined) return refuse('the parameter webhook is required');
+  if (!isWebhookAddress(parameters.webhook)) return refuse('the parameter webhook must be an http or https URL');
   const { undelivered = 'ignore' } = parameters;
-  if (undelivered !== 'ignore' && undelivered !== 'fail') return refuse('undelivered is neither ignore nor fail');
+  if (undelivered !== 'ignore' && undelivered !== 'fail')
+    return refuse('the parameter undelivered must be ignore or fail');
   return SUCCESS;
 }
 

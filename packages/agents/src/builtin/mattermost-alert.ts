@@ -3,7 +3,7 @@
  *
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
-import type { AlertEvent } from '../contract.ts';
+import type { AlertPayload } from '../contract.ts';
 import { isSelfExplanatory } from '../core/self-explanatory-alert.ts';
 
 /** The fields of an incoming webhook that Nyx uses. */
@@ -29,17 +29,17 @@ const GREEN = '#2e7d32';
 
 const GOOD: readonly string[] = ['service-back', 'redundancy-back', 'node-joined', 'operation-finished', 'test'];
 
-function colourOf({ kind, event }: AlertEvent): string {
+function colourOf({ kind, event }: AlertPayload): string {
   if (GOOD.includes(event)) return GREEN;
   return event === 'service-down' || event === 'multiply-active' || kind === 'fencing' ? RED : YELLOW;
 }
 
-export function mattermostAlert(news: AlertEvent): MattermostPost {
-  const isPlain = isSelfExplanatory(news);
-  const title = isPlain ? news.cluster : `Nyx: ${news.kind}`;
-  const text = isPlain ? news.text : `${news.cluster}: ${news.text} (event ${news.seq})`;
+export function mattermostAlert(payload: AlertPayload): MattermostPost {
+  const isPlain = isSelfExplanatory(payload);
+  const title = isPlain ? payload.cluster : `Nyx: ${payload.kind}`;
+  const text = isPlain ? payload.text : `${payload.cluster}: ${payload.text} (event ${payload.seq})`;
   return {
     username: 'Nyx',
-    attachments: [{ fallback: `${title}: ${text}`, color: colourOf(news), title, text, fields: [] }],
+    attachments: [{ fallback: `${title}: ${text}`, color: colourOf(payload), title, text, fields: [] }],
   };
 }

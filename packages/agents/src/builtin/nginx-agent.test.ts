@@ -7,6 +7,6 @@ test.each([
   ['# pid /run/old.pid;\nevents {}\n', null],
   ['pid logs/nginx.pid;', '/usr/share/nginx/logs/nginx.pid'],
   ['http { server { set $pid 1; } }', null],
-])('the file with the process id of %o', (configuration, file) => {
+])('finds the pid file in %o', (configuration, file) => {
   expect(pidFileIn(configuration)).toBe(file);
 });

@@ -12,9 +12,9 @@ export function isWebhookAddress(webhook: string): boolean {
 }
 
 function failureReason(error: unknown): string {
-  if (!(error instanceof Error)) return 'it could not be sent';
+  if (!(error instanceof Error)) return 'the request could not be sent';
   if (error.name === 'TimeoutError') return 'the server did not answer in time';
-  if (error.name === 'AbortError') return 'it was given up';
+  if (error.name === 'AbortError') return 'the request was canceled';
   const { code } = (error.cause ?? error) as { code?: unknown };
   return typeof code === 'string' ? `the server cannot be reached (${code})` : 'the server cannot be reached';
 }
@@ -29,7 +29,7 @@ export async function postJson(
   timeoutMs: number,
   signal?: AbortSignal,
 ): Promise<Delivery> {
-  if (!isWebhookAddress(webhook)) return { delivered: false, reason: 'the webhook is no http or https address' };
+  if (!isWebhookAddress(webhook)) return { delivered: false, reason: 'the webhook is not an http or https URL' };
   const timeout = AbortSignal.timeout(timeoutMs);
   try {
     const response = await fetch(webhook, {

@@ -3,7 +3,7 @@
  *
  * Maps each Nyx event to one of Pacemaker's alert kinds and fills in the variables for that kind.
  */
-import type { AlertEvent } from '../contract.ts';
+import type { AlertPayload } from '../contract.ts';
 import { describeOcfExit } from './ocf-exit-code.ts';
 
 const PREFIX = 'CRM_alert_';
@@ -16,22 +16,22 @@ type Details = Readonly<Record<string, string | number>>;
  * Returns the `CRM_alert_*` variables, without the agent's own parameters. `atMs` is the event time in ms since the
  * epoch; `recipient` is empty if none is configured.
  */
-export function alertEnvironment(news: AlertEvent, atMs: number, recipient: string): Record<string, string> {
+export function alertEnvironment(payload: AlertPayload, atMs: number, recipient: string): Record<string, string> {
   const values: Details = {
     version: VERSION,
     recipient,
-    node: news.node ?? '',
-    nodeid: news.nodeId ?? '',
-    node_sequence: news.seq,
-    timestamp: news.at.slice(11, 23),
+    node: payload.node ?? '',
+    nodeid: payload.nodeId ?? '',
+    node_sequence: payload.seq,
+    timestamp: payload.at.slice(11, 23),
     timestamp_epoch: Math.floor(atMs / 1000),
     timestamp_usec: (atMs % 1000) * 1000,
-    ...details(news),
+    ...details(payload),
   };
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [PREFIX + name, String(value)]));
 }
 
-function details({ kind, event, text, resource, data }: AlertEvent): Details {
+function details({ kind, event, text, resource, data }: AlertPayload): Details {
   // Alert agents have no test kind. Send a harmless and true event instead: the sending node is a member.
   if (kind === 'test') return { kind: 'node', desc: 'member' };
   if (kind === 'node') return { kind: 'node', desc: event === 'node-joined' ? 'member' : 'lost' };

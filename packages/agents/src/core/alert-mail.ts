@@ -1,5 +1,5 @@
 /** Formats an event as an RFC 5322 email in UTF-8. The Auto-Submitted header (RFC 3834) prevents automatic replies. */
-import type { AlertEvent } from '../contract.ts';
+import type { AlertPayload } from '../contract.ts';
 import { isSelfExplanatory } from './self-explanatory-alert.ts';
 
 const SUBJECT_MAX = 120;
@@ -25,23 +25,23 @@ function headerText(text: string): string {
 }
 
 /** Returns the complete email with Unix line endings, to be passed to sendmail on stdin. */
-export function alertMail(news: AlertEvent, recipients: readonly string[]): string {
+export function alertMail(payload: AlertPayload, recipients: readonly string[]): string {
   const facts: readonly (readonly [string, string | null])[] = [
-    ['cluster', news.cluster],
-    ['event', `${news.seq} (${news.event})`],
-    ['time', news.at],
-    ['node', news.node],
-    ['resource', news.resource],
+    ['cluster', payload.cluster],
+    ['event', `${payload.seq} (${payload.event})`],
+    ['time', payload.at],
+    ['node', payload.node],
+    ['resource', payload.resource],
   ];
   return [
     `To: ${recipients.join(', ')}`,
-    `Subject: ${headerText(`Nyx ${news.cluster}: ${isSelfExplanatory(news) ? '' : `${news.kind}: `}${news.text}`)}`,
+    `Subject: ${headerText(`Nyx ${payload.cluster}: ${isSelfExplanatory(payload) ? '' : `${payload.kind}: `}${payload.text}`)}`,
     'Auto-Submitted: auto-generated',
     'MIME-Version: 1.0',
     'Content-Type: text/plain; charset=utf-8',
     'Content-Transfer-Encoding: 8bit',
     '',
-    news.text,
+    payload.text,
     '',
     ...facts.flatMap(([name, value]) => (value === null ? [] : [`${name}: ${value}`])),
     '',

@@ -15,6 +15,6 @@ test.each([
   [{ device: '/srv/image', fstype: 'ext4', options: 'loop,ro' }, null],
   [{ device: '//server/share', fstype: 'cifs' }, null],
   [{ device: 'server:/export' }, null],
-])('the device that %o needs exclusively is %s', (parameters, device) => {
+])('the exclusive device of %o is %s', (parameters, device) => {
   expect(exclusiveDeviceOf(parameters)).toBe(device);
 });

@@ -25,13 +25,13 @@ test.each([
   expect(readNetworkNotice(line)).toEqual(notice);
 });
 
-test('an address is watched as the kernel writes it, on the interface without its label', () => {
+test("watches an address in the kernel's notation, on the interface name without its label", () => {
   const parameters = { ip: '2001:DB8:0::10', nic: 'eth0:web' };
   const part = { kind: 'address', address: '2001:db8::10', interfaceName: 'eth0' };
   expect(watchedPart({ agent: 'ocf:heartbeat:IPaddr2', parameters })).toEqual(part);
 });
 
-test('a mount is watched at its directory, and what has processes by these alone', () => {
+test('watches a mount at its directory, and no address or mount for a process-based resource', () => {
   const parameters = { directory: '/srv/nyx/' };
   expect(watchedPart({ agent: 'ocf:heartbeat:Filesystem', parameters })).toEqual({
     kind: 'mount',

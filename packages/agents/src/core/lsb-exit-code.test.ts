@@ -9,16 +9,16 @@ test.each([
   [4, 1],
   [5, 1],
   [150, 1],
-])('a script whose status ends with %i makes a monitor end with %i', (status, expected) => {
+])('maps LSB status code %i to OCF monitor exit code %i', (status, expected) => {
   expect(lsbExitCode('monitor', status)).toBe(expected);
 });
 
-test('what is not running has stopped, and has not started', () => {
+test('treats "not running" as success for a stop but not for a start', () => {
   expect(lsbExitCode('stop', 7)).toBe(0);
   expect(lsbExitCode('start', 7)).toBe(7);
 });
 
-test('every other code of an action is the one that the OCF has taken over', () => {
+test('passes all other exit codes of start and stop through unchanged', () => {
   for (const action of ['start', 'stop']) {
     for (const code of [0, 1, 2, 3, 4, 5, 6]) expect(lsbExitCode(action, code)).toBe(code);
   }

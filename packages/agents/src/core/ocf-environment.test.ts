@@ -47,7 +47,7 @@ function meta(rest: Partial<OperationRequest>): Record<string, string> {
   );
 }
 
-test('what the manager sets wins over attributes of the same name, whose dashes become underscores', () => {
+test('variables set by the manager override meta attributes, and dashes become underscores', () => {
   expect(meta({ meta: { 'target-role': 'Promoted', timeout: '1', 'on-node': 'beta', on_fail: 'block' } })).toEqual({
     target_role: 'Promoted',
     on_fail: 'block',
@@ -59,7 +59,7 @@ test('what the manager sets wins over attributes of the same name, whose dashes 
   });
 });
 
-test('a clone is described in the new and the old words, the old ones only where it is promotable', () => {
+test('sets the promoted_* and legacy master_* variables only for a promotable clone', () => {
   expect(meta({ clone })).toMatchObject({
     clone: '1',
     clone_max: '2',
@@ -76,7 +76,7 @@ test('a clone is described in the new and the old words, the old ones only where
   expect(Object.keys(plain).filter((name) => /master|promoted/.test(name))).toEqual([]);
 });
 
-test('notification lists have twins of the same length, old names, and a single space when empty', () => {
+test('notification lists have matching resource and node lists, legacy names, and a single space when empty', () => {
   const active = [
     { resource: 'drbd:0', node: 'alpha' },
     { resource: 'drbd:1', node: 'beta' },
@@ -109,7 +109,7 @@ test('notification lists have twins of the same length, old names, and a single 
   expect(meta({ clone, notify: none })).not.toHaveProperty('notify_type');
 });
 
-test('an instance is called by its number only where instances are distinct', () => {
+test('includes the instance number in the name only for a globally unique clone', () => {
   expect(ocfInstanceName({ resource: 'drbd:1', clone })).toBe('drbd');
   expect(ocfInstanceName({ resource: 'drbd:1', clone: { ...clone, globallyUnique: true } })).toBe('drbd:1');
   expect(ocfInstanceName({ resource: 'res_ip' })).toBe('res_ip');

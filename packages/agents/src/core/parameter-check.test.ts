@@ -28,23 +28,29 @@ const FENCE = `<parameter name="ip" required="1" obsoletes="ipaddr"/><parameter 
   <parameter name="action" required="1"/>`;
 
 test.each<[string, string, string, Record<string, string | null>, string[]]>([
-  ['all well', 'ocf:t:I', IP, { ip: '192.0.2.1', nic: 'eth0', count: '-3', arp: 'Yes', mode: 'b' }, []],
-  ['a missing one; one with a default is not missing', 'ocf:t:I', IP, {}, ['error NYX_AGENT_PARAMETER_MISSING ip']],
-  ['an unknown one', 'ocf:t:I', IP, { ip: 'x', ipp: 'y' }, ['error NYX_AGENT_PARAMETER_UNKNOWN ipp']],
-  ['one of the shell library', 'ocf:t:I', IP, { ip: 'x', trace_ra: '1' }, []],
-  ['a secret is present and not checked', 'ocf:t:I', IP, { ip: null, count: null }, []],
+  ['accepts valid parameters', 'ocf:t:I', IP, { ip: '192.0.2.1', nic: 'eth0', count: '-3', arp: 'Yes', mode: 'b' }, []],
+  ['reports a missing parameter unless it has a default', 'ocf:t:I', IP, {}, ['error NYX_AGENT_PARAMETER_MISSING ip']],
+  ['reports an unknown parameter', 'ocf:t:I', IP, { ip: 'x', ipp: 'y' }, ['error NYX_AGENT_PARAMETER_UNKNOWN ipp']],
+  ['accepts a parameter of the OCF shell library', 'ocf:t:I', IP, { ip: 'x', trace_ra: '1' }, []],
+  ['counts a secret as present without checking it', 'ocf:t:I', IP, { ip: null, count: null }, []],
   [
-    'odd values are warnings',
+    'warns about invalid values',
     'ocf:t:I',
     IP,
     { ip: 'x', count: 'many', arp: 'perhaps', mode: 'c' },
     ['count', 'arp', 'mode'].map((name) => `warning NYX_AGENT_PARAMETER_INVALID ${name}`),
   ],
-  ['what the executor supplies is not missing', 'fence_x', FENCE, { ip: 'x' }, []],
-  ['the old name will do', 'fence_x', FENCE, { ipaddr: 'x' }, ['warning NYX_AGENT_PARAMETER_DEPRECATED ipaddr']],
-  ['dash and underscore are the same to fence agents', 'fence_x', FENCE, { ip: 'x', 'ssl-insecure': '1' }, []],
+  ['does not require parameters that the executor supplies', 'fence_x', FENCE, { ip: 'x' }, []],
   [
-    'but not to others',
+    'accepts a deprecated name with a warning',
+    'fence_x',
+    FENCE,
+    { ipaddr: 'x' },
+    ['warning NYX_AGENT_PARAMETER_DEPRECATED ipaddr'],
+  ],
+  ['treats dash and underscore as equal for fence agents', 'fence_x', FENCE, { ip: 'x', 'ssl-insecure': '1' }, []],
+  [
+    'distinguishes dash and underscore for resource agents',
     'ocf:t:I',
     '<parameter name="a_b"/>',
     { 'a-b': '1' },
@@ -54,11 +60,11 @@ test.each<[string, string, string, Record<string, string | null>, string[]]>([
   expect(problems(agent, xml, given, agent.startsWith('fence_') ? FENCE_PARAMETERS_BY_EXECUTOR : [])).toEqual(expected);
 });
 
-test('the nearest parameter is offered; without one all are named', () => {
+test('suggests the closest parameter name, or lists all names if none is close', () => {
   const metadata = parseAgentMetadata('ocf:t:I', `<resource-agent>${IP}</resource-agent>`);
   if (metadata instanceof NyxError) throw metadata;
   const remedy = (name: string): string | undefined =>
     checkParameters('ocf:t:I', metadata, { ip: 'x', [name]: '1' })[0]?.remedy;
-  expect(remedy('cuont')).toBe('Write count, if that was meant.');
+  expect(remedy('cuont')).toBe('Did you mean count?');
   expect(remedy('zzzzzzzz')).toBe('Use one of its parameters: ip, nic, count, arp, mode, level.');
 });

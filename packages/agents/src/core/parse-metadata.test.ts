@@ -37,7 +37,7 @@ const OLD_STYLE = `some noise before
 </resource-agent>
 and noise after </it>`;
 
-test('the spellings of old agents are understood', () => {
+test('parses the legacy syntax of older agents', () => {
   const metadata = parse(OLD_STYLE);
   expect(metadata).toMatchObject({ name: 'Thing', version: '2.0', shortDescription: 'Does things' });
   expect(metadata.parameters).toMatchObject([
@@ -56,7 +56,7 @@ test('the spellings of old agents are understood', () => {
   ]);
 });
 
-test('a fence agent says which parameter replaces which, and when to switch on', () => {
+test('parses replaced parameters and unfencing attributes in fence agent metadata', () => {
   const metadata = parse(`<resource-agent name="fence_x" shortdesc="Fence agent"><parameters>
     <parameter name="ip" required="1" obsoletes="ipaddr"/><parameter name="ipaddr" required="1" deprecated="1"/>
     </parameters><actions><action name="on" automatic="1" on_target="1"/><action name="off"/></actions></resource-agent>`);
@@ -82,11 +82,11 @@ test.each([
   ['-1', null],
   ['20 fortnights', null],
   [undefined, null],
-])('the duration %s is %s ms', (text, milliseconds) => {
+])('parses the duration %s as %s ms', (text, milliseconds) => {
   expect(agentDurationMs(text)).toBe(milliseconds);
 });
 
-test('output without metadata is an error that names the agent', () => {
+test('returns an error that names the agent if the output has no metadata', () => {
   for (const output of ['', 'command not found', '</resource-agent><resource-agent>']) {
     expect(parseAgentMetadata('ocf:test:Thing', output)).toMatchObject({
       code: 'NYX_AGENT_METADATA_UNREADABLE',
@@ -95,7 +95,7 @@ test('output without metadata is an error that names the agent', () => {
   }
 });
 
-test('nothing that an agent prints makes the reader throw', () => {
+test('never throws, whatever the agent prints', () => {
   const piece = fc.oneof(
     fc.string(),
     fc.constantFrom(...(OLD_STYLE.match(/<[^>]*>|[^<]+/g) ?? []), '<', '>', '&', ']]>', '<![CDATA[', '<!--', '\0'),

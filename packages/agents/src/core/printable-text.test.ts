@@ -15,7 +15,7 @@ test.each([
   expect(printableOutput(input)).toBe(output);
 });
 
-test('whatever bytes come, the tail is bounded and holds no control character but tab and line feed', () => {
+test('for any bytes, the tail is bounded and has no control characters except tab and line feed', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 400 }), fc.integer({ min: 1, max: 100 }), (output, charactersMax) => {
       const tail = printableTail(output, charactersMax);
@@ -25,7 +25,7 @@ test('whatever bytes come, the tail is bounded and holds no control character bu
   );
 });
 
-test('no secret of four characters or more survives, wherever it stands and however secrets overlap', () => {
+test('redacts every secret of four or more characters, at any position and even if secrets overlap', () => {
   const secret = fc.string({ minLength: 4, maxLength: 8, unit: fc.constantFrom('a', 'b', 'x') });
   const text = fc.string({ unit: fc.constantFrom('a', 'b', 'x', ' '), maxLength: 60 });
   fc.assert(
@@ -45,6 +45,6 @@ test.each([
   expect(ocfExitReason(bytes(stderr))).toBe(reason);
 });
 
-test('an exit reason is one bounded line', () => {
+test('limits the length of an exit reason', () => {
   expect(ocfExitReason(bytes(`ocf-exit-reason:${'x'.repeat(9999)}`)).length).toBeLessThanOrEqual(300);
 });

@@ -43,11 +43,11 @@ test.each<[OperationResult | null, OperationResult, number[] | undefined, string
   [result('done', 0), result('done', 0), [8], 'failed'],
   [null, result('cancelled', 1), undefined, null],
   [result('done', 0), result('cancelled', 1), undefined, null],
-])('after %j comes %j', (previous, next, expected, cause) => {
+])('chooses the report cause when %j is followed by %j', (previous, next, expected, cause) => {
   expect(recurringReportCause(request(expected), previous, next)).toBe(cause);
 });
 
-test('degraded is no failure, an agent that is not there is one', () => {
+test('a degraded result is not a failure, but a missing agent is', () => {
   expect(isRecurringFailure(request(), result('done', 190))).toBe(false);
   expect(isRecurringFailure(request([8]), result('done', 191))).toBe(false);
   expect(isRecurringFailure(request(), result('not-installed', 5))).toBe(true);

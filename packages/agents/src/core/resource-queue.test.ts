@@ -10,7 +10,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constantFrom('next', 'finish'), name: fc.constant('' as const) }),
 );
 
-test('one at a time, single ones in their order and before recurring ones, nothing lost and nothing twice', () => {
+test('runs each operation exactly once, one at a time, with one-time operations in order and before recurring ones', () => {
   fc.assert(
     fc.property(fc.array(step), (steps) => {
       const queue = new ResourceQueue();

@@ -72,7 +72,7 @@ export class ResourceQueue {
   }
 
   finish(): void {
-    assert(this.#running !== null, 'only a running operation finishes');
+    assert(this.#running !== null, 'finish() requires a running operation');
     this.#running = null;
   }
 }

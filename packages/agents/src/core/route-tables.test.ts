@@ -15,21 +15,21 @@ ${NONE} 00 ${NONE} 00 fe800000000000000000000000000001 00000400 00000001 0000000
 ${NONE} 00 ${NONE} 00 ${NONE} ffffffff 00000001 00000000 00200200       lo
 `;
 
-test('an address belongs to the smallest network that has it, and of equal ones to the last', () => {
+test('chooses the most specific network that contains the address, and the last one on a tie', () => {
   expect(networkWith(ROUTES, '192.168.2.235', null)).toMatchObject({ interfaceName: 'eth0', prefixLength: 24 });
   expect(networkWith(ROUTES, '192.168.9.1', null)).toMatchObject({ interfaceName: 'eth1', prefixLength: 16 });
   expect(networkWith(ROUTES, '192.168.3.1', null)).toMatchObject({ interfaceName: 'eth3', prefixLength: 24 });
   expect(networkWith(ROUTES, '192.168.2.235', 'eth1')).toMatchObject({ interfaceName: 'eth1', prefixLength: 16 });
 });
 
-test('a way through a gateway is no network of this host', () => {
+test('does not treat a route through a gateway as a local network', () => {
   expect(networkWith(ROUTES, '10.0.0.1', null)).toBeNull();
   expect(networkWith(IPV6_ROUTES, '2001:db9::1', null)).toBeNull();
   expect(gatewayOn(ROUTES, 'eth0')).toBe('192.168.2.1');
   expect(gatewayOn(ROUTES, 'eth1')).toBeNull();
 });
 
-test('an IPv6 address is found however it is written', () => {
+test('matches an IPv6 address in any notation', () => {
   expect(networkWith(IPV6_ROUTES, '2001:DB8:0::10', null)).toMatchObject({ interfaceName: 'eth0', prefixLength: 64 });
   expect(addressDigits('2001:db8::ffff:1.2.3.4')).toBe('20010db8000000000000ffff01020304');
   expect(addressDigits('::1')).toBe(`${'0'.repeat(31)}1`);

@@ -1,4 +1,4 @@
-import type { AlertEvent } from '../contract.ts';
+import type { AlertPayload } from '../contract.ts';
 
 /** True if the alert's text is self-explanatory, so the message need not show the alert kind. */
-export const isSelfExplanatory = ({ kind }: AlertEvent): boolean => ['service', 'redundancy', 'test'].includes(kind);
+export const isSelfExplanatory = ({ kind }: AlertPayload): boolean => ['service', 'redundancy', 'test'].includes(kind);

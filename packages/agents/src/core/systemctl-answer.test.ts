@@ -9,7 +9,7 @@ test.each([
   'Failed to stop web.service: Operation refused, unit web.service may be requested by dependency only.',
   'Failed to get properties: Unit name web@.service is neither a valid invocation ID nor unit name.',
   'Failed to reset failed state of unit web.service: Unit web.service not loaded.',
-])('systemd has answered: %s', (stderr) => {
+])('treats as a reply from systemd: %s', (stderr) => {
   expect(isSystemdAnswer(stderr)).toBe(true);
 });
 
@@ -22,6 +22,6 @@ test.each([
   'Failed to get properties: Unit dbus-org.freedesktop.systemd1.service not found.',
   'A message of a later version',
   '',
-])('systemd is asked again: %s', (stderr) => {
+])('treats as no reply, to be retried: %s', (stderr) => {
   expect(isSystemdAnswer(stderr)).toBe(false);
 });

@@ -13,7 +13,7 @@ export const dropInPath = (unit: string): string => `${DIRECTORY}/${unit}.d/50-n
 
 export const dropInText = (unit: string): string =>
   [
-    '# Written by Nyx, which runs this unit and removes this file when it has stopped it.',
+    '# Written by Nyx, which manages this unit. Nyx removes this file after stopping the unit.',
     '[Unit]',
     `Before=${CLUSTER_UNIT}`,
     ...(unit.endsWith('.service') ? ['[Service]', 'Restart=no'] : []),

@@ -46,7 +46,7 @@ export function makeControlGroupRoot(name: string): ControlGroupRoot {
     const mountPoint = controlGroupMount(readFileSync('/proc/self/mounts', 'utf8'));
     if (mountPoint === null) return { missing: 'this host has no cgroup2 hierarchy mounted' };
     const own = ownControlGroup(readFileSync('/proc/self/cgroup', 'utf8'));
-    if (own === null) return { missing: 'this process is in no group of the cgroup2 hierarchy' };
+    if (own === null) return { missing: 'this process is not in a cgroup2 control group' };
     directory = join(mountPoint, own, name);
     // Do not create parents: another mount may hide the hierarchy, and the result would then be an ordinary directory
     // and not a cgroup.
@@ -55,6 +55,6 @@ export function makeControlGroupRoot(name: string): ControlGroupRoot {
   } catch (error) {
     const { code = String(error) } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') return { directory };
-    return { missing: `this host lets Nyx make no control groups (${code})` };
+    return { missing: `Nyx cannot create control groups on this host (${code})` };
   }
 }

@@ -2,7 +2,7 @@
 import type { Log } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { postJson } from '../builtin/post-json.ts';
-import type { AlertAddress, AlertDelivery, AlertEvent, AlertSender, Delivery } from '../contract.ts';
+import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
 import { alertEnvironment } from '../core/alert-environment.ts';
 import { alertMail } from '../core/alert-mail.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
@@ -17,7 +17,7 @@ import {
 
 /** The standard path at which every mail server installs its sendmail-compatible program. */
 const SENDMAIL = '/usr/sbin/sendmail';
-const SAID_CHARACTERS_MAX = 1000;
+const ERROR_CHARACTERS_MAX = 1000;
 
 /** The exit codes of shells and `env` for a program that is not executable (126) or not found (127). */
 const NOT_RUN: readonly number[] = [126, 127];
@@ -35,21 +35,21 @@ export class HostAlertSender implements AlertSender {
     this.#mailProgram = mailProgram;
   }
 
-  async send({ address, news, timeoutMs }: AlertDelivery): Promise<Delivery> {
+  async send({ address, payload, timeoutMs }: AlertDelivery): Promise<Delivery> {
     switch (address.to) {
       case 'mattermost':
-        return postJson(address.webhook, mattermostAlert(news), timeoutMs);
+        return postJson(address.webhook, mattermostAlert(payload), timeoutMs);
       case 'webhook':
-        return postJson(address.webhook, news, timeoutMs);
+        return postJson(address.webhook, payload, timeoutMs);
       case 'mail':
-        return this.#mail(address.recipients, news, timeoutMs);
+        return this.#mail(address.recipients, payload, timeoutMs);
       case 'ocf':
-        return this.#runAlertAgent(address, news, timeoutMs);
+        return this.#runAlertAgent(address, payload, timeoutMs);
     }
   }
 
-  async #mail(recipients: readonly string[], news: AlertEvent, timeoutMs: number): Promise<Delivery> {
-    const input = alertMail(news, recipients);
+  async #mail(recipients: readonly string[], payload: AlertPayload, timeoutMs: number): Promise<Delivery> {
+    const input = alertMail(payload, recipients);
     const args = ['-i', '--', ...recipients];
     const environment = agentBaseEnvironment({});
     const outcome = await this.#run({ file: this.#mailProgram, args, environment, input, timeoutMs });
@@ -58,7 +58,7 @@ export class HostAlertSender implements AlertSender {
     if (end.kind === 'exited' && end.exitCode === 0) return { delivered: true };
     return {
       delivered: false,
-      reason: failure(this.#mailProgram, outcome, errorSummaryLine(printableTail(stderr, SAID_CHARACTERS_MAX))),
+      reason: failure(this.#mailProgram, outcome, errorSummaryLine(printableTail(stderr, ERROR_CHARACTERS_MAX))),
     };
   }
 
@@ -68,7 +68,7 @@ export class HostAlertSender implements AlertSender {
    */
   async #runAlertAgent(
     { program, recipient, parameters, user }: AlertAgent,
-    news: AlertEvent,
+    payload: AlertPayload,
     timeoutMs: number,
   ): Promise<Delivery> {
     if (user !== null && !(await this.#succeeds('id', ['-u', '--', user], timeoutMs))) {
@@ -77,20 +77,20 @@ export class HostAlertSender implements AlertSender {
     const home = user === null ? {} : { HOME: '/' };
     const environment = {
       ...agentBaseEnvironment({ ...home, ...parameters }),
-      ...alertEnvironment(news, Date.parse(news.at), recipient),
+      ...alertEnvironment(payload, Date.parse(payload.at), recipient),
     };
     const outcome = await this.#run({ file: program, args: [], environment, timeoutMs }, user);
     if (typeof outcome === 'string') return { delivered: false, reason: outcome };
     const { end, stderr } = outcome;
-    const said = errorSummaryLine(printableTail(stderr, SAID_CHARACTERS_MAX, Object.values(parameters)));
+    const errorLine = errorSummaryLine(printableTail(stderr, ERROR_CHARACTERS_MAX, Object.values(parameters)));
     if (end.kind !== 'exited' || NOT_RUN.includes(end.exitCode))
-      return { delivered: false, reason: failure(program, outcome, said) };
+      return { delivered: false, reason: failure(program, outcome, errorLine) };
     if (end.exitCode !== 0) {
       this.#log.log('info', 'an alert agent exited with an error', {
         program,
         exitCode: end.exitCode,
-        event: news.seq,
-        said,
+        event: payload.seq,
+        said: errorLine,
       });
     }
     return { delivered: true };
@@ -116,7 +116,7 @@ export class HostAlertSender implements AlertSender {
   }
 }
 
-function failure(program: string, { end }: AgentProcessOutcome, said: string): string {
+function failure(program: string, { end }: AgentProcessOutcome, errorLine: string): string {
   const how =
     end.kind === 'exited'
       ? `exited with code ${end.exitCode}`
@@ -125,5 +125,5 @@ function failure(program: string, { end }: AgentProcessOutcome, said: string): s
         : end.kind === 'timed-out'
           ? 'timed out'
           : 'was killed by a signal';
-  return `${program} ${how}${said === '' ? '' : `: ${said}`}`;
+  return `${program} ${how}${errorLine === '' ? '' : `: ${errorLine}`}`;
 }

@@ -45,7 +45,7 @@ class CallQueue {
     const timer = setTimeout(
       () => {
         this.#waiting.delete(begin);
-        reject(new Unresponsive(`${this.#running?.path ?? path} does not respond`));
+        reject(new Unresponsive(`${this.#running?.path ?? path} is not responding`));
       },
       Math.max(0, limitMs - blockedMs),
     );

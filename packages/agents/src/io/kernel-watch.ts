@@ -63,7 +63,7 @@ export class KernelWatch implements DeathWatch {
     const { kind } = watched.part;
     return this.#programs[kind].isRunning
       ? { by: 'kernel event' }
-      : { by: 'monitor interval', reason: `the program that tells of each ${kind} of this host does not run` };
+      : { by: 'monitor interval', reason: `the program that watches for ${kind} changes on this host is not running` };
   }
 
   /**

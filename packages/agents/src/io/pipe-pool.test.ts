@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { PipePool } from './pipe-pool.ts';
 
-test('a pool has pipes although its predecessor still makes some in its directory, and then closes', async () => {
+test('provides pipes even if the previous pool creates pipes in the same directory and then closes', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-pipes-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const predecessor = new PipePool(directory, null);

@@ -27,8 +27,8 @@ export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system
 export const NO_SYSTEMD = 'systemd is not running on this host';
 
 const POLL_MS = 100;
-const SAID_LINES = 50;
-const SAID_CHARACTERS_MAX = 4096;
+const LOG_LINES = 50;
+const LOG_CHARACTERS_MAX = 4096;
 
 /** Thrown if the timeout expired while systemd was not responding. */
 export class SystemdTimeout extends Interrupted {
@@ -123,9 +123,9 @@ export class SystemdUnits {
   }
 
   async #journal(...matches: readonly string[]): Promise<string> {
-    const form = ['--quiet', '--output=cat', `--lines=${SAID_LINES}`];
+    const form = ['--quiet', '--output=cat', `--lines=${LOG_LINES}`];
     const { stdout } = await this.#commands.call('journalctl', ...form, ...matches);
-    return printableTail(new TextEncoder().encode(stdout), SAID_CHARACTERS_MAX);
+    return printableTail(new TextEncoder().encode(stdout), LOG_CHARACTERS_MAX);
   }
 
   /** Puts `unit` under cluster control by installing the drop-in file. `state` is the unit's current state. */
@@ -157,4 +157,4 @@ export class SystemdUnits {
   }
 }
 
-const errorLine = (output: Uint8Array): string => errorSummaryLine(printableTail(output, SAID_CHARACTERS_MAX));
+const errorLine = (output: Uint8Array): string => errorSummaryLine(printableTail(output, LOG_CHARACTERS_MAX));

@@ -20,8 +20,8 @@ const written = ({ event, id, data }: StreamMessage): string =>
     .map((line) => `data: ${line}\n`)
     .join('')}\n`;
 
-describe('the parser of server-sent events', () => {
-  it('gives what was written, wherever the text was cut', () => {
+describe('the server-sent events parser', () => {
+  it('returns the original messages regardless of chunk boundaries', () => {
     fc.assert(
       fc.property(
         fc.array(message, { maxLength: 5 }),

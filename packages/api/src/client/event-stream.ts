@@ -42,7 +42,7 @@ export function createStreamParser(): { feed(text: string): StreamMessage[] } {
     feed(text) {
       rest += text;
       if (rest.length > MESSAGE_CHARACTERS_MAX) {
-        throw new NyxError('NYX_API_UNEXPECTED_ANSWER', 'The API sends an event that does not end.');
+        throw new NyxError('NYX_API_UNEXPECTED_ANSWER', 'The API sent an event that exceeds the size limit.');
       }
       const messages: StreamMessage[] = [];
       for (let end = rest.indexOf('\n'); end !== -1; end = rest.indexOf('\n')) {
@@ -75,5 +75,5 @@ export async function* followStream(
     if (cause instanceof NyxError) throw cause;
     throw new NyxError('NYX_API_UNREACHABLE', 'The connection to the API was lost.', { cause });
   }
-  if (!signal?.aborted) throw new NyxError('NYX_API_UNREACHABLE', 'The API ended the stream.');
+  if (!signal?.aborted) throw new NyxError('NYX_API_UNREACHABLE', 'The API closed the stream.');
 }

@@ -60,11 +60,11 @@ function authorityOf(certificate: X509Certificate): X509Certificate | null {
 const whereIs = (endpoint: Endpoint): string => ('socketPath' in endpoint ? endpoint.socketPath : endpoint.url);
 
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such socket',
-  ECONNREFUSED: 'nobody listens there',
-  EACCES: 'this user may not use it',
-  EPERM: 'this user may not use it',
-  ECONNRESET: 'the connection was closed before the answer',
+  ENOENT: 'the socket does not exist',
+  ECONNREFUSED: 'the connection was refused',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  ECONNRESET: 'the connection was closed before a response arrived',
 };
 
 /** Returns a remedy that is more specific than the default one for an unreachable API, if there is one. */
@@ -73,7 +73,8 @@ function remedyOf(errno: string): { readonly remedy?: string } {
   if (errno !== 'ENOENT') return {};
   return {
     remedy:
-      'See whether the service runs: systemctl status nyxd. A host that is in no cluster yet founds one with nyxctl setup, or joins one with nyxctl join.',
+      'Check that the service is running: systemctl status nyxd. If this host is not in a cluster yet, ' +
+      'create one with nyxctl setup or join one with nyxctl join.',
   };
 }
 
@@ -81,7 +82,7 @@ function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   if (cause instanceof NyxError) return cause;
   const errno = (cause as NodeJS.ErrnoException).code ?? '';
   const because = REASON_OF_ERRNO[errno] ?? (cause as Error).message;
-  return new NyxError('NYX_API_UNREACHABLE', `The API does not answer at ${whereIs(endpoint)}: ${because}.`, {
+  return new NyxError('NYX_API_UNREACHABLE', `Cannot reach the API at ${whereIs(endpoint)}: ${because}.`, {
     cause,
     data: { errno },
     ...remedyOf(errno),
@@ -112,7 +113,7 @@ function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
         const pinned = normalizeFingerprint(endpoint.fingerprint);
         if (fingerprints.some((each) => normalizeFingerprint(each) === pinned)) return resolve(socket);
         const shown = fingerprints.at(-1) ?? '';
-        const message = `${endpoint.url} shows the certificate ${shown}, not ${endpoint.fingerprint}.`;
+        const message = `${endpoint.url} presented the certificate ${shown}, but ${endpoint.fingerprint} was expected.`;
         socket.destroy(
           new NyxError('NYX_API_CERTIFICATE_MISMATCH', message, { data: { shown, expected: endpoint.fingerprint } }),
         );
@@ -172,7 +173,7 @@ async function readBody(endpoint: Endpoint, answer: IncomingMessage): Promise<st
     for await (const part of answer as AsyncIterable<Buffer>) {
       size += part.length;
       if (size > ANSWER_BYTES_MAX) {
-        throw new NyxError('NYX_API_UNEXPECTED_ANSWER', `${whereIs(endpoint)} answers with more than 16 MiB.`);
+        throw new NyxError('NYX_API_UNEXPECTED_ANSWER', `The response from ${whereIs(endpoint)} exceeds 16 MiB.`);
       }
       parts.push(part);
     }
@@ -205,7 +206,7 @@ function errorOfProblem(endpoint: Endpoint, status: number, text: string): NyxEr
   }
   return new NyxError(
     'NYX_API_UNEXPECTED_ANSWER',
-    `${whereIs(endpoint)} answers with status ${status} and no reason.`,
+    `${whereIs(endpoint)} responded with status ${status} and no error details.`,
     {
       data: { status },
     },
@@ -225,7 +226,7 @@ const targetOf = (path: string, query: Readonly<Record<string, string>>): string
 function timeLimit(endpoint: Endpoint, timeoutMs: number): { signal: AbortSignal; end(): void } {
   const controller = new AbortController();
   const timer = setTimeout(() => {
-    const message = `${whereIs(endpoint)} did not answer within ${timeoutMs} ms.`;
+    const message = `${whereIs(endpoint)} did not respond within ${timeoutMs} ms.`;
     controller.abort(new NyxError('NYX_API_TIMED_OUT', message, { data: { timeoutMs } }));
   }, timeoutMs);
   return { signal: controller.signal, end: () => clearTimeout(timer) };
@@ -246,13 +247,9 @@ export function createTransport(endpoint: Endpoint): Transport {
         try {
           return JSON.parse(text) as unknown;
         } catch (cause) {
-          throw new NyxError(
-            'NYX_API_UNEXPECTED_ANSWER',
-            `${whereIs(endpoint)} answers with something else than JSON.`,
-            {
-              cause,
-            },
-          );
+          throw new NyxError('NYX_API_UNEXPECTED_ANSWER', `The response from ${whereIs(endpoint)} is not JSON.`, {
+            cause,
+          });
         }
       } finally {
         limit.end();

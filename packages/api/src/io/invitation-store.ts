@@ -65,11 +65,11 @@ export async function openInvitationStore(
     async use(name, node) {
       const invitation = entries().find((each) => each.name === name);
       const over = (why: string): NyxError => new NyxError('NYX_API_INVITATION_OVER', `The invitation ${why}.`);
-      if (invitation === undefined) throw over('is not known any more');
-      if (Date.parse(invitation.expires) <= wallClock.epochMs()) throw over(`was valid until ${invitation.expires}`);
+      if (invitation === undefined) throw over('no longer exists');
+      if (Date.parse(invitation.expires) <= wallClock.epochMs()) throw over(`expired at ${invitation.expires}`);
       await change((now) => {
         const used = now.find((each) => each.name === name);
-        if (used?.node !== null && used?.node !== node) throw over(`was used by ${used?.node}`);
+        if (used?.node !== null && used?.node !== node) throw over(`was already used by ${used?.node}`);
         return now.map((each) => (each.name === name ? { ...each, node } : each));
       });
       return entries().find((each) => each.name === name) ?? invitation;

@@ -46,11 +46,11 @@ async function readEntries(path: string, { key, entry, entriesMax }: ListFileFor
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new NyxError('NYX_API_STORED_FILE_INVALID', `${path} is not JSON.`, { cause });
+    throw new NyxError('NYX_API_STORED_FILE_INVALID', `${path} is not valid JSON.`, { cause });
   }
   const version = (value as { formatVersion?: unknown } | null)?.formatVersion;
   if (typeof version === 'number' && version !== FORMAT_VERSION) {
-    const detail = `${path} has format version ${version}; this version of Nyx knows ${FORMAT_VERSION}.`;
+    const detail = `${path} has format version ${version}; this version of Nyx supports only ${FORMAT_VERSION}.`;
     throw new NyxError('NYX_API_STORED_FILE_INVALID', detail);
   }
   const file = Type.Object({
@@ -59,7 +59,7 @@ async function readEntries(path: string, { key, entry, entriesMax }: ListFileFor
   });
   if (!Value.Check(file, value)) {
     const [first] = Value.Errors(file, value);
-    const detail = `${path} does not hold ${key}: ${first?.instancePath ?? ''} ${first?.message ?? ''}.`;
+    const detail = `${path} does not contain valid ${key}: ${first?.instancePath ?? ''} ${first?.message ?? ''}.`;
     throw new NyxError('NYX_API_STORED_FILE_INVALID', detail);
   }
   return (value as Record<string, unknown[]>)[key] ?? [];

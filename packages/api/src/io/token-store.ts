@@ -51,16 +51,14 @@ export async function openTokenStore(
       const created = new Date(ports.wallClock.epochMs()).toISOString();
       await change((now) => {
         if (now.some((known) => known.name === name)) {
-          throw new NyxError('NYX_API_TOKEN_EXISTS', `This node already has a token ${name}.`, { data: { name } });
+          throw new NyxError('NYX_API_TOKEN_EXISTS', `This node already has a token named ${name}.`, {
+            data: { name },
+          });
         }
         if (now.length >= TOKENS_MAX) {
-          throw new NyxError(
-            'NYX_API_TOKEN_EXISTS',
-            `This node has ${TOKENS_MAX} tokens, which is the most it keeps.`,
-            {
-              remedy: 'Revoke one that is not used any more: nyxctl token revoke NAME',
-            },
-          );
+          throw new NyxError('NYX_API_TOKEN_EXISTS', `This node already has the maximum of ${TOKENS_MAX} tokens.`, {
+            remedy: 'Revoke an unused token: nyxctl token revoke NAME',
+          });
         }
         return [...now, { name, scope, created, sha256: digestOfSecret(token) }];
       });
@@ -69,7 +67,7 @@ export async function openTokenStore(
     revoke: (name) =>
       change((now) => {
         if (now.some((token) => token.name === name)) return now.filter((token) => token.name !== name);
-        throw new NyxError('NYX_API_UNKNOWN_TOKEN', `This node has no token ${name}.`, { data: { name } });
+        throw new NyxError('NYX_API_UNKNOWN_TOKEN', `This node has no token named ${name}.`, { data: { name } });
       }),
     onChange,
   };

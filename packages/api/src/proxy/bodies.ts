@@ -3,7 +3,7 @@
  * retain.
  *
  * The proxy shares its process with the manager, and its heap limit does not cover buffers. The number of requests is
- * limited in `seats.ts`.
+ * limited in `connection-slots.ts`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Writable } from 'node:stream';
@@ -65,13 +65,13 @@ export class RequestBodies {
 
   #refusal(caller: string | null, bodyBytes: number, moreBytes: number): NyxError | null {
     if (caller === null) {
-      const detail = 'The body of a request without a token has more than 16 KiB.';
+      const detail = 'The body of an unauthenticated request exceeds 16 KiB.';
       return bodyBytes > BODY_BYTES_MAX ? new NyxError('NYX_API_BODY_TOO_LARGE', detail) : null;
     }
     if (bodyBytes > CONFIGURATION_BYTES_MAX)
-      return new NyxError('NYX_API_BODY_TOO_LARGE', 'The body has more than 1 MiB.');
+      return new NyxError('NYX_API_BODY_TOO_LARGE', 'The request body exceeds 1 MiB.');
     if ((this.#heldBytes.get(caller) ?? 0) + moreBytes <= CALLER_BYTES_MAX) return null;
-    const detail = `The open requests of ${caller} have more than 16 MiB of bodies together.`;
+    const detail = `The bodies of the open requests of ${caller} exceed 16 MiB in total.`;
     return new NyxError('NYX_API_BODIES_PENDING', detail, { data: { retryAfterS: 1 } });
   }
 

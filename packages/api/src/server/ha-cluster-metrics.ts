@@ -123,7 +123,7 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
       // The exporter dictates this name, but Prometheus does not allow `_count` on gauges. The type does not affect
       // queries.
       'untyped',
-      'Remembered failures of a resource on a node.',
+      'Fail count of a resource on a node.',
       perNode(({ failCounts }, node) => failCounts[node] ?? 0),
     ),
     family(
@@ -136,7 +136,7 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
     family(name('nodes'), 'gauge', 'Whether a node has a status.', nodeSamples(status, monitoring)),
     family(name('node_attributes'), 'gauge', 'The attributes of nodes; always 1.', attributes),
     family(name('resources'), 'gauge', 'Whether a resource has a status.', resources.flatMap(resourceSamples)),
-    gauge(name('stonith_enabled'), 'Whether lost nodes are isolated.', status.fencing.enabled),
+    gauge(name('stonith_enabled'), 'Whether fencing is enabled.', status.fencing.enabled),
   ];
 }
 
@@ -166,18 +166,18 @@ function corosyncMetrics(status: StatusView, monitoring: MonitoringView): string
     family(
       name('member_votes'),
       'gauge',
-      'What each present node counts in the quorum.',
+      'Quorum votes of each member node.',
       members.map((node) => [{ local: node.name === status.seenBy, node: node.name, node_id: node.id }, node.votes]),
     ),
-    gauge(name('quorate'), 'Whether this partition has the votes to decide.', quorate),
-    family(name('quorum_votes'), 'gauge', 'Votes by what they are counted for.', [
+    gauge(name('quorate'), 'Whether this partition has quorum.', quorate),
+    family(name('quorum_votes'), 'gauge', 'Vote counts by type.', [
       [{ type: 'expected_votes' }, expectedVotes],
       [{ type: 'highest_expected' }, expectedVotes],
       [{ type: 'quorum' }, twoNode ? 1 : Math.floor(expectedVotes / 2) + 1],
       [{ type: 'total_votes' }, votes],
     ]),
-    gauge(name('ring_errors'), 'Links on which a present node does not answer.', rings.filter(([, up]) => !up).length),
-    family(name('rings'), 'gauge', 'Whether every present node answers on the link.', rings),
+    gauge(name('ring_errors'), 'Links on which a member node is unreachable.', rings.filter(([, up]) => !up).length),
+    family(name('rings'), 'gauge', 'Whether every member node is reachable on the link.', rings),
   ];
 }
 

@@ -34,18 +34,18 @@ const countBy = (states: readonly string[], values: readonly string[]): Sample[]
 function clusterMetrics(status: StatusView): string[] {
   const managerStates = ['dc', 'member', 'joining', 'refused'];
   return [
-    gauge('nyx_up', 'Whether the manager of this node answers.', 1),
-    gauge('nyx_quorate', 'Whether this partition has the votes to decide.', status.quorum.quorate),
+    gauge('nyx_up', 'Whether the manager on this node is responding.', 1),
+    gauge('nyx_quorate', 'Whether this partition has quorum.', status.quorum.quorate),
     gauge('nyx_votes', 'Votes present.', status.quorum.votes),
-    gauge('nyx_expected_votes', 'Votes of every node together.', status.quorum.expectedVotes),
-    gauge('nyx_settled', 'Whether nothing is in flight or planned.', status.settled),
+    gauge('nyx_expected_votes', 'Total votes of all nodes.', status.quorum.expectedVotes),
+    gauge('nyx_settled', 'Whether no actions are running or planned.', status.settled),
     family(
       'nyx_manager_state',
       'gauge',
-      'The part that the manager of this node takes, as one of its states.',
+      'The state of the manager on this node; 1 for the current state.',
       managerStates.map((state) => [{ state }, Number(status.manager.state === state)]),
     ),
-    gauge('nyx_configuration_version', 'The version of the configuration in force.', status.configuration.version),
+    gauge('nyx_configuration_version', 'The version of the current configuration.', status.configuration.version),
     gauge('nyx_failures', 'Failed operations that were not cleaned up.', status.failures.length),
     gauge('nyx_warnings', 'Warnings in the status.', status.warnings.length),
   ];
@@ -75,14 +75,14 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
     family(
       'nyx_node_state',
       'gauge',
-      'The state of each node, as one of those it may have.',
+      'The state of each node; 1 for the current state.',
       status.nodes.flatMap((node) =>
         states.node.map((state): Sample => [{ node: node.name, state }, Number(node.state === state)]),
       ),
     ),
     family('nyx_resources', 'gauge', 'Resources by state.', countBy(states.resource, resources)),
     family('nyx_resource_active', 'gauge', 'Whether the resource is known to run on the node.', active),
-    family('nyx_resource_failures', 'gauge', 'Remembered failures of a resource on a node.', failCounts),
+    family('nyx_resource_failures', 'gauge', 'Fail count of a resource on a node.', failCounts),
   ];
 }
 
@@ -94,13 +94,13 @@ function linkMetrics(status: StatusView): string[] {
     family(
       'nyx_link_up',
       'gauge',
-      'Whether the link to the peer answers.',
+      'Whether the link to the peer is up.',
       samples((link) => Number(link.state === 'up')),
     ),
     family(
       'nyx_link_round_trip_seconds',
       'gauge',
-      'The smoothed round trip; NaN before the first answer.',
+      'Smoothed round-trip time; NaN before the first reply.',
       samples((link) => (link.roundTripUs === null ? Number.NaN : link.roundTripUs / 1e6)),
     ),
     family(
@@ -121,18 +121,23 @@ function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
     (device): Sample => [{ device: device.id }, Number(device.state !== 'failing')],
   );
   return [
-    gauge('nyx_fencing_enabled', 'Zero only by the explicit setting to run unfenced.', status.fencing.enabled),
+    gauge('nyx_fencing_enabled', 'Whether fencing is enabled; 0 only if explicitly disabled.', status.fencing.enabled),
     gauge(
       'nyx_fencing_delay_seconds',
-      'How long this node would hold fencing back now.',
+      'How long this node would currently wait before fencing a peer.',
       status.fencing.delay.ms / 1000,
     ),
-    family('nyx_fencing_device_up', 'gauge', 'Zero where the fence device is failing.', devices),
-    family('nyx_fencing_pending_attempt', 'gauge', 'The attempt that is going on; zero where none is.', attempts),
-    family('nyx_fencing_attempts_total', 'counter', 'Fence agents started, as told by the journal.', [
+    family('nyx_fencing_device_up', 'gauge', 'Whether the fence device is working; 0 if it is failing.', devices),
+    family(
+      'nyx_fencing_pending_attempt',
+      'gauge',
+      'The number of the fencing attempt in progress; 0 if none.',
+      attempts,
+    ),
+    family('nyx_fencing_attempts_total', 'counter', 'Fencing attempts, counted from the event log.', [
       [{}, counts.of('fencing-started')],
     ]),
-    family('nyx_fencing_failures_total', 'counter', 'Fence agents that failed, as told by the journal.', [
+    family('nyx_fencing_failures_total', 'counter', 'Failed fencing attempts, counted from the event log.', [
       [{}, counts.of('fencing-failed')],
     ]),
   ];
@@ -145,13 +150,13 @@ function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: Monit
     family(
       'nyx_service_down',
       'gauge',
-      'Whether a top-level resource that should be there is known not to be.',
+      'Whether a top-level resource that should be running is known to be down.',
       services.map(({ id, isAway }) => [{ service: id }, Number(isAway)]),
     ),
     family(
       'nyx_takeover_missing',
       'gauge',
-      'Whether a service would end with the node, because no other one could take over.',
+      'Whether losing the node would stop a service because no other node can take over.',
       nodes.map(({ name }) => [{ node: name }, Number(gaps.some(({ node }) => node === name))]),
     ),
   ];
@@ -183,10 +188,10 @@ export function formatMetrics(input: MetricsInput): string {
     ...fencingMetrics(status, counts),
     gauge(
       'nyx_certificate_expiry_timestamp_seconds',
-      'When the certificate of this node ends, in Unix time; NaN without one.',
+      'When the certificate of this node expires, in Unix time; NaN without one.',
       expiresMs / 1000,
     ),
-    family('nyx_events_total', 'counter', 'Journal entries seen since this manager started.', events),
+    family('nyx_events_total', 'counter', 'Event log entries seen since this manager started.', events),
     ...haClusterMetrics(status, monitoring),
     ...drbdMetrics(volumes),
   ].join('\n')}\n`;

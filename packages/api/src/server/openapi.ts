@@ -11,34 +11,34 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
   info: {
     title: 'Nyx',
     version: VERSION,
-    summary: 'The cluster as one node sees it, and every change that an operator may ask for.',
+    summary: 'Query the cluster through one node, and make changes to the cluster.',
     description:
-      'On the node itself at the unix socket `/run/nyx/api.sock`, for root, without a token. From elsewhere over TLS ' +
-      'on port 2224 with a bearer token and the pinned fingerprint of the certificate. Errors are ' +
-      '`application/problem+json` with a code of the error catalogue.',
+      'Locally, root uses the Unix socket `/run/nyx/api.sock` without a token. Remote clients use TLS on port 2224 ' +
+      'with a bearer token and a pinned certificate fingerprint. Errors are returned as ' +
+      '`application/problem+json` with a code from the error catalog.',
     license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
   },
   servers: [{ url: 'https://{node}:2224', variables: { node: { default: 'localhost' } } }],
   tags: [
-    { name: 'status', description: 'Everything that one screen says about the cluster.' },
-    { name: 'nodes', description: 'The members, present or not.' },
-    { name: 'resources', description: 'What runs, and where.' },
-    { name: 'events', description: 'What happened, in the order that every member agrees on.' },
-    { name: 'configuration', description: 'What people wrote.' },
-    { name: 'reasons', description: 'Why things are as they are, and what would be otherwise. Nothing is changed.' },
-    { name: 'simulation', description: 'What would happen if. Nothing is changed.' },
-    { name: 'this node', description: 'The node that answers.' },
-    { name: 'ring', description: 'What the ring of the answering node knows and does.' },
-    { name: 'users', description: 'Who may sign in, at every node.' },
-    { name: 'tokens', description: 'Who may use the API of this node from elsewhere.' },
-    { name: 'operation', description: 'For other programs.' },
+    { name: 'status', description: 'The overall status of the cluster.' },
+    { name: 'nodes', description: 'The configured nodes, online or not.' },
+    { name: 'resources', description: 'The resources and where they run.' },
+    { name: 'events', description: 'The event log, in the same order on every node.' },
+    { name: 'configuration', description: 'The cluster configuration and its history.' },
+    { name: 'reasons', description: 'Explanations of resource placement, and what-if queries. Read-only.' },
+    { name: 'simulation', description: 'Simulations of scenarios. Read-only.' },
+    { name: 'this node', description: 'The node that serves the request.' },
+    { name: 'ring', description: 'The ring (membership and messaging) of the node that serves the request.' },
+    { name: 'users', description: 'Users, who can sign in on any node.' },
+    { name: 'tokens', description: 'Tokens for remote access to the API of this node.' },
+    { name: 'operation', description: 'Endpoints for monitoring tools and other programs.' },
   ],
   components: {
     securitySchemes: {
       token: {
         type: 'http',
         scheme: 'bearer',
-        description: 'Made with `nyxctl token create NAME`, or by signing in.',
+        description: 'Create a token with `nyxctl token create NAME`, or sign in.',
       },
     },
   },
@@ -63,7 +63,7 @@ const OTHER_ANSWERS: Readonly<Record<string, { readonly types: readonly string[]
 const YAML_BODIES: readonly string[] = ['putConfiguration', 'checkConfiguration'];
 
 const PROBLEM_RESPONSE = {
-  description: 'Refused or failed; the code says why and the remedy what to do.',
+  description: 'The request was rejected or failed. `code` identifies the error and `remedy` says how to fix it.',
   content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } },
 };
 
@@ -80,7 +80,7 @@ function completeOperation(operation: Operation): void {
   }
   for (const response of Object.values(responses)) {
     if (response.description === undefined || response.description === 'Default Response') {
-      response.description = 'The answer.';
+      response.description = 'Success.';
     }
   }
   if (YAML_BODIES.includes(id) && operation.requestBody !== undefined) {

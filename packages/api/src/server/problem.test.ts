@@ -3,10 +3,13 @@ import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { problemOf, statusOfCode } from './problem.ts';
 
-describe('every code of the catalogue', () => {
-  it.each(Object.keys(ERROR_CATALOGUE) as NyxErrorCode[])('%s has an error status and is told whole', (code) => {
-    expect(statusOfCode(code)).toBeGreaterThanOrEqual(400);
-    const error = new NyxError(code, 'This happened.');
-    expect(problemOf(error, '/x')).toMatchObject({ code, detail: 'This happened.', remedy: error.remedy });
-  });
+describe('every code in the error catalog', () => {
+  it.each(Object.keys(ERROR_CATALOGUE) as NyxErrorCode[])(
+    '%s has an HTTP error status and a complete problem document',
+    (code) => {
+      expect(statusOfCode(code)).toBeGreaterThanOrEqual(400);
+      const error = new NyxError(code, 'This happened.');
+      expect(problemOf(error, '/x')).toMatchObject({ code, detail: 'This happened.', remedy: error.remedy });
+    },
+  );
 });

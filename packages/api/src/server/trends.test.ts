@@ -6,7 +6,7 @@ const link = (number: number, roundTripUs: number, state: LinkStatus['state'] = 
   ({ peer: 'beta', link: number, roundTripUs, state }) as LinkStatus;
 const seen = (...links: LinkStatus[]) => ({ nodes: [{ links }] }) as never;
 
-it('keeps an hour of what was online, started and failed', () => {
+it('keeps one hour of counts of online nodes, started resources and failures', () => {
   const status = {
     nodes: [{ state: 'online' }, { state: 'lost' }],
     resources: [{ state: 'started' }, { state: 'started' }, { state: 'blocked' }],
@@ -16,7 +16,7 @@ it('keeps an hour of what was online, started and failed', () => {
   expect(withSample(hour, status)).toEqual([...hour.slice(1), { nodesOnline: 1, resourcesStarted: 2, failures: 0 }]);
 });
 
-it('keeps an hour of each link, with gaps where it was down or not there', () => {
+it('keeps one hour of samples per link, with gaps while the link was down or did not exist', () => {
   const trends = new LinkTrends();
   trends.take(seen(link(0, 100)));
   trends.take(seen(link(0, 110, 'down'), link(1, 500)));

@@ -2,7 +2,7 @@
  * What goes into the manager's core and the work that it owes to the outside after each step.
  */
 
-import type { AlertEvent, OperationStatus } from '@nyx/agents/contract';
+import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
 import type {
   GroupConfiguration,
   GroupMember,
@@ -205,7 +205,7 @@ export interface AlertEffect {
   readonly alert: string;
   /** When it happened, by civil time. */
   readonly atMs: number;
-  readonly news: AlertEvent;
+  readonly news: AlertPayload;
 }
 
 /**

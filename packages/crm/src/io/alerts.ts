@@ -1,5 +1,5 @@
 /** Delivers what this node owes to receivers of alerts. Nothing ever waits for it, and nothing is lost with it: what is owed is replicated. */
-import type { AlertAddress, AlertEvent } from '@nyx/agents/contract';
+import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
 import type { AlertEffect } from '../controller/effects.ts';
@@ -109,12 +109,12 @@ async function addressesOf(
 export async function deliverAlert(
   { sender, resolveSecret }: Pick<AlertsOptions, 'sender' | 'resolveSecret'>,
   { receiver, timeoutMs }: AlertConfiguration,
-  news: AlertEvent,
+  payload: AlertPayload,
 ): Promise<string | null> {
   try {
     let reason: string | null = null;
     for (const address of await addressesOf(receiver, resolveSecret)) {
-      const delivery = await sender.send({ address, news, timeoutMs });
+      const delivery = await sender.send({ address, payload, timeoutMs });
       if (!delivery.delivered) reason ??= delivery.reason;
     }
     return reason;

@@ -1,10 +1,10 @@
-import type { AlertDelivery, AlertEvent } from '@nyx/agents/contract';
+import type { AlertDelivery, AlertPayload } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { AlertConfiguration } from '../../src/configuration/index.ts';
 import { Alerts, type AlertsOptions } from '../../src/io/alerts.ts';
 
-const NEWS: AlertEvent = {
+const NEWS: AlertPayload = {
   cluster: 'nyx',
   kind: 'failure',
   event: 'failure',
@@ -62,7 +62,7 @@ test('what could not be delivered arrives once the address is corrected, and the
   await vi.waitFor(() => expect(troubles).toEqual(['an alert to chat: nobody answers']), DEADLINE);
   expect(told).toEqual([]);
   webhook = 'https://right.example.org';
-  await vi.waitFor(() => expect(arrived).toMatchObject([{ news: NEWS, timeoutMs: 5000 }]), DEADLINE);
+  await vi.waitFor(() => expect(arrived).toMatchObject([{ payload: NEWS, timeoutMs: 5000 }]), DEADLINE);
   await vi.waitFor(() => expect([troubles.at(-1), told]).toEqual([null, ['chat 7']]), DEADLINE);
   alerts.close();
 });

@@ -4,7 +4,7 @@
  * Failovers of single resources are told once all is settled, in one message: whoever asks for them wants to know that the service moved,
  * not each of its parts.
  */
-import type { AlertEvent } from '@nyx/agents/contract';
+import type { AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
@@ -27,7 +27,7 @@ export function newsOf(
   state: ClusterState,
   { cluster }: ClusterConfiguration,
   { seq }: Pick<OwedAlert, 'seq'>,
-): AlertEvent | null {
+): AlertPayload | null {
   const { journal } = state;
   const index = journal.findLastIndex((entry) => entry.seq === seq);
   const entry = journal[index];
