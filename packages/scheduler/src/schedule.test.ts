@@ -22,7 +22,7 @@ function isBefore(graph: TransitionGraph, first: string, then: string): boolean 
   return false;
 }
 
-describe('the reference deployment', () => {
+describe('the service of the reference cluster', () => {
   it('is probed on every node before anything starts, and starts in the order of the group', () => {
     const { graph } = schedule(twoNodes());
     for (const resource of MEMBERS) {
@@ -34,11 +34,11 @@ describe('the reference deployment', () => {
     expect(isBefore(graph, 'res_ip_start_0@nyx-primary', 'res_nginx_start_0@nyx-primary')).toBe(true);
   });
 
-  it('needs nothing while it runs', () => {
+  it('needs no actions while it is running', () => {
     expect(schedule(twoNodes({ history: serviceOn('nyx-primary') })).graph.actions).toEqual([]);
   });
 
-  it('is taken over from a lost node only after that is fenced', () => {
+  it('fails over from a lost node only after that node is fenced', () => {
     const plan = schedule(
       twoNodes({
         nodes: [{ ...member('nyx-primary', '1'), presence: 'lost' }, member('nyx-secondary', '2')],
@@ -50,7 +50,7 @@ describe('the reference deployment', () => {
     }
   });
 
-  it('is taken over without fencing from a node that was fenced', () => {
+  it('fails over without further fencing from a node that is already fenced', () => {
     const plan = schedule(
       twoNodes({
         nodes: [{ ...member('nyx-primary', '1'), presence: 'left' }, member('nyx-secondary', '2')],
@@ -61,7 +61,7 @@ describe('the reference deployment', () => {
     expect(plan.graph.actions.some((action) => action.kind === 'fence')).toBe(false);
   });
 
-  it('moves as a whole, in reverse and then in order, when its node goes into standby', () => {
+  it('stops in reverse order and then starts on the other node when its node enters standby', () => {
     const { graph } = schedule(
       twoNodes({
         nodes: [{ ...member('nyx-primary', '1'), standby: true }, member('nyx-secondary', '2')],
@@ -72,7 +72,7 @@ describe('the reference deployment', () => {
     expect(isBefore(graph, 'res_filesystem_stop_0@nyx-primary', 'res_filesystem_start_0@nyx-secondary')).toBe(true);
   });
 
-  it('stays where it is when the other node comes back', () => {
+  it('does not fail back when the other node rejoins', () => {
     expect(schedule(twoNodes({ history: serviceOn('nyx-secondary') })).graph.actions).toEqual([]);
   });
 
@@ -102,7 +102,7 @@ describe('the reference deployment', () => {
     expect(operations(third.graph)).toContain('res_filesystem_start_0@nyx-secondary');
   });
 
-  it('starts nothing where a lost node cannot be fenced, and says what is blocked', () => {
+  it('is not started if a lost node cannot be fenced', () => {
     const plan = schedule(
       twoNodes({
         fenceDevices: [],
@@ -113,14 +113,14 @@ describe('the reference deployment', () => {
     expect(plan.graph.actions.filter((action) => action.kind === 'start')).toEqual([]);
   });
 
-  it('starts nothing without quorum', () => {
+  it('is not started without quorum', () => {
     const plan = schedule(twoNodes({ quorate: false }));
     expect(plan.graph.actions.filter((action) => action.kind === 'start')).toEqual([]);
   });
 });
 
-describe('operations in flight', () => {
-  it('are marked where the plan wants them too, and wait for nothing', () => {
+describe('in-flight operations', () => {
+  it('are marked as in flight if the plan also needs them, and have no prerequisites', () => {
     const history = serviceOn('nyx-primary').filter(({ resource }) => resource !== 'res_nginx');
     const { graph } = schedule(
       twoNodes({
@@ -133,7 +133,7 @@ describe('operations in flight', () => {
     expect(graph.edges.filter((edge) => edge.then === start?.id)).toEqual([]);
   });
 
-  it('come before whatever else is done to their resource', () => {
+  it('are ordered before all other actions of their resource', () => {
     const { graph } = schedule(
       twoNodes({
         nodes: [{ ...member('nyx-primary', '1'), standby: true }, member('nyx-secondary', '2')],
@@ -146,7 +146,7 @@ describe('operations in flight', () => {
     expect(isBefore(graph, 'res_nginx_start_0@nyx-primary', 'res_nginx_stop_0@nyx-primary')).toBe(true);
   });
 
-  it('come before a monitor of what they stop, also where it is not to be stopped any more', () => {
+  it("order a stop before the resource's monitor even if the stop is no longer needed", () => {
     const { graph } = schedule(
       twoNodes({
         history: serviceOn('nyx-primary').map((entry) =>
@@ -160,7 +160,7 @@ describe('operations in flight', () => {
   });
 });
 
-describe('what is ordered after a group', () => {
+describe('a resource ordered after a group', () => {
   const after = (inFlight: ClusterModel['inFlight']) =>
     schedule(
       twoNodes({
@@ -189,22 +189,22 @@ describe('what is ordered after a group', () => {
       }),
     ).graph;
 
-  it('waits for its last member, which is being started', () => {
+  it("waits for the in-flight start of the group's last member", () => {
     const graph = after([{ kind: 'start', node: 'nyx-primary', resource: 'res_nginx' }]);
     const report = graph.actions.find(({ kind, resource }) => kind === 'start' && resource === 'report');
     expect(isBefore(graph, 'res_nginx_start_0@nyx-primary', report?.id ?? '')).toBe(true);
   });
 
-  it('does not wait for what is under way elsewhere', () => {
+  it('does not wait for an in-flight monitor of a group member', () => {
     const graph = after([{ kind: 'monitor', node: 'nyx-primary', resource: 'res_ip', intervalMs: 10_000 }]);
     const report = graph.actions.find(({ kind, resource }) => kind === 'start' && resource === 'report');
     expect(isBefore(graph, 'res_ip_monitor_10000@nyx-primary', report?.id ?? '')).toBe(false);
   });
 });
 
-describe('a model that contradicts itself', () => {
-  it('is refused by name', () => {
+describe('an inconsistent model', () => {
+  it('is rejected with an error that names the duplicate', () => {
     const model = twoNodes({ nodes: [member('nyx-primary', '1'), member('nyx-primary', '2')] });
-    expect(() => schedule(model)).toThrow('the model has the node "nyx-primary" twice');
+    expect(() => schedule(model)).toThrow('the node "nyx-primary" is defined twice');
   });
 });

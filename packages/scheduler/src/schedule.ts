@@ -36,7 +36,7 @@ function withinStack(plan: () => Schedule): Schedule {
     return plan();
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const message = 'a chain of colocations is too long to be followed to its end';
+    const message = 'a chain of colocations is too long to schedule';
     throw new NyxError('NYX_SCHEDULER_INVALID_MODEL', message, { cause: error });
   }
 }
@@ -53,7 +53,7 @@ function describe(cluster: Cluster): Schedule {
     recheckAtMs: recheckAt(cluster),
     blocked: summary.flatMap((entry) =>
       entry.blocked && entry.resource !== null
-        ? [{ resource: entry.resource, reason: entry.reason ?? 'an action that it needs cannot run' }]
+        ? [{ resource: entry.resource, reason: entry.reason ?? 'a prerequisite action is blocked' }]
         : [],
     ),
   };

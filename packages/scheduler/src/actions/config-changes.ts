@@ -44,7 +44,7 @@ export function forgetRemovedFailures(cluster: Cluster): void {
     if (!resource.removed) continue;
     for (const node of cluster.nodes) {
       if (!node.online || node.unclean || countFailures(cluster, resource, node, true).count === 0) continue;
-      const clear = clearFailCount(cluster, resource, node, 'it is removed');
+      const clear = clearFailCount(cluster, resource, node, 'it is no longer configured');
       order(cluster, { action: clear }, { resource, task: 'stop' }, ORDER.ordered);
     }
   }

@@ -70,7 +70,7 @@ function orderInGuest(cluster: Cluster, action: Action, node: Node, connection: 
     case 'stop':
     case 'demote':
     case 'migrate_to':
-      // Stopping a failed container stops all resources inside it, so their own stops need not be awaited.
+      // Stopping a failed container stops all resources inside it, so nothing waits for their stops.
       if (!container.failed) beforeStop(cluster, action, connection, ORDER.none);
       break;
     case 'cancel':

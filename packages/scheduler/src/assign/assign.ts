@@ -334,7 +334,12 @@ function assignBundle(cluster: Cluster, bundle: Resource, stopIfFails: boolean):
   if (state.inner) {
     const own = new Set(state.replicas.map((replica) => replica.node));
     for (const [node, score] of state.inner.scores) {
-      replaceScore(score, own.has(node) ? 0 : -INFINITY, 'other', `what runs in ${bundle.id} has no other place`);
+      replaceScore(
+        score,
+        own.has(node) ? 0 : -INFINITY,
+        'other',
+        `the resource in bundle ${bundle.id} can run only in its containers`,
+      );
     }
     assignResource(cluster, state.inner, null, stopIfFails);
   }

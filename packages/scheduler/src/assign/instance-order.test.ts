@@ -6,7 +6,7 @@ import { applyCriteria } from '../constraints/criteria.ts';
 import { buildCluster } from '../state/build-cluster.ts';
 import { sortInstances } from './instance-order.ts';
 
-it('goes by number among instances that are active where they may be, whatever their nodes are worth', () => {
+it('sorts instances that are active on allowed nodes by instance number, regardless of node scores', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: '<clone id="c"><primitive id="a" class="ocf" provider="heartbeat" type="Dummy"/></clone>',

@@ -8,7 +8,7 @@ const score = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom(INFINITY, -INFINITY, 0) },
 );
 
-it('what is added at once gives what adding one by one gives, or is not given at all', () => {
+it('a combined addition either equals adding the scores one by one or returns null', () => {
   let given = 0;
   fc.assert(
     fc.property(fc.array(score, { minLength: 1, maxLength: 8 }), score, (parts, begin) => {

@@ -34,14 +34,15 @@ export function addMissing(into: Record<string, string>, values: Iterable<readon
 
 export function requiredAttribute(element: XmlElement, name: string): string {
   const value = element.attributes[name];
-  if (value === undefined || value === '') throw errorAt(element, `<${element.name}> lacks the attribute "${name}"`);
+  if (value === undefined || value === '')
+    throw errorAt(element, `<${element.name}> is missing the attribute "${name}"`);
   return value;
 }
 
 export function readScore(element: XmlElement, text: string | undefined, fallback: number): number {
   if (text === undefined) return fallback;
   const score = parseScore(text);
-  if (score === null) throw errorAt(element, `"${text}" is not a score; write a whole number, INFINITY or -INFINITY`);
+  if (score === null) throw errorAt(element, `"${text}" is not a score; use an integer, INFINITY or -INFINITY`);
   return score;
 }
 
@@ -50,8 +51,8 @@ export function resolveReference(document: CibDocument, element: XmlElement): Xm
   let current = element;
   for (let hops = 0; current.attributes['id-ref'] !== undefined; hops += 1) {
     const target = document.byId.get(current.attributes['id-ref']);
-    if (!target) throw errorAt(current, `nothing has the id "${current.attributes['id-ref']}"`);
-    if (hops > 20 || target === element) throw errorAt(element, 'the references form a loop');
+    if (!target) throw errorAt(current, `no element has the id "${current.attributes['id-ref']}"`);
+    if (hops > 20 || target === element) throw errorAt(element, 'the id-ref attributes form a loop');
     current = target;
   }
   return current;

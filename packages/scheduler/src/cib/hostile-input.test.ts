@@ -28,18 +28,18 @@ const plan = (text: string): string => {
   }
 };
 
-describe('an error says what is too much:', () => {
+describe('an error names the limit that is exceeded:', () => {
   it.each([
     [
       'instances of a clone',
       cib(`<clone id="c">${meta('clone-max', '1000000000')}${dummy('a')}</clone>`),
-      '"c" is to have',
+      '"c" would have',
     ],
-    ['replicas', cib('<bundle id="b"><podman image="x" replicas="4294967296"/></bundle>'), '"b" is to have'],
+    ['replicas', cib('<bundle id="b"><podman image="x" replicas="4294967296"/></bundle>'), '"b" would have'],
     [
       'pairs of ordered resources',
       cib(many(400).map(dummy).join(''), `<rsc_order id="o">${everybody(400)}</rsc_order>`),
-      'the sets of "o" bind more than',
+      'the resource sets of "o" expand to more than',
     ],
     [
       'resources in a chain',
@@ -72,19 +72,19 @@ describe('an error says what is too much:', () => {
     [
       'operations to order',
       cib(dummy('a') + dummy('b'), '<rsc_order id="o" first="a" first-action="reload-agent" then="b"/>'),
-      'is no operation that can be ordered',
+      'is not an operation that can be ordered',
     ],
   ])('%s', (_what, text, message) => {
     expect(plan(text)).toContain(message);
   });
 });
 
-it('a pattern may repeat a group that matches in one way alone', () => {
+it('accepts a pattern that repeats a group without alternatives or repetitions', () => {
   const constraint = '<rsc_location id="l" rsc-pattern="^(ab){2}[c+]*(d|e)f?$" node="n1" score="-INFINITY"/>';
   expect(plan(cib(dummy('ababcdf'), constraint))).toContain('"nextNode":null');
 });
 
-it('names that every object of the language has are names like others', () => {
+it('treats names of built-in object properties like any other name', () => {
   const primitive = `<primitive id="a" class="ocf" provider="heartbeat" type="Dummy">${meta('target-role', 'constructor')}
     <instance_attributes id="i"><nvpair id="p" name="constructor" value="1"/></instance_attributes></primitive>`;
   const probe = JSON.parse(plan(cib(primitive))).graph.actions.find(
@@ -113,7 +113,7 @@ const value = fc.oneof(
 const places = [...whole.matchAll(/="[^"]*"/g)].map((match) => match.index);
 const damage = fc.record({ place: fc.constantFrom(...places), value });
 
-it('damage anywhere leads to an error that says where, or to a plan', () => {
+it('produces a plan or a located error for any corrupted attribute value', () => {
   fc.assert(
     fc.property(fc.array(damage, { minLength: 1, maxLength: 6 }), (damages) => {
       const inOrder = [...damages].sort((left, right) => right.place - left.place);
@@ -127,7 +127,7 @@ it('damage anywhere leads to an error that says where, or to a plan', () => {
   );
 });
 
-it('resources that are all colocated with each other are planned, however many ways lead round', () => {
+it('schedules resources that are all colocated with each other, despite the many cycles', () => {
   const constraint = `<rsc_colocation id="o" score="INFINITY">${everybody(20)}</rsc_colocation>`;
   expect(plan(cib(many(20).map(dummy).join(''), constraint))).toContain('"summary"');
 });

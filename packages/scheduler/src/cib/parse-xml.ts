@@ -31,7 +31,7 @@ export function parseStrictly(text: string): XmlElement {
     });
   };
   parser.on('error', (error) => fail(error.message.replace(/^\d+:\d+:\s*/, '')));
-  parser.on('doctype', () => fail('a document type is not allowed here'));
+  parser.on('doctype', () => fail('a DOCTYPE declaration is not allowed'));
   parser.on('attribute', ({ name, value }) => {
     attributes[name] = value;
   });
@@ -55,5 +55,5 @@ export function parseStrictly(text: string): XmlElement {
     open.pop();
   });
   parser.write(text).close();
-  return root ?? fail('the document has no element');
+  return root ?? fail('the document has no root element');
 }

@@ -28,7 +28,7 @@ const PIECES = ['<', '>', '/', '"', "'", '=', ' ', '\n', '\t', '\r', '-', '!', '
 
 const change = fc.record({ at: fc.nat(document.length), drop: fc.nat(3), piece: fc.constantFrom(...PIECES, '') });
 
-it('reads what it reads as the strict parser does', () => {
+it('returns the same tree as the strict parser for every document that it accepts', () => {
   expect(parsePlainXml(document, BOUNDS)).toEqual(parseStrictly(document));
   let read = 0;
   fc.assert(
@@ -49,10 +49,10 @@ it('reads what it reads as the strict parser does', () => {
 
 it.each([
   ['too many elements', `<a>${'<b/>'.repeat(1000)}</a>`],
-  ['too deep a nesting', `${'<a>'.repeat(101)}${'</a>'.repeat(101)}`],
+  ['excessive nesting', `${'<a>'.repeat(101)}${'</a>'.repeat(101)}`],
   ['a second root', '<a/><b/>'],
-  ['an element that is not closed', '<a><b></a>'],
-  ['an attribute that is there twice', '<a x="1" x="2"/>'],
+  ['an unclosed element', '<a><b></a>'],
+  ['a duplicate attribute', '<a x="1" x="2"/>'],
 ])('leaves %s to the strict parser', (_what, text) => {
   expect(parsePlainXml(text, BOUNDS)).toBeNull();
 });

@@ -14,17 +14,17 @@ const DUMMY = '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"
 describe('errors', () => {
   it.each([
     ['<cib><unclosed>', 'line 1'],
-    ['<!DOCTYPE cib [<!ENTITY a "b">]><cib/>', 'a document type is not allowed here'],
+    ['<!DOCTYPE cib [<!ENTITY a "b">]><cib/>', 'a DOCTYPE declaration is not allowed'],
     ['<other/>', 'the root element is <other>, not <cib>'],
     [cib('<primitive class="ocf" type="Dummy"/>'), 'line 3'],
-    [cib(DUMMY + DUMMY), 'the id "web" is used at line 3 already'],
+    [cib(DUMMY + DUMMY), 'the id "web" is already used at line 3'],
     [cib(DUMMY, '<rsc_location id="l" rsc="web" node="node1" score="much"/>'), '"much" is not a score'],
     [cib('<primitive id="web" template="none"/>'), 'there is no template "none"'],
-  ])('name the place: %s', (text, message) => {
+  ])('give the location of the problem: %s', (text, message) => {
     expect(() => readCib(text, { nowMs: 0 })).toThrow(message);
   });
 
-  it('are all that arbitrary text can cause', () => {
+  it('are always Nyx errors, whatever text surrounds the CIB', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (before, after) => {
         try {
@@ -37,8 +37,8 @@ describe('errors', () => {
   });
 });
 
-describe('what is read', () => {
-  it('does not depend on the older or newer name of an option', () => {
+describe('the model read from a CIB', () => {
+  it('is the same for the old and the new name of an option', () => {
     const withOption = (name: string): string =>
       cib(DUMMY).replace(
         '<crm_config/>',
@@ -49,14 +49,14 @@ describe('what is read', () => {
     );
   });
 
-  it('is of the moment at which the document was saved, where that is asked for and known', () => {
+  it('uses the time at which the CIB was saved, if requested and available', () => {
     const saved = cib(DUMMY).replace('<cib ', '<cib execution-date="1767268800" ');
     expect(readCib(saved, { nowMs: 1, asSaved: true }).nowMs).toBe(Date.UTC(2026, 0, 1, 12));
     expect(readCib(saved, { nowMs: 1 }).nowMs).toBe(1);
     expect(readCib(cib(DUMMY), { nowMs: 1, asSaved: true }).nowMs).toBe(1);
   });
 
-  it('leaves a setting with the group that has it, and the members inherit it', () => {
+  it('keeps a meta attribute on the group that sets it, and the members inherit it', () => {
     const meta = (id: string, value: string): string =>
       `<meta_attributes id="${id}"><nvpair id="${id}-t" name="target-role" value="${value}"/></meta_attributes>`;
     const model = readCib(cib(`<group id="site">${meta('m', 'Stopped')}${DUMMY}</group>`), { nowMs: 0 });
@@ -65,7 +65,7 @@ describe('what is read', () => {
     expect(schedule(model).assignment.resources).toMatchObject([{ resource: 'web', nextNode: null }]);
   });
 
-  it('gives equal plans for equal text', () => {
+  it('gives identical plans for identical input', () => {
     const plan = () => JSON.stringify(schedule(readCib(cib(DUMMY), { nowMs: 0 })));
     expect(plan()).toBe(plan());
   });

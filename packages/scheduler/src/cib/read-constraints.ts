@@ -98,7 +98,8 @@ function readOperation(element: XmlElement, name: string): OrderedOperation | un
   const text = element.attributes[name];
   if (text === undefined) return undefined;
   const operation = ORDERED.find((each) => each === text);
-  if (!operation) throw errorAt(element, `"${text}" is no operation that can be ordered; write ${ORDERED.join(', ')}`);
+  if (!operation)
+    throw errorAt(element, `"${text}" is not an operation that can be ordered; use one of ${ORDERED.join(', ')}`);
   return operation;
 }
 
@@ -184,7 +185,10 @@ function locationTargets(document: CibDocument, known: KnownResources, element: 
   if (pattern === undefined) return [];
   const inverted = pattern.startsWith('!');
   if (repeatsWhatVaries(pattern)) {
-    throw errorAt(element, `"${pattern}" repeats a group that holds repetitions or alternatives; write it without`);
+    throw errorAt(
+      element,
+      `"${pattern}" repeats a group that contains repetitions or alternatives; simplify the pattern`,
+    );
   }
   let expression: RegExp;
   try {

@@ -60,7 +60,7 @@ export function readResources(document: CibDocument, writtenOptions: Readonly<Re
 
 function refuseDuplicates(resource: ResourceModel, element: XmlElement, seen: Map<string, XmlElement>): void {
   const earlier = seen.get(resource.id);
-  if (earlier) throw errorAt(element, `the id "${resource.id}" is used at line ${earlier.line} already`);
+  if (earlier) throw errorAt(element, `the id "${resource.id}" is already used at line ${earlier.line}`);
   seen.set(resource.id, element);
   if (resource.kind === 'group') for (const member of resource.members) refuseDuplicates(member, element, seen);
   if (resource.kind === 'clone') refuseDuplicates(resource.child, element, seen);

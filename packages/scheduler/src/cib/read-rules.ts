@@ -115,7 +115,7 @@ function readMoment(element: XmlElement, name: 'start' | 'end'): number | undefi
   if (text === undefined) return undefined;
   const moment = parseMoment(text);
   if (moment === null)
-    throw errorAt(element, `"${text}" is not a date; write it like 2030-01-31 or 2030-01-31T08:00:00Z`);
+    throw errorAt(element, `"${text}" is not a date; use a format such as 2030-01-31 or 2030-01-31T08:00:00Z`);
   return moment;
 }
 
@@ -152,7 +152,8 @@ function readSpec(element: XmlElement): DateSpec {
     const text = element.attributes[field];
     if (text === undefined) continue;
     const match = /^(\d*)(-?)(\d*)$/.exec(text.trim());
-    if (!match || text.trim() === '') throw errorAt(element, `"${text}" is not a range; write 9, 9-17, 9- or -17`);
+    if (!match || text.trim() === '')
+      throw errorAt(element, `"${text}" is not a range; use a format such as 9, 9-17, 9- or -17`);
     const [, from, dash, to] = match as unknown as [string, string, string, string];
     spec[field] = {
       ...(from === '' ? {} : { from: Number(from) }),

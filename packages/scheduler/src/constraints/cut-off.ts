@@ -13,5 +13,5 @@ const needsUnfencing = (resource: Resource): boolean =>
 export function applyCutOff(cluster: Cluster, node: Node): void {
   const reason = node.model?.cutOff;
   if (reason === undefined) return;
-  for (const resource of cluster.resources) if (needsUnfencing(resource)) ban(resource, node, 'cut-off', reason);
+  for (const resource of cluster.resources) if (needsUnfencing(resource)) ban(resource, node, 'fabric-fenced', reason);
 }

@@ -7,7 +7,7 @@ import { dummy, member, runningOn, stoppedOn, twoNodes } from '../../test/models
 import type { BundleModel } from '../model/resource.ts';
 import { schedule } from '../schedule.ts';
 
-it('counts a stickiness below zero as none', () => {
+it('treats negative stickiness as zero', () => {
   const model = twoNodes({
     resources: [dummy('web', { 'resource-stickiness': '-100' })],
     history: [runningOn('nyx-primary', 'web'), stoppedOn('nyx-secondary', 'web')],
@@ -29,7 +29,7 @@ const BUNDLE: BundleModel = {
   primitive: dummy('web'),
 };
 
-it("uses a bundle's guest node for nothing but what runs inside, whatever a rule says of all nodes", () => {
+it('does not place a container on a bundle node even if a rule matches all nodes', () => {
   const { assignment } = schedule(
     twoNodes({
       nodes: [member('nyx-primary', '1'), member('nyx-secondary', '2')],

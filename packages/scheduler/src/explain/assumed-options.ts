@@ -27,9 +27,9 @@ export function withOption(model: ClusterModel, name: string, text: string): Clu
 
 function readValue(key: keyof ClusterOptions, name: string, text: string): boolean | number | string {
   const refuse = (allowed: string): NyxError =>
-    new NyxError('NYX_SCHEDULER_ASSUMPTION', `${name} cannot be "${text}"`, {
+    new NyxError('NYX_SCHEDULER_ASSUMPTION', `invalid value "${text}" for ${name}`, {
       data: { text },
-      remedy: `It may be ${allowed}.`,
+      remedy: `Valid values: ${allowed}.`,
     });
   const words = WORDS[key];
   if (words) {
@@ -41,6 +41,6 @@ function readValue(key: keyof ClusterOptions, name: string, text: string): boole
     return text === 'true';
   }
   const number = key.endsWith('Ms') ? parseDurationMs(text) : parseScore(text);
-  if (number === null) throw refuse(key.endsWith('Ms') ? 'a duration with its unit' : 'a whole number or INFINITY');
+  if (number === null) throw refuse(key.endsWith('Ms') ? 'a duration with a unit' : 'an integer or INFINITY');
   return number;
 }

@@ -29,17 +29,17 @@ const injected = (model: ClusterModel, injection: Injection, sentence: string): 
 });
 
 const NODE_STATES = {
-  up: ['up', 'is a member and runs nothing yet'],
-  down: ['down', 'has stopped cleanly'],
+  up: ['up', 'is online with no resources running yet'],
+  down: ['down', 'has shut down cleanly'],
   unclean: ['unclean', 'is lost and not fenced'],
   lost: ['unclean', 'is lost and not fenced'],
   standby: ['standby', 'is in standby'],
   online: ['online', 'is not in standby'],
   unstandby: ['online', 'is not in standby'],
-  maintenance: ['maintenance', 'is in maintenance'],
-  managed: ['managed', 'is not in maintenance'],
-  leaving: ['shutdown', 'is asked to leave'],
-  fenced: ['fence', 'is to be fenced'],
+  maintenance: ['maintenance', 'is in maintenance mode'],
+  managed: ['managed', 'is not in maintenance mode'],
+  leaving: ['shutdown', 'is shutting down'],
+  fenced: ['fence', 'is scheduled for fencing'],
 } as const;
 
 const TICKET_STATES = ['granted', 'revoked', 'standby', 'active'] as const;
@@ -50,7 +50,7 @@ const FORMS: readonly Form[] = [
     pattern: /^node (?<node>\S+) (?<state>\S+)$/,
     apply: (model, { node = '', state = '' }) => {
       const known = NODE_STATES[state as keyof typeof NODE_STATES];
-      if (!known) throw unknownWord('state of a node', state, Object.keys(NODE_STATES));
+      if (!known) throw unknownWord('node state', state, Object.keys(NODE_STATES));
       return injected(model, { kind: 'node', node, state: known[0] }, `${node} ${known[1]}`);
     },
   },
@@ -68,7 +68,7 @@ const FORMS: readonly Form[] = [
       injected(
         model,
         { kind: 'cleanup', resource, ...(node === undefined ? {} : { node }) },
-        `the failures of ${resource}${node === undefined ? '' : ` on ${node}`} are forgotten`,
+        `the failures of ${resource}${node === undefined ? '' : ` on ${node}`} are cleared`,
       ),
   },
   {
@@ -101,7 +101,7 @@ const FORMS: readonly Form[] = [
     pattern: /^ticket (?<ticket>\S+) (?<state>\S+)$/,
     apply: (model, { ticket = '', state = '' }) => {
       const known = TICKET_STATES.find((word) => word === state);
-      if (!known) throw unknownWord('state of a ticket', state, TICKET_STATES);
+      if (!known) throw unknownWord('ticket state', state, TICKET_STATES);
       return injected(model, { kind: 'ticket', ticket, state: known }, `ticket ${ticket} is ${state}`);
     },
   },
@@ -132,17 +132,17 @@ function assumeOne(model: ClusterModel, text: string): Assumed {
     const match = pattern.exec(text);
     if (match) return apply(model, match.groups ?? {});
   }
-  throw new NyxError('NYX_SCHEDULER_ASSUMPTION', `"${text}" is nothing that can be assumed`, {
+  throw new NyxError('NYX_SCHEDULER_ASSUMPTION', `"${text}" is not a valid assumption`, {
     data: { text },
-    remedy: `Write one of: ${ASSUMPTION_FORMS.join('; ')}.`,
+    remedy: `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`,
   });
 }
 
 function unknownWord(what: string, word: string, known: readonly string[]): NyxError {
   const nearest = nearestWord(word, known);
-  return new NyxError('NYX_SCHEDULER_ASSUMPTION', `"${word}" is no ${what}`, {
+  return new NyxError('NYX_SCHEDULER_ASSUMPTION', `"${word}" is not a valid ${what}`, {
     data: { text: word },
-    remedy: nearest === null ? `Write one of: ${known.join(', ')}.` : `Did you mean "${nearest}"?`,
+    remedy: nearest === null ? `Use one of: ${known.join(', ')}.` : `Did you mean "${nearest}"?`,
   });
 }
 
@@ -170,7 +170,7 @@ function assumeMove(model: ClusterModel, resource: string, node: string): Assume
   const others = constraints.locations.filter(({ id }) => id !== location.id);
   return {
     model: { ...model, constraints: { ...constraints, locations: [...others, location] } },
-    sentence: `${resource} is wanted ${isPromotable ? 'promoted ' : ''}on ${node}`,
+    sentence: `${resource} is requested to ${isPromotable ? 'be promoted' : 'run'} on ${node}`,
   };
 }
 

@@ -45,13 +45,13 @@ function connected(
   });
 }
 
-describe('an attribute that a rule reads', () => {
-  it('sends to the network where its agent runs', () => {
+describe("'a node attribute used in a location rule'", () => {
+  it('points to the network if the ping resource is running', () => {
     const { reasons } = why(connected(['0', '1'], [HERE, THERE]), 'nyx-service');
-    expect(reasons.at(-1)?.sentence).toContain('look at the network');
+    expect(reasons.at(-1)?.sentence).toContain('check the network');
   });
 
-  it('sends to the agent where that does not run', () => {
+  it('points to the ping resource if that is not running', () => {
     const hold = {
       kind: 'stop',
       resource: 'gateway',
@@ -63,40 +63,40 @@ describe('an attribute that a rule reads', () => {
     const resources = [gateway({ 'target-role': 'Stopped' }), ...twoNodes().resources];
     const { reasons, suggestion } = why(connected([null, null], [], { resources, holds: [hold] }), 'nyx-service');
     expect(reasons.map(({ sentence }) => sentence).slice(1)).toEqual([
-      `pingd comes from gateway, which does not run on ${HERE} and ${THERE}`,
+      `pingd is set by gateway, which is not running on ${HERE} and ${THERE}`,
       'gateway was stopped by root at 2026-12-21 12:00 UTC',
     ]);
     expect(suggestion?.command).toBe('start gateway');
   });
 
-  it('is no news on a node whose trouble stops the agent too', () => {
+  it('is not mentioned if the node is in standby, which also stops the ping resource', () => {
     const model = connected(['1', null], [HERE]);
     const nodes = model.nodes.map((node) => ({ ...node, standby: node.name === THERE }));
     const { reasons } = why({ ...model, nodes }, 'nyx-service');
     expect(reasons.map(({ sentence }) => sentence)).toEqual([`${THERE} is in standby`]);
   });
 
-  it('that nothing sets any more is said to be so', () => {
+  it('is reported as unset if no resource sets it any more', () => {
     const { reasons, suggestion } = why(
       connected([null, null], [], { resources: twoNodes().resources }),
       'nyx-service',
     );
-    expect(reasons.at(-1)?.sentence).toBe('no resource of the configuration sets pingd, and no node has it');
+    expect(reasons.at(-1)?.sentence).toBe('no configured resource sets pingd, and no node has that attribute');
     expect(suggestion?.instructions).toContain('add a resource that sets pingd');
   });
 });
 
-describe('the plan of a change', () => {
-  it('tells what stops once the agent is gone that sets an attribute', () => {
+describe('the dry run of a configuration change', () => {
+  it('lists the resources that stop when the resource that sets an attribute is removed', () => {
     const before = connected(['1', '1'], [HERE, THERE]);
     const { changes } = consequences(before, { ...before, resources: twoNodes().resources });
     const stopped = changes.filter(({ sentence }) =>
-      sentence.startsWith('stop res_ip on nyx-primary: constraint 1 keeps'),
+      sentence.startsWith('stop res_ip on nyx-primary: constraint 1 bans'),
     );
     expect(stopped).toHaveLength(1);
   });
 
-  it('gives each restart in a group the member that it follows as its reason', () => {
+  it('explains each restart in a group by the earlier member that restarts', () => {
     const { resources } = twoNodes();
     const before = twoNodes({ history: serviceOn(HERE), holds: [] });
     // Record a start digest that differs from the configured parameters.
@@ -110,7 +110,7 @@ describe('the plan of a change', () => {
     }));
     const { changes } = consequences(before, { ...before, resources, history });
     const follows = (id: string): string =>
-      `restart ${id} on ${HERE}: ${id} comes after res_filesystem in its group, and res_filesystem is to be restarted on ${HERE}`;
+      `restart ${id} on ${HERE}: ${id} comes after res_filesystem in its group, and res_filesystem will be restarted on ${HERE}`;
     expect(changes.map(({ sentence }) => sentence)).toEqual([
       `restart res_filesystem on ${HERE}: its parameters have changed`,
       follows('res_ip'),

@@ -46,8 +46,8 @@ function standing({ node, score, contributions, available }: Candidate, chosen: 
 export function promotionReasons(survey: Survey, members: readonly ResourceAssignment[]): readonly CandidateReasons[] {
   const seen = new Set<string>();
   const words = (part: ScoreContribution): string => {
-    if (isLeftOut(survey, part)) return `${stripInstance(part.source)} cannot be there`;
-    return part.source.startsWith('#') ? 'what goes with it' : contributionWords(part);
+    if (isLeftOut(survey, part)) return `${stripInstance(part.source)} cannot run there`;
+    return part.source.startsWith('#') ? 'colocated resources' : contributionWords(part);
   };
   return bestFirst(
     members.flatMap(({ promotion, nextRole }) => {

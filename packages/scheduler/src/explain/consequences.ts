@@ -70,7 +70,7 @@ function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, aft
 function sentenceOf(survey: Survey, entry: SummaryEntry, configured: ReadonlySet<string>): string {
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && !configured.has(stripInstance(resource));
-  if (isRemoved) return `${changeWords(entry)}: it is not configured any more`;
+  if (isRemoved) return `${changeWords(entry)}: it is no longer configured`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
   const [cause] = isPlain ? [] : told(whyChanged(survey, resource));
   if (cause) return `${changeWords(entry)}: ${cause.sentence}`;

@@ -139,7 +139,7 @@ class Search {
       facts = smaller;
     }
     const otherwise = yield* this.#otherwise(facts);
-    assert(otherwise !== null, 'a set that was shrunk still changes the decision');
+    assert(otherwise !== null, 'a reduced set of facts must still change the decision');
     return {
       facts,
       otherwise,

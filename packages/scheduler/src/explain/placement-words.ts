@@ -23,8 +23,8 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return withCauses('it is left as it is', whyIdle(new Survey(model, plan), assignment));
-  if (!managed) return 'it is not managed: it is watched, and neither started nor stopped';
+  if (blocked) return withCauses('it is blocked', whyIdle(new Survey(model, plan), assignment));
+  if (!managed) return 'it is unmanaged: the cluster monitors it but does not start or stop it';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
   const held = heldBackWords(model, plan, [assignment], resource);
@@ -57,7 +57,7 @@ function heldBackWords(
   return withCauses(entry?.verb === 'Start' ? 'it cannot start' : 'it cannot be promoted', causes);
 }
 
-const NO_QUORUM = 'it is not started, because the nodes that are here have no quorum';
+const NO_QUORUM = 'it cannot start because this partition has no quorum';
 
 /** True if the start is blocked by loss of quorum. The scheduler still assigns a node in that case. */
 const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNodes }: ResourceAssignment): boolean =>
@@ -73,7 +73,7 @@ const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNo
 function instancesWords(model: ClusterModel, plan: Schedule, primitive: string): string {
   const instances = plan.assignment.resources.filter(({ resource }) => stripInstance(resource) === primitive);
   const [first] = instances;
-  if (!first) return 'no plan has been made for it yet';
+  if (!first) return 'it has not been scheduled yet';
   const placed = instances.filter(({ nextNode }) => nextNode !== null);
   const telling = instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
   if (telling) return placementWords(model, plan, telling.resource);
@@ -82,12 +82,12 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   if (held !== null) return held;
   const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
   const clone = model.resources.find(({ id }) => id === first.top);
-  if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true') return `it belongs on ${nodesOf(placed)}`;
+  if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true') return `it is assigned to ${nodesOf(placed)}`;
   const promoted = placed.filter(({ nextRole }) => nextRole === 'Promoted');
-  if (promoted.length > 0) return `it belongs on ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
+  if (promoted.length > 0) return `it is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
   if (clone.meta['target-role'] === 'Unpromoted')
-    return `it belongs on ${nodesOf(placed)}, and is to be promoted nowhere`;
-  return withCauses('it is promoted nowhere', whyPromotedNowhere(new Survey(model, plan), primitive));
+    return `it is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
+  return withCauses('it is not promoted on any node', whyPromotedNowhere(new Survey(model, plan), primitive));
 }
 
 function withCauses(fate: string, causes: readonly Cause[]): string {
@@ -98,16 +98,16 @@ function withCauses(fate: string, causes: readonly Cause[]): string {
 /** Describes a failure that has not been recovered, such as `monitor failed on alpha: not running`. */
 export function failureWords({ node, operation, ignored }: PresentFailure): string {
   const words = `${operation.operation} failed on ${node}: ${resultWords(operation)}`;
-  return ignored ? `${words}, which is ignored (on-fail is ignore)` : words;
+  return ignored ? `${words} (ignored because on-fail is ignore)` : words;
 }
 
 function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: ResourceAssignment): string {
   const before = memberBefore(model, resource);
   const predecessor = plan.assignment.resources.find((each) => each.resource === before);
   if (predecessor?.nextNode === null)
-    return `it runs where ${stripInstance(predecessor.resource)} runs, and that runs nowhere`;
+    return `it must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
   const reasons = told(whyNowhere(new Survey(model, plan), resource)).map(({ sentence }) => sentence);
-  return reasons.length === 0 ? 'there is no node for it' : `it runs nowhere: ${reasons.join('; ')}`;
+  return reasons.length === 0 ? 'no node can run it' : `it runs nowhere: ${reasons.join('; ')}`;
 }
 
 /** Returns the group member that precedes the primitive, or `null`. */

@@ -11,23 +11,23 @@ export function purposeOf(plan: Schedule, action: GraphAction): string {
   const { resource, node, reason } = action;
   switch (action.kind) {
     case 'probe':
-      return `whether ${resource} is active on ${node} is not known`;
+      return `the state of ${resource} on ${node} is unknown`;
     case 'monitor':
-      return `${resource} is watched every ${intervalWords(action.intervalMs)} while it is active there`;
+      return `${resource} is monitored every ${intervalWords(action.intervalMs)} while it is active there`;
     case 'cancel':
-      return 'that check is no longer wanted there';
+      return 'the recurring monitor is no longer needed there';
     case 'notify':
-      return `the instances are told ${action.notify?.type === 'pre' ? 'before' : 'after'} the ${action.notify?.operation}`;
+      return `the instances are notified ${action.notify?.type === 'pre' ? 'before' : 'after'} the ${action.notify?.operation}`;
     case 'fence':
       return fencingWords(plan, action);
     case 'shutdown':
-      return `${node} was asked to leave, and nothing keeps it`;
+      return `${node} requested a shutdown, and nothing blocks it`;
     case 'clearFailCount':
-      return reason === null ? 'its failures no longer count' : `its failures no longer count: ${reasonWords(reason)}`;
+      return reason === null ? 'its fail count is cleared' : `its fail count is cleared: ${reasonWords(reason)}`;
     case 'deleteHistory':
-      return 'what is recorded of it is of no more use';
+      return 'its operation history is no longer needed';
     case 'pseudo':
-      return 'marks a point in the order of the others';
+      return 'pseudo-action that only orders other actions';
     default:
       return changeOf(plan, action);
   }
@@ -44,5 +44,5 @@ function changeOf(plan: Schedule, { resource, node, reason }: GraphAction): stri
   const entry = own.find(({ fromNode, toNode }) => fromNode === node || toNode === node) ?? own[0];
   const words = reason ?? entry?.reason ?? null;
   const because = words === null ? '' : `, because ${reasonWords(words)}`;
-  return entry ? `${changeWords(entry)}${because}` : words === null ? 'the plan needs it' : reasonWords(words);
+  return entry ? `${changeWords(entry)}${because}` : words === null ? 'the plan requires it' : reasonWords(words);
 }

@@ -57,64 +57,73 @@ const told = ({ sentence, reasons }: Pick<WhyAnswer, 'sentence' | 'reasons'>): r
   ...reasons.map((reason) => reason.sentence),
 ];
 
-describe('what somebody has asked for', () => {
+describe('an operator override or request', () => {
   const stopped = withData({ 'target-role': 'Stopped' }, { history: RESTING, holds: [hold('stop', 'data')] });
   const alone = withData({ maintenance: 'true' }, { holds: [hold('maintenance', 'data')] });
   const { options } = twoNodes();
 
   it.each([
     ['a stop', stopped, 'data', `data was stopped ${WORDS}`, 'start data'],
-    ['a stop of what it needs', stopped, 'res_ip', `data was stopped ${WORDS}`, 'start data'],
-    ['a maintenance', alone, 'data', `data was put in maintenance ${WORDS}`, 'maintenance off data'],
-    ['that of what it needs', alone, 'nyx-service', `data was put in maintenance ${WORDS}`, 'maintenance off data'],
+    ['a stop of a dependency', stopped, 'res_ip', `data was stopped ${WORDS}`, 'start data'],
+    ['resource maintenance mode', alone, 'data', `data was put in maintenance mode ${WORDS}`, 'maintenance off data'],
     [
-      'that of a node',
+      'maintenance mode of a dependency',
+      alone,
+      'nyx-service',
+      `data was put in maintenance mode ${WORDS}`,
+      'maintenance off data',
+    ],
+    [
+      'node maintenance mode',
       {
         ...inject(withData({}), [{ kind: 'node', node: THERE, state: 'maintenance' }]),
         holds: [hold('maintenance', null, THERE)],
       },
       'nyx-service',
-      `${THERE} was put in maintenance ${WORDS}`,
+      `${THERE} was put in maintenance mode ${WORDS}`,
       `maintenance off ${THERE}`,
     ],
     [
-      'that of the cluster',
+      'cluster maintenance mode',
       withData({}, { options: { ...options, maintenanceMode: true }, holds: [hold('maintenance', null)] }),
       'nyx-service',
-      `the whole cluster was put in maintenance ${WORDS}`,
+      `the cluster was put in maintenance mode ${WORDS}`,
       'maintenance off',
     ],
-  ])('is named with who, when, why and its end: %s', (_, model, resource, reason, command) => {
-    const answer = why(model, resource);
-    expect(answer.reasons.at(-1)?.sentence).toBe(reason);
-    expect(answer.suggestion?.command).toBe(command);
-  });
+  ])(
+    'is reported with user, time, reason and the command that reverts it: %s',
+    (_, model, resource, reason, command) => {
+      const answer = why(model, resource);
+      expect(answer.reasons.at(-1)?.sentence).toBe(reason);
+      expect(answer.suggestion?.command).toBe(command);
+    },
+  );
 
-  it('leaves open what runs on a node that does not answer', () => {
+  it('reports the state of resources on an unreachable node as uncertain', () => {
     const model = withData({}, { options: { ...options, maintenanceMode: true }, holds: [hold('maintenance', null)] });
     const nodes = model.nodes.map((node) => (node.name === HERE ? { ...node, presence: 'lost' as const } : node));
     const dc = THERE;
     expect(why({ ...model, nodes, dc }, 'nyx-service').sentence).toBe(
-      `nyx-service may run on ${HERE}, which does not answer, and is left alone`,
+      `nyx-service may be running on ${HERE}, which is unreachable, and is unmanaged`,
     );
     expect(why({ ...model, nodes, dc }, 'data').sentence).toBe(
-      `data runs on ${THERE}, and may be promoted on ${HERE}, which does not answer, and is left alone`,
+      `data runs on ${THERE}, and may be promoted on ${HERE}, which is unreachable, and is unmanaged`,
     );
   });
 
-  it('is told apart from what the configuration says, which has another end', () => {
+  it('is distinguished from a configured setting, which a different command reverts', () => {
     const answer = why(withData({ 'target-role': 'Stopped' }, { history: RESTING }), 'nyx-service');
     expect(answer.reasons.at(-1)?.sentence).toBe('target-role of data is Stopped');
     expect(answer.suggestion?.command).toBe('resource unset data target-role');
     expect(why(withData({ 'is-managed': 'false' }), 'data').suggestion?.command).toBe('resource unset data is-managed');
   });
 
-  it('is a restart for as long as that takes', () => {
+  it('is reported as a restart while the restart is in progress', () => {
     const answer = why(withData({ 'target-role': 'Stopped' }, { history: RESTING, restarting: ['data'] }), 'data');
-    expect(told(answer)).toContain('data is being restarted, and starts again once it has stopped');
+    expect(told(answer)).toContain('data is being restarted and will start again after it has stopped');
   });
 
-  it('is where the latest data are, as long as no other node has them', () => {
+  it('names the only node that has up-to-date data', () => {
     const condition = { kind: 'attribute', attribute: '#uname', comparison: 'ne', value: HERE } as const;
     const model = withData({}, { holds: [hold('promotion', 'data', HERE)] });
     const claim = {
@@ -125,11 +134,11 @@ describe('what somebody has asked for', () => {
     } as const;
     const answer = why({ ...model, constraints: { ...model.constraints, locations: [claim] } }, 'nyx-service');
     expect(answer.reasons.at(-1)?.sentence).toBe(
-      `${HERE} alone has the latest data of data since 2026-12-21 12:00 UTC, and the others have not caught up`,
+      `only ${HERE} has had up-to-date data for data since 2026-12-21 12:00 UTC; the other nodes are outdated`,
     );
   });
 
-  it('is a ban with crm_resource, which a cleanup ends', () => {
+  it('suggests a cleanup for a ban made with crm_resource', () => {
     const { constraints } = twoNodes();
     const ban = { id: 'ban of nyx-service', resource: 'nyx-service', node: THERE, score: -INFINITY };
     const model = withData({}, { constraints: { ...constraints, locations: [ban] } });
@@ -139,7 +148,7 @@ describe('what somebody has asked for', () => {
   });
 });
 
-describe('whether another node could take a service over', () => {
+describe('the ability of a service to fail over', () => {
   const ordered = (model: ClusterModel): ClusterModel => {
     const [first, then] = ['data', 'nyx-service'];
     const order = { id: '2', first, firstAction: 'promote', then, thenAction: 'start', kind: 'mandatory' } as const;
@@ -147,14 +156,14 @@ describe('whether another node could take a service over', () => {
   };
 
   it.each([
-    ['all is well', withData({}), true],
-    ['it follows what is left alone', withData({ maintenance: 'true' }), false],
-    ['it is ordered after that', ordered(withData({ maintenance: 'true' })), false],
-    ['it is ordered after what starts anywhere', ordered(withData({})), true],
-  ])('is what a plan without its node would do: %s', (_, model, isTakenOver) => {
+    ['the cluster is healthy', withData({}), true],
+    ['it is colocated with an unmanaged resource', withData({ maintenance: 'true' }), false],
+    ['it is ordered after an unmanaged resource', ordered(withData({ maintenance: 'true' })), false],
+    ['it is ordered after a resource that can run on any node', ordered(withData({})), true],
+  ])('matches the plan with its node down: %s', (_, model, isTakenOver) => {
     const { sentence, reasons } = why(model, 'nyx-service');
     expect(sentence).toBe(
-      `nyx-service runs on ${HERE}, and ${isTakenOver ? THERE : 'no other node'} could take it over`,
+      `nyx-service runs on ${HERE}, and ${isTakenOver ? `can fail over to ${THERE}` : 'cannot fail over to any other node'}`,
     );
     expect(reasons.length > 0).toBe(!isTakenOver);
     const without = schedule(inject(model, [{ kind: 'node', node: HERE, state: 'down' }]));
@@ -162,14 +171,14 @@ describe('whether another node could take a service over', () => {
     expect(starts.some(({ blocked }) => !blocked)).toBe(isTakenOver);
   });
 
-  it('is not denied by why-not where it only follows another resource', () => {
+  it('is confirmed by why-not if the service only follows another resource', () => {
     expect(whyNot(withData({}), 'nyx-service', THERE).sentence).toBe(
-      `nyx-service could run on ${THERE}, and runs on ${HERE}`,
+      `nyx-service could run on ${THERE}, but runs on ${HERE}`,
     );
   });
 });
 
-it('weighs promotions by sums that agree with their parts, and never calls the promoted node impossible', () => {
+it('reports promotion scores that equal the sum of their parts, and marks the promoted node as chosen', () => {
   const { promotions } = whyNot(withData({}), 'data', THERE, 'Promoted');
   expect(promotions.map(({ node, verdict }) => [node, verdict])).toEqual([
     [HERE, 'chosen'],

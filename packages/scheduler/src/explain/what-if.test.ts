@@ -7,7 +7,7 @@ import { ASSUMPTION_FORMS } from './assumption.ts';
 const running = twoNodes({ history: serviceOn('nyx-primary') });
 
 describe('what if', () => {
-  it('tells where everything would go', () => {
+  it('reports where each resource would move', () => {
     const { assumed, differences } = whatIf(running, ['node nyx-primary standby']);
     expect(assumed).toEqual(['nyx-primary is in standby']);
     expect(differences).toEqual([
@@ -21,22 +21,22 @@ describe('what if', () => {
     ]);
   });
 
-  it('tells that nothing would follow', () => {
+  it('reports no changes if the assumption has no effect', () => {
     expect(whatIf(running, ['node nyx-secondary standby'])).toMatchObject({ differences: [], changes: [] });
   });
 
-  it('tells of fencing first', () => {
+  it('lists fencing first', () => {
     expect(whatIf(running, ['node nyx-primary lost']).changes[0]).toBe('fence nyx-primary (reboot)');
   });
 
-  it('takes several assumptions together', () => {
+  it('combines several assumptions', () => {
     const { differences } = whatIf(running, ['node nyx-primary standby', 'node nyx-secondary  standby']);
     expect(differences).toEqual([
       { resource: 'nyx-service', before: 'on nyx-primary', after: 'nowhere', runsBefore: true, runsAfter: false },
     ]);
   });
 
-  it('knows failures, moves, settings and options', () => {
+  it('supports failures, moves, resource settings and cluster options', () => {
     expect(whatIf(running, ['res_ip failed on nyx-primary']).changes).toContain('recover res_ip on nyx-primary');
     expect(whatIf(running, ['move nyx-service to nyx-secondary']).differences).toHaveLength(1);
     expect(whatIf(running, ['set nyx-service target-role=Stopped']).differences[0]?.after).toBe('nowhere');
@@ -45,22 +45,18 @@ describe('what if', () => {
   });
 
   it.each([
-    ['node nyx-primary standbye', '"standbye" is no state of a node', 'Did you mean "standby"?'],
+    ['node nyx-primary standbye', '"standbye" is not a valid node state', 'Did you mean "standby"?'],
     ['node nyx-primry down', 'there is no node "nyx-primry"', 'Did you mean "nyx-primary"?'],
     ['move nyx-servce to nyx-primary', 'there is no resource "nyx-servce"', 'Did you mean "nyx-service"?'],
     ['set cluster no-quorum-polcy=stop', 'there is no option "no-quorum-polcy"', 'Did you mean "no-quorum-policy"?'],
     [
       'set cluster no-quorum-policy=halt',
-      'no-quorum-policy cannot be "halt"',
-      'It may be stop, freeze, ignore, demote, fence.',
+      'invalid value "halt" for no-quorum-policy',
+      'Valid values: stop, freeze, ignore, demote, fence.',
     ],
-    ['remove constraint x', 'there is no constraint "x"', 'Name one that the cluster has (there is none).'],
-    [
-      'the moon falls',
-      '"the moon falls" is nothing that can be assumed',
-      `Write one of: ${ASSUMPTION_FORMS.join('; ')}.`,
-    ],
-  ])('refuses "%s" and helps', (text, message, remedy) => {
+    ['remove constraint x', 'there is no constraint "x"', 'Use an existing name (none is configured).'],
+    ['the moon falls', '"the moon falls" is not a valid assumption', `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`],
+  ])('rejects "%s" and suggests a fix', (text, message, remedy) => {
     expect(() => whatIf(running, [text])).toThrow(expect.objectContaining({ message, remedy }));
   });
 });

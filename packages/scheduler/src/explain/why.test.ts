@@ -22,58 +22,58 @@ const failing = (count: number): Partial<ClusterModel> => ({
 });
 
 describe('why', () => {
-  it('says in one sentence that all is well', () => {
+  it('describes a healthy resource in one sentence', () => {
     const answer = why(twoNodes({ history: serviceOn('nyx-primary') }), 'nyx-service');
     expect(answer).toMatchObject({ reasons: [], because: null, remarks: [], suggestion: null });
-    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and nyx-secondary could take it over');
+    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and can fail over to nyx-secondary');
   });
 
-  it('names the failure that a restart follows, and offers to forget it', () => {
+  it('names the failure that causes a recovery, and suggests a cleanup', () => {
     const answer = why(twoNodes(failing(1)), 'res_nginx');
-    expect(answer.sentence).toBe('res_nginx is to be recovered on nyx-primary');
+    expect(answer.sentence).toBe('res_nginx will be recovered on nyx-primary');
     expect(reasons(answer)).toEqual(['res_nginx failed on nyx-primary (monitor: not running)']);
     expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx', assumption: 'cleanup res_nginx' });
   });
 
   it('names a failure of one member as the reason for the move of the whole group', () => {
     const answer = why(twoNodes(failing(3)), 'nyx-service');
-    expect(answer.sentence).toBe('nyx-service is to move from nyx-primary to nyx-secondary');
+    expect(answer.sentence).toBe('nyx-service will move from nyx-primary to nyx-secondary');
     expect(reasons(answer)).toEqual([
-      'res_nginx failed 3 times on nyx-primary (monitor: not running), migration-threshold is 3, and it is not tried there again before a cleanup',
+      'res_nginx failed 3 times on nyx-primary (monitor: not running), migration-threshold is 3, so it is banned from that node until a cleanup',
     ]);
   });
 
-  it('names the standby, and nothing else, where a node is emptied', () => {
+  it('gives standby as the only reason when resources leave a standby node', () => {
     const nodes = [{ ...member('nyx-primary', '1'), standby: true }, member('nyx-secondary', '2')];
     const answer = why(twoNodes({ nodes, history: serviceOn('nyx-primary') }), 'res_ip');
     expect(reasons(answer)).toEqual(['nyx-primary is in standby']);
   });
 
-  it('speaks of no stop where a node is merely without its manager', () => {
+  it('does not report a stop when only the cluster manager of the node is down', () => {
     const nodes = [{ ...member('nyx-primary', '1'), presence: 'joining' as const }, member('nyx-secondary', '2')];
     const answer = why(twoNodes({ nodes, history: serviceOn('nyx-primary') }), 'res_ip');
-    expect(answer.sentence).toBe('res_ip may run on nyx-primary, where nobody can be asked at present');
+    expect(answer.sentence).toBe('res_ip may be running on nyx-primary, where the cluster manager is not responding');
   });
 
-  it('names every constraint that forbids a node', () => {
+  it('names every constraint that bans a node', () => {
     const locations = ['a', 'b'].map((id) => ({ id, resource: 'nyx-service', node: 'nyx-primary', score: -1_000_000 }));
     const model = twoNodes({ history: serviceOn('nyx-secondary') });
     const answer = whyNot({ ...model, constraints: { ...model.constraints, locations } }, 'nyx-service', 'nyx-primary');
-    expect(reasons(answer)).toEqual(['a', 'b'].map((id) => `constraint ${id} keeps nyx-service off nyx-primary`));
+    expect(reasons(answer)).toEqual(['a', 'b'].map((id) => `constraint ${id} bans nyx-service from nyx-primary`));
   });
 
-  it('says that a mild wish against the other node leaves nobody to take over', () => {
+  it('reports that a small negative score on the other node prevents failover', () => {
     const locations = [{ id: 'small', resource: 'nyx-service', node: 'nyx-secondary', score: -50 }];
     const model = twoNodes({ history: serviceOn('nyx-primary') });
     const answer = why({ ...model, constraints: { ...model.constraints, locations } }, 'nyx-service');
-    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and no other node could take it over');
+    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and cannot fail over to any other node');
     expect(reasons(answer)).toEqual([
-      'more speaks against nyx-secondary than for it (-50), so res_filesystem does not run there even if no other node is left',
-      'constraint small would rather not have nyx-service on nyx-secondary (-50)',
+      'the total score of nyx-secondary is negative (-50), so res_filesystem will not run there even if no other node is available',
+      'constraint small avoids nyx-secondary for nyx-service (-50)',
     ]);
   });
 
-  it('says that the other node lacks the software, although no failure is counted for that', () => {
+  it('reports missing software on the other node even though the fail count is zero', () => {
     const lacking = { exitCode: 5, exitReason: 'nginx binary not found' };
     const history = serviceOn('nyx-primary').map((entry) =>
       entry.node === 'nyx-secondary' && entry.resource === 'res_nginx'
@@ -81,21 +81,21 @@ describe('why', () => {
         : entry,
     );
     const answer = why(twoNodes({ history }), 'nyx-service');
-    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and no other node could take it over');
+    expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and cannot fail over to any other node');
     expect(reasons(answer)).toEqual([
-      'res_nginx cannot run on nyx-secondary: something that it needs is not installed there (probe: exit code 5, "nginx binary not found")',
+      'res_nginx cannot run on nyx-secondary: required software is not installed (probe: exit code 5, "nginx binary not found")',
     ]);
     expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx' });
   });
 
-  it('names the fencing that a takeover waits for', () => {
+  it('names the fencing action that a failover waits for', () => {
     const nodes = [{ ...member('nyx-primary', '1'), presence: 'lost' as const }, member('nyx-secondary', '2')];
     const { actions } = why(twoNodes({ nodes, history: serviceOn('nyx-primary') }), 'res_ip');
     expect(actions[0]).toMatchObject({ kind: 'fence', action: 'fence_reboot@nyx-primary', waitsFor: [] });
     expect(actions.find(({ kind }) => kind === 'start')?.waitsFor).toContain('start res_filesystem on nyx-secondary');
   });
 
-  it('says what a takeover waits for without quorum', () => {
+  it('reports that a failover is waiting for quorum', () => {
     const nodes = [{ ...member('nyx-primary', '1'), presence: 'lost' as const }, member('nyx-secondary', '2')];
     const answer = why(twoNodes({ nodes, history: serviceOn('nyx-primary'), quorate: false }), 'res_ip');
     expect(reasons(answer).join()).toContain('no quorum');
@@ -109,7 +109,7 @@ describe('why', () => {
     }
   });
 
-  it('offers the nearest name for one that is unknown', () => {
+  it('suggests the closest match for an unknown name', () => {
     expect(() => why(twoNodes(), 'res_ngnix')).toThrow(
       expect.objectContaining({ code: 'NYX_SCHEDULER_UNKNOWN_NAME', remedy: 'Did you mean "res_nginx"?' }),
     );

@@ -98,9 +98,9 @@ function requireResource({ model, survey }: Explainer, resource: string): readon
   const members = survey.members(resource);
   if (members.length > 0) return members;
   if (nodeNames(model).includes(resource)) {
-    throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', `${resource} is a node, and no resource`, {
+    throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', `${resource} is a node, not a resource`, {
       data: { what: 'resource', name: resource },
-      remedy: 'See how it is with: nyxctl status',
+      remedy: 'To see the state of the node, run: nyxctl status',
     });
   }
   const known = new Set([

@@ -31,31 +31,31 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
       // Constraints that the cluster generates have descriptive IDs that contain spaces, such as `move of web`.
       return source.includes(' ') ? source : `constraint ${source}`;
     case 'node-score':
-      return `the score of ${source} itself`;
+      return `the node score of ${source}`;
     case 'stickiness':
       return 'it is active there (stickiness)';
     case 'colocation':
       return source.startsWith('#') ? 'the members of its group' : `constraint ${source}`;
     case 'failures':
       return source.startsWith('migration-threshold')
-        ? `it failed there too often (${source})`
-        : `it failed there for good (${source})`;
+        ? `it failed there too many times (${source})`
+        : `it had a fatal failure there (${source})`;
     case 'health':
-      return `the health of the node (node-health-strategy ${source})`;
-    case 'cut-off':
-      return `the node is cut off (${source})`;
+      return `node health (node-health-strategy ${source})`;
+    case 'fabric-fenced':
+      return `the node is fabric-fenced (${source})`;
     case 'utilization':
-      return `room on the node (${source})`;
+      return `node capacity (${source})`;
     case 'promotion':
       return source === '' ? 'no promotion score was set' : `promotion score ${source.replace(/^master-/, 'of ')}`;
     case 'shutdown-lock':
-      return `it is locked to ${source} until that is back`;
+      return `it is locked to ${source} until that node rejoins`;
     case 'clone-limit':
       return score < 0 ? `${source} has enough instances there` : `an instance of ${source}`;
     case 'target-role':
-      return `it is to be stopped (${source})`;
+      return `it is set to be stopped (${source})`;
     case 'ticket':
-      return `ticket ${source} is not held`;
+      return `ticket ${source} is not granted or is in standby`;
     case 'quorum':
       return `there is no quorum (${source})`;
     case 'asymmetric':
@@ -95,8 +95,8 @@ export function resultWords({
 function exitCodeWords(exitCode: number, expected: number): string {
   if (exitCode === OCF.notRunning) return 'not running';
   if (exitCode === expected || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return `exit code ${exitCode}`;
-  if (expected === OCF.notRunning) return 'running where it is to be stopped';
-  return exitCode === OCF.ok ? 'not promoted' : 'promoted where it is not to be';
+  if (expected === OCF.notRunning) return 'running but should be stopped';
+  return exitCode === OCF.ok ? 'not promoted' : 'promoted but should not be';
 }
 
 type Place = { readonly role: string; readonly nodes: readonly string[] };
@@ -173,7 +173,7 @@ export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
   const { fenced, stopped } = removedBy(plan);
   const places = placesWords(members, nextPlace(fenced, stopped));
   const isLeft = members.some(({ managed, nextNode }) => !managed && fenced.has(nextNode));
-  return isLeft ? `${places}, because nobody starts elsewhere what is not managed` : places;
+  return isLeft ? `${places}, because unmanaged resources are not recovered on another node` : places;
 }
 
 const fencingWords = (node: string | null, operation: string | null): string =>
@@ -188,19 +188,22 @@ export function changeWords(entry: SummaryEntry): string {
   const where = fromNode === toNode || fromNode === null || toNode === null;
   const place = where ? (toNode ?? fromNode) : null;
   const role = toRole === 'Promoted' && fromRole !== 'Promoted' && verb !== 'Promote' ? ' and promote it' : '';
-  const cannot = blocked ? ', which cannot be done now' : '';
+  const cannot = blocked ? ' (blocked)' : '';
   const moved = place === null ? `${from}${to}` : ` on ${place}`;
   return `${verb.toLowerCase()} ${resource}${moved}${role}${cannot}`;
 }
 
 const REASONS: readonly (readonly [RegExp, (match: RegExpExecArray) => string])[] = [
-  [/^required (\S+) (\S+)$/, ([, what, task]) => `the ${task} of ${what} asks for it`],
-  [/^unrunnable (\S+) (\S+)$/, ([, what, task]) => `it waits for the ${task} of ${what}, which cannot be done`],
-  [/^colocation with (\S+)$/, ([, what]) => `it must be with ${what}, which cannot be placed`],
-  [/^node availability$/, () => 'no node may run it'],
+  [/^required (\S+) (\S+)$/, ([, what, task]) => `the ${task} of ${what} requires it`],
+  [/^unrunnable (\S+) (\S+)$/, ([, what, task]) => `it depends on the ${task} of ${what}, which is blocked`],
+  [/^colocation with (\S+)$/, ([, what]) => `it is colocated with ${what}, which cannot be assigned to a node`],
+  [/^node availability$/, () => 'no node can run it'],
   [/^resource definition change$/, () => 'its parameters have changed'],
   [/^no quorum$/, () => 'this partition has no quorum'],
-  [/^quorum freeze$/, () => 'this partition has no quorum and only keeps what runs (no-quorum-policy is freeze)'],
+  [
+    /^quorum freeze$/,
+    () => 'this partition has no quorum and only keeps running resources active (no-quorum-policy is freeze)',
+  ],
 ];
 
 /** Converts the reason that the scheduler recorded for an action into a clause for operators. */

@@ -38,7 +38,7 @@ function refuseManyPairs({ orders, colocations }: ConstraintsModel): void {
     const { id } = constraint;
     throw new NyxError(
       'NYX_SCHEDULER_INVALID_MODEL',
-      `the sets of "${id}" bind more than ${PAIRS_MAX} pairs of resources`,
+      `the resource sets of "${id}" expand to more than ${PAIRS_MAX} pairs of resources`,
       {
         data: { constraint: id },
       },
@@ -64,7 +64,7 @@ function refuseTwice(names: readonly string[], what: string): void {
   const seen = new Set<string>();
   for (const name of names) {
     if (seen.has(name)) {
-      throw new NyxError('NYX_SCHEDULER_INVALID_MODEL', `the model has the ${what} "${name}" twice`, {
+      throw new NyxError('NYX_SCHEDULER_INVALID_MODEL', `the ${what} "${name}" is defined twice`, {
         data: { name },
       });
     }

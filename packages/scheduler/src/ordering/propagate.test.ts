@@ -17,7 +17,7 @@ const dummy = (id: string, inner = ''): string =>
 const STOPPED = '<meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>';
 
 it.each(['forwards', 'backwards'])(
-  'a stop goes through a chain of 700 orders among resources that are written %s',
+  'propagates a stop through a chain of 700 orderings when the resources are listed %s',
   (direction) => {
     const ids = Array.from({ length: 700 }, (_, index) => `r${index}`);
     const orders = ids.slice(1).map((id, index) => `<rsc_order id="o${index}" first="r${index}" then="${id}"/>`);
@@ -35,7 +35,7 @@ it.each(['forwards', 'backwards'])(
   },
 );
 
-it('orders that undo each other are an error that names them', () => {
+it('reports conflicting orderings with an error that names an affected action', () => {
   const model = readCib(smallCib({ nodes: ['n1'], resources: dummy('a') + dummy('b') }), { nowMs: 0 });
   const cluster = buildCluster(model);
   const node = cluster.nodes[0] ?? null;

@@ -81,7 +81,7 @@ class DepthFirst implements Propagation {
     if (this.#evaluations <= this.#evaluationsMax) return;
     throw new NyxError(
       'NYX_SCHEDULER_UNSETTLED',
-      `the orders around ${action.key} undo each other: what they entail changed ${this.#evaluations} times without an end`,
+      `the orderings that involve ${action.key} conflict: their effects did not converge after ${this.#evaluations} evaluations`,
       { data: { action: action.key, evaluations: this.#evaluations } },
     );
   }

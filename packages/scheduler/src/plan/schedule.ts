@@ -14,7 +14,7 @@ export interface ScoreContribution {
     | 'colocation'
     | 'failures'
     | 'health'
-    | 'cut-off'
+    | 'fabric-fenced'
     | 'utilization'
     | 'promotion'
     | 'shutdown-lock'

@@ -5,7 +5,7 @@ import { conditionText, readCondition } from './condition-text.ts';
 
 const read = (text: string): Condition => {
   const result = readCondition(text);
-  if (!result.ok) throw new Error(`there must be ${result.expected}, not "${result.found}"`);
+  if (!result.ok) throw new Error(`expected ${result.expected}, found "${result.found}"`);
   return result.condition;
 };
 
@@ -44,8 +44,8 @@ const some = fc
   .map((parts): Condition => ({ kind: 'or', parts }));
 const condition = fc.oneof(single, all, some);
 
-describe('conditions as people write them', () => {
-  test('what is written is read as the same', () => {
+describe('the text syntax of conditions', () => {
+  test('parsing a formatted condition returns the original condition', () => {
     fc.assert(
       fc.property(condition, (given) => {
         expect(read(conditionText(given))).toEqual(given);
@@ -53,11 +53,11 @@ describe('conditions as people write them', () => {
     );
   });
 
-  test('no text makes the reader throw', () => {
+  test('the parser never throws on arbitrary text', () => {
     fc.assert(fc.property(fc.string(), (text) => typeof readCondition(text).ok === 'boolean'));
   });
 
-  test('`and` binds more closely than `or`, and brackets more closely than both', () => {
+  test('`and` has higher precedence than `or`, and parentheses override both', () => {
     expect(conditionText(read('a = 1 or b = 2 and (c = 3 or not defined d)'))).toBe(
       'a = 1 or b = 2 and (c = 3 or not defined d)',
     );
@@ -72,7 +72,7 @@ describe('conditions as people write them', () => {
     ['not a = 1', '`defined` after `not`', 'a'],
     ['after noon', 'a date such as 2030-01-31 or 2030-01-31T18:00Z', 'noon'],
     ['hours late', 'a number or a range such as 9-17', 'late'],
-  ])('%s: says what is missing', (text, expected, found) => {
+  ])('%s: reports what was expected', (text, expected, found) => {
     expect(readCondition(text)).toEqual({ ok: false, expected, found });
   });
 });

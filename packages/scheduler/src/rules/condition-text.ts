@@ -58,7 +58,7 @@ export function readCondition(text: string): ConditionReading {
   while (text.slice(TOKEN.lastIndex).trim() !== '') {
     const start = TOKEN.lastIndex;
     const match = TOKEN.exec(text);
-    if (!match) return { ok: false, expected: 'a name, a value or a sign', found: text.slice(start).trim() };
+    if (!match) return { ok: false, expected: 'a name, a value or an operator', found: text.slice(start).trim() };
     const [, quoted, sign, word] = match;
     tokens.push({ text: quoted ?? sign ?? word ?? '', isQuoted: quoted !== undefined });
   }
@@ -106,7 +106,7 @@ class ConditionReader {
 
   #part(depth: number): Condition {
     if (this.#take('(')) {
-      if (depth === DEPTH_MAX) this.#misfit(`at most ${DEPTH_MAX} brackets within each other`);
+      if (depth === DEPTH_MAX) this.#misfit(`at most ${DEPTH_MAX} levels of parentheses`);
       const condition = this.#combined('or', depth + 1);
       if (!this.#take(')')) this.#misfit('`)`');
       return condition;

@@ -45,7 +45,7 @@ export function holds(condition: Condition, context: RuleContext): boolean {
       return condition.intervalMs === undefined || condition.intervalMs === operation.intervalMs;
     }
     default:
-      return assertNever(condition, 'a condition is of a known kind');
+      return assertNever(condition, 'unknown kind of condition');
   }
 }
 

@@ -15,7 +15,7 @@ const TEXTS = [
 const conditions = TEXTS.map((text) => readCondition(text)).flatMap((read) => (read.ok ? [read.condition] : []));
 const START = Date.UTC(2029, 11, 30);
 
-test('a condition about the time holds alike until its next change', () => {
+test('a time-based condition keeps its result until the reported next change', () => {
   const moment = fc.integer({ min: 0, max: 4 * 86_400 }).map((second) => START + second * 1000);
   const property = (condition: Condition, nowMs: number, part: number): void => {
     const next = nextChange(condition, nowMs) ?? nowMs + 86_400_000;

@@ -49,10 +49,10 @@ export function nodeNames(model: ClusterModel): readonly string[] {
 /** Creates the error for an unknown name. It suggests the closest known name or lists the known names. */
 export function unknownName(what: string, name: string, known: readonly string[]): NyxError {
   const nearest = nearestWord(name, known);
-  const listed = known.length === 0 ? 'there is none' : `known: ${known.slice(0, 20).join(', ')}`;
+  const listed = known.length === 0 ? 'none is configured' : `known: ${known.slice(0, 20).join(', ')}`;
   return new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', `there is no ${what} "${name}"`, {
     data: { what, name },
-    remedy: nearest === null ? `Name one that the cluster has (${listed}).` : `Did you mean "${nearest}"?`,
+    remedy: nearest === null ? `Use an existing name (${listed}).` : `Did you mean "${nearest}"?`,
   });
 }
 

@@ -10,13 +10,13 @@ const after = (model: ClusterModel): ClusterModel => applyPlan(model, schedule(m
 const activeOn = (model: ClusterModel): readonly string[] =>
   schedule(model).assignment.resources.flatMap(({ currentNodes }) => currentNodes);
 
-it('carries out a first start, after which nothing is left to do', () => {
+it('simulates the initial start, after which the next plan is empty', () => {
   const started = after(twoNodes());
   expect(new Set(activeOn(started)).size).toBe(1);
   expect(schedule(started).graph.actions).toEqual([]);
 });
 
-it('fences a node that is assumed lost, recovers its resources elsewhere, and has forgotten the node then', () => {
+it('fences a node injected as lost, recovers its resources elsewhere, and marks the node as down', () => {
   const running = after(twoNodes({ history: serviceOn('nyx-primary') }));
   const lost = inject(running, [{ kind: 'node', node: 'nyx-primary', state: 'unclean' }]);
   const plan = schedule(lost);
@@ -27,7 +27,7 @@ it('fences a node that is assumed lost, recovers its resources elsewhere, and ha
   expect(schedule(model).graph.actions).toEqual([]);
 });
 
-it('begins nothing that follows a failed action, and records the failure', () => {
+it('skips the actions that depend on a failed action, and records the failure', () => {
   const failure = { resource: 'res_ip', operation: 'start', intervalMs: 0, node: 'nyx-primary', exitCode: 1 };
   const model = twoNodes();
   const { model: next, executions } = applyPlan(model, schedule(model), { failures: [failure] });
@@ -39,7 +39,7 @@ it('begins nothing that follows a failed action, and records the failure', () =>
   expect(activeOn(after(next))).toEqual(MEMBERS.map(() => 'nyx-secondary'));
 });
 
-it('lets a failed fencing hold back what needs it', () => {
+it('skips the starts that depend on a failed fencing action', () => {
   const lost = inject(twoNodes({ history: serviceOn('nyx-primary') }), [
     { kind: 'node', node: 'nyx-primary', state: 'unclean' },
   ]);
@@ -48,7 +48,7 @@ it('lets a failed fencing hold back what needs it', () => {
   expect(starts.map(({ outcome }) => outcome)).toEqual(['skipped', 'skipped', 'skipped']);
 });
 
-it('refuses names that the cluster has not, and offers the nearest', () => {
+it('rejects an unknown name and suggests the closest match', () => {
   expect(() => inject(twoNodes(), [{ kind: 'node', node: 'nyx-primery', state: 'down' }])).toThrowError(
     expect.objectContaining({ code: 'NYX_SCHEDULER_UNKNOWN_NAME', remedy: 'Did you mean "nyx-primary"?' }),
   );
@@ -69,7 +69,7 @@ it('counts an injected failure and plans the recovery', () => {
   expect(schedule(failed).summary).toMatchObject([{ verb: 'Recover', resource: 'res_nginx' }]);
 });
 
-it('keeps stopped what has failed where its monitor asks for that', () => {
+it('keeps a resource stopped after a monitor with on-fail=stop fails', () => {
   const operations = [{ name: 'monitor', intervalMs: 2000, onFail: 'stop' }] as const;
   const model = after(twoNodes({ resources: [{ ...dummy('web'), operations }] }));
   const [node = ''] = activeOn(model);

@@ -41,7 +41,7 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
   const index = cluster.resourceCount;
   cluster.resourceCount += 1;
   if (cluster.resourceCount > RESOURCES_MAX)
-    refuse(id, `the cluster has more than ${RESOURCES_MAX} resources: "${id}" is beyond`);
+    refuse(id, `the cluster has more than ${RESOURCES_MAX} resources; "${id}" exceeds that limit`);
   return {
     ...blankState(),
     id,
@@ -90,7 +90,7 @@ const INSTANCES_MAX = 1000;
 /** Throws if the number of instances is so large that it must be a configuration error. */
 export function checkInstances(resource: string, count: number): void {
   if (count > INSTANCES_MAX)
-    refuse(resource, `"${resource}" is to have ${count} instances, more than ${INSTANCES_MAX}`);
+    refuse(resource, `"${resource}" would have ${count} instances; the limit is ${INSTANCES_MAX}`);
 }
 
 function refuse(resource: string, message: string): never {

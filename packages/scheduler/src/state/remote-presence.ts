@@ -49,6 +49,6 @@ function judge(node: Node): void {
 export function applyRemoteRequests(node: Node): void {
   const connection = node.remote;
   if (!connection || !node.model?.remoteState?.seen) return;
-  if (node.shutdown) setNextRole(connection, ROLE.stopped, 'its node is shut down');
+  if (node.shutdown) setNextRole(connection, ROLE.stopped, 'its node is shutting down');
   if (!connection.managed) node.maintenance = true;
 }

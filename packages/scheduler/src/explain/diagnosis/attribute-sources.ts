@@ -25,28 +25,28 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
     {
       attribute: ({ parameters }) => parameters.name ?? 'pingd',
       tells: ({ parameters }) =>
-        `counts which of its hosts answer (${parameters.host_list ?? 'host_list'}): look at the network between them and the nodes`,
+        `counts the reachable ping targets (${parameters.host_list ?? 'host_list'}): check the network between them and the nodes`,
     },
   ],
   ethmonitor: [
     {
       attribute: ({ parameters }) => parameters.name ?? `ethmonitor-${parameters.interface}`,
-      tells: ({ parameters }) => `watches the link of ${parameters.interface ?? 'an interface'}: look at that`,
+      tells: ({ parameters }) => `monitors the link of ${parameters.interface ?? 'an interface'}: check that link`,
     },
   ],
   pgsql: [
-    { attribute: ({ id }) => `${id}-status`, tells: () => 'tells there how PostgreSQL replicates' },
-    { attribute: ({ id }) => `${id}-data-status`, tells: () => 'tells there how old the data is' },
+    { attribute: ({ id }) => `${id}-status`, tells: () => 'reports the PostgreSQL replication state' },
+    { attribute: ({ id }) => `${id}-data-status`, tells: () => 'reports whether the data is up to date' },
   ],
   SAPInstance: [
     {
       attribute: ({ parameters }) => `runs_ers_${parameters.InstanceName?.split('_')[0]}`,
-      tells: () => 'tells there where the enqueue replication runs',
+      tells: () => 'reports where the enqueue replication server runs',
     },
   ],
-  HealthCPU: [{ attribute: () => '#health-cpu', tells: () => 'watches the idle time of the processors' }],
-  HealthIOWait: [{ attribute: () => '#health-iowait', tells: () => 'watches how long the processors wait for disks' }],
-  HealthSMART: [{ attribute: () => '#health-smart', tells: () => 'asks the disks for their health' }],
+  HealthCPU: [{ attribute: () => '#health-cpu', tells: () => 'monitors CPU idle time' }],
+  HealthIOWait: [{ attribute: () => '#health-iowait', tells: () => 'monitors CPU I/O wait time' }],
+  HealthSMART: [{ attribute: () => '#health-smart', tells: () => 'monitors the SMART status of the disks' }],
   attribute: [
     { attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`, tells: () => 'sets it while it runs' },
   ],
@@ -67,13 +67,13 @@ export function attributeCauses(survey: Survey, attribute: string, node: string)
     if (!measure) continue;
     const members = survey.members(primitive.id);
     if (members.some(({ currentNodes }) => currentNodes.includes(node))) {
-      return [plainCause(`${attribute} comes from ${primitive.id}, which ${measure.tells(primitive)}`)];
+      return [plainCause(`${attribute} is set by ${primitive.id}, which ${measure.tells(primitive)}`)];
     }
     return [
       {
-        key: `${attribute} comes from ${primitive.id}, which does not run`,
+        key: `${attribute} is set by ${primitive.id}, which is not running`,
         nodes: [node],
-        say: (nodes) => `${attribute} comes from ${primitive.id}, which does not run on ${listed(nodes)}`,
+        say: (nodes) => `${attribute} is set by ${primitive.id}, which is not running on ${listed(nodes)}`,
         remedy: remedy({ command: `why-not ${primitive.id} ${node}` }),
         behind: whyAbsent(survey, primitive.id, node),
       },
@@ -97,9 +97,9 @@ function whyAbsent(survey: Survey, resource: string, node: string): readonly Cau
 /** Returns the cause "no resource sets this attribute", which is typical after the resource was removed. */
 function unset(attribute: string): Cause {
   const types = Object.keys(MEASURES).filter((type) => DEFAULT_NAMES[type] === attribute);
-  const such = types.length === 0 ? '' : `, as one of the agent ${types.join(' or ')} does`;
-  return plainCause(`no resource of the configuration sets ${attribute}, and no node has it`, {
-    remedy: remedy({ instructions: `add a resource that sets ${attribute}${such}, or take the constraint out` }),
+  const such = types.length === 0 ? '' : ` (for example with the ${types.join(' or ')} agent)`;
+  return plainCause(`no configured resource sets ${attribute}, and no node has that attribute`, {
+    remedy: remedy({ instructions: `add a resource that sets ${attribute}${such}, or remove the constraint` }),
   });
 }
 

@@ -91,13 +91,13 @@ export function told(causes: readonly Cause[]): readonly Reason[] {
       const end = lastLink(cause);
       if (end.passed <= LINKS_TOLD) return [{ sentence, depth }, ...tell(cause.behind, depth + 1)];
       const [last, ...root] = tell([end.cause], depth + 1);
-      const link = last && { ...last, sentence: `and so on, ${end.passed - 1} times more: ${last.sentence}` };
+      const link = last && { ...last, sentence: `and so on (${end.passed - 1} more steps): ${last.sentence}` };
       return [{ sentence, depth }, ...(link ? [link] : []), ...root];
     });
   const all = tell(causes, 0);
   if (all.length <= SENTENCES_MAX) return all;
   const rest = all.length - SENTENCES_MAX + 1;
-  return [...all.slice(0, SENTENCES_MAX - 1), { sentence: `and ${rest} more things of that sort`, depth: 0 }];
+  return [...all.slice(0, SENTENCES_MAX - 1), { sentence: `and ${rest} more reasons`, depth: 0 }];
 }
 
 /** The maximum number of sentences in an explanation, to keep it readable. */

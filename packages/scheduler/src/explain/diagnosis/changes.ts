@@ -64,16 +64,16 @@ function causesOf(survey: Survey, member: ResourceAssignment, entry: SummaryEntr
 }
 
 const changedParameters = ({ resource }: ResourceAssignment): Cause =>
-  plainCause(`${stripInstance(resource)} was started with other parameters than those configured now`);
+  plainCause(`the parameters of ${stripInstance(resource)} have changed since it was started`);
 
 function activeTwice(survey: Survey, { resource, currentNodes }: ResourceAssignment): Cause {
   const policy = survey.setting(resource, 'multiple-active')?.value ?? 'stop_start';
   const base = stripInstance(resource);
   return plainCause(
-    `${base} is active on ${listed(currentNodes)}, and may be on one node only (multiple-active is ${policy})`,
+    `${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
     {
       remedy: remedy({
-        instructions: `find out who started ${base} beside the cluster: a service that systemd starts at boot is the usual reason`,
+        instructions: `find out what started ${base} outside the cluster; usually it is a systemd service that is enabled at boot`,
       }),
     },
   );
@@ -104,7 +104,7 @@ function notMigrated(survey: Survey, { resource }: ResourceAssignment): readonly
   if (!order) return [];
   return [
     plainCause(
-      `${stripInstance(resource)} cannot be migrated live: it runs only while ${order.first} does (constraint ${order.id}), and that does not stay as it is`,
+      `${stripInstance(resource)} cannot be live-migrated: it depends on ${order.first} (constraint ${order.id}), which is also changing state`,
     ),
   ];
 }
@@ -148,8 +148,10 @@ function tooFewBefore(survey: Survey, member: ResourceAssignment, id: string, is
       if (order.id !== id || 'sets' in order) return [];
       const wanted = survey.cloneOf(order.first)?.meta['clone-min'] ?? '1';
       const enough =
-        wanted === '1' ? `an instance of ${order.first} runs` : `${wanted} instances of ${order.first} run`;
-      return [plainCause(`${name} starts only once ${enough} (constraint ${id}), and fewer can`)];
+        wanted === '1'
+          ? `an instance of ${order.first} is running`
+          : `${wanted} instances of ${order.first} are running`;
+      return [plainCause(`${name} starts only when ${enough} (constraint ${id}), but too few can start`)];
     }
     const set = 'sets' in order ? order.sets.find((each) => each.id === id) : undefined;
     if (!set) return [];
@@ -164,7 +166,7 @@ function notProbed(survey: Survey, resource: string): Cause {
   const away = survey.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
   const where =
     away.length === 0 ? 'everywhere' : `on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
-  return plainCause(`nobody can look yet whether ${stripInstance(resource)} runs ${where}`, {
+  return plainCause(`${stripInstance(resource)} cannot yet be probed ${where}`, {
     remedy: remedy({ command: 'status' }),
   });
 }
@@ -196,14 +198,13 @@ export function whyNotStarted(survey: Survey, resource: string): readonly Cause[
 
 function withoutQuorum(survey: Survey): Cause {
   const away = survey.model.nodes.filter(({ name }) => survey.verdict(name)?.online !== true).map(({ name }) => name);
-  const absent =
-    away.length === 0 ? '' : `, because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} not in the cluster`;
+  const absent = away.length === 0 ? '' : ` because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} offline`;
   const { noQuorumPolicy } = survey.model.options;
   return plainCause(
     `this partition has no quorum${absent} (${survey.nameOf('no-quorum-policy')} is ${noQuorumPolicy})`,
     {
       remedy: remedy({
-        instructions: away.length === 0 ? null : `bring ${away.length === 1 ? away[0] : 'enough of them'} back`,
+        instructions: away.length === 0 ? null : `bring ${away.length === 1 ? away[0] : 'enough nodes'} back online`,
         command: 'recover',
         assumption: 'quorum gained',
       }),
@@ -240,7 +241,7 @@ function asWholes(survey: Survey, other: string, { resource, top }: ResourceAssi
   if (touched.length === 0 || touched.length >= places.size) return [];
   return [
     plainCause(
-      `${first.id} and ${then.id} are ordered as wholes, because interleave is not true: with interleave=true on both only ${listed([...new Set(touched)])} would be touched`,
+      `the ordering of ${first.id} and ${then.id} applies to all instances because interleave is not true; with interleave=true on both, only ${listed([...new Set(touched)])} would be affected`,
       { remedy: remedy({ assumption: `set ${first.id} interleave=true and set ${then.id} interleave=true` }) },
     ),
   ];
@@ -268,8 +269,8 @@ export function betterPlace(survey: Survey, member: ResourceAssignment, from: st
   const held = stickiness.reduce((sum, { score }) => sum + score, 0);
   const base = stripInstance(family);
   const name = survey.nameOf('resource-stickiness');
-  const weak = `${held === 0 ? 'nothing holds' : 'little holds'} ${base} on ${from} (${name} is ${formatScore(held)})`;
-  const tie = `${weak}, and of equal nodes the one with fewer resources is taken, then the first by name`;
+  const weak = `${base} has ${held === 0 ? 'no' : 'too little'} preference for staying on ${from} (${name} is ${formatScore(held)})`;
+  const tie = `${weak}; ties go to the node with fewer resources, then to the first by name`;
   const enough = strongerThan(partsOn(to));
   const setting = `${member.top} ${name}=${enough}`;
   const stay = enough < INFINITY ? remedy({ assumption: `set ${setting}` }) : null;
@@ -295,12 +296,12 @@ export function whyStays(survey: Survey, member: ResourceAssignment, place: stri
   const move = remedy({ command: `move ${member.top} ${other}`, assumption: `move ${member.top} to ${other}` });
   const stays =
     held > 0
-      ? `it runs on ${place} already, and that counts${wishes.length > 0 ? ' more' : ''} (${survey.nameOf('resource-stickiness')} is ${formatScore(held)})`
-      : 'both are as good, and of equal nodes the one with fewer resources is taken, then the first by name';
+      ? `it is already running on ${place}, which ${wishes.length > 0 ? 'carries more weight' : 'favors that node'} (${survey.nameOf('resource-stickiness')} is ${formatScore(held)})`
+      : 'both nodes have the same score; ties go to the node with fewer resources, then to the first by name';
   return [
     ...causes,
     ...wishes,
-    plainCause(causes.length > 0 && held === 0 ? `nothing speaks more for ${other}` : stays, {
+    plainCause(causes.length > 0 && held === 0 ? `${other} does not have a higher score` : stays, {
       remedy: move,
       isWeighed: held > 0 || causes.length + wishes.length > 0,
     }),
@@ -327,18 +328,20 @@ export function speaksFor(
 ): readonly Cause[] {
   if (kind === 'location') return preferringLocation(survey, source, member.resource, node);
   if (kind === 'node-score')
-    return [plainCause(`${node} has a score of its own for every resource (${formatScore(score)})`)];
+    return [plainCause(`${node} has a node score that applies to every resource (${formatScore(score)})`)];
   if (kind !== 'colocation' || source.startsWith('#')) return [];
   const [constraint] = survey.colocations(source, member.resource);
   if (!constraint || 'sets' in constraint) {
-    return constraint ? [plainCause(`constraint ${source} ties it to others (${formatScore(score)})`)] : [];
+    return constraint
+      ? [plainCause(`constraint ${source} colocates it with other resources (${formatScore(score)})`)]
+      : [];
   }
   const { dependent, primary, primaryRole } = constraint;
   if (survey.isMeant(dependent, member.resource)) {
     const where = plannedNodes(survey, primary, primaryRole);
     const tie = constraint.score < 0 ? 'away from' : 'with';
-    const place = where.length === 0 ? '' : `, which is to be on ${listed(where)}`;
-    const words = `constraint ${source} wants ${dependent} ${tie} ${primary} (${formatScore(constraint.score)})${place}`;
+    const place = where.length === 0 ? '' : `, which is assigned to ${listed(where)}`;
+    const words = `constraint ${source} prefers to place ${dependent} ${tie} ${primary} (${formatScore(constraint.score)})${place}`;
     return [plainCause(words, { behind: whyChanged(survey, primary) })];
   }
   // This resource is the colocation primary, so the dependent's location preferences add to its scores.
@@ -350,8 +353,11 @@ export function speaksFor(
   return behind.length === 0
     ? []
     : [
-        plainCause(`${dependent}, which goes with ${primary} (constraint ${source}), is ${better} off on ${node}`, {
-          behind,
-        }),
+        plainCause(
+          `${dependent}, which is colocated with ${primary} (constraint ${source}), scores ${better} on ${node}`,
+          {
+            behind,
+          },
+        ),
       ];
 }

@@ -32,7 +32,7 @@ const well = (sentence: string): Diagnosis => ({ sentence, causes: [], isWell: t
 export function diagnose(survey: Survey, resource: string): Diagnosis {
   const fate = fateWords(survey, resource);
   const idle = leftAlone(survey, resource);
-  if (idle) return amiss(idle.sentence === '' ? `${fate}, and is left alone` : idle.sentence, idle.causes);
+  if (idle) return amiss(idle.sentence === '' ? `${fate}, and is unmanaged` : idle.sentence, idle.causes);
   const members = survey.members(resource);
   const ids = new Set(members.map((member) => member.resource));
   const changes = survey.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
@@ -76,14 +76,14 @@ function placed(survey: Survey, resource: string, members: readonly ResourceAssi
   if (survey.cloneOf(resource)) return clonePlaced(survey, resource, fate, kept);
   if (free.length > 0) {
     const obstacles = whyNotTakenOver(survey, resource, here);
-    if (obstacles === null) return well(`${fate}, and ${listed(free)} could take it over`);
+    if (obstacles === null) return well(`${fate}, and can fail over to ${listed(free)}`);
     // Failover would not work, but no cause was found, so say nothing about failover.
     if (obstacles.length === 0) return well(fate);
-    return amiss(`${fate}, and no other node could take it over`, obstacles);
+    return amiss(`${fate}, and cannot fail over to any other node`, obstacles);
   }
   return others.length === 0
     ? well(fate)
-    : amiss(`${fate}, and no other node could take it over`, [...kept.values()].flat());
+    : amiss(`${fate}, and cannot fail over to any other node`, [...kept.values()].flat());
 }
 
 /**
@@ -101,10 +101,10 @@ function clonePlaced(
   const others = allNodes(survey).filter((node) => !promoted.includes(node));
   const unfit = promoted.length === 0 ? [] : others.map((node) => whyNotPromoted(survey, clone, node));
   if (unfit.length > 0 && unfit.every((causes) => hard(causes).length > 0)) {
-    return amiss(`${fate}, and could be promoted nowhere else`, unfit.flat());
+    return amiss(`${fate}, and cannot be promoted on any other node`, unfit.flat());
   }
   const causes = missing.flatMap((node) => kept.get(node) ?? []);
-  return causes.length === 0 ? well(fate) : amiss(`${fate}, not on ${listed(missing)}`, causes);
+  return causes.length === 0 ? well(fate) : amiss(`${fate}, but not on ${listed(missing)}`, causes);
 }
 
 /**
@@ -127,10 +127,10 @@ function whyNotOn(survey: Survey, members: readonly ResourceAssignment[], node: 
 export function diagnoseAbsence(survey: Survey, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
   const members = survey.members(resource);
   const fate = fateWords(survey, resource);
-  const couldRun = `${resource} could run on ${node}, and ${fate.slice(resource.length + 1)}`;
+  const couldRun = `${resource} could run on ${node}, but ${fate.slice(resource.length + 1)}`;
   if (role === 'Promoted') {
     const causes = whyNotPromoted(survey, resource, node);
-    return amiss(`${resource} is not to be promoted on ${node}`, causes);
+    return amiss(`${resource} will not be promoted on ${node}`, causes);
   }
   const kept = whyNotOn(survey, members, node);
   const [, group] = survey.lineage(resource);
@@ -142,14 +142,14 @@ export function diagnoseAbsence(survey: Survey, resource: string, node: string, 
     kept.every(({ isCompany }) => isCompany)
   ) {
     const ofGroup = diagnoseAbsence(survey, group.id, node, null);
-    return { ...ofGroup, sentence: `${resource} goes with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
+    return { ...ofGroup, sentence: `${resource} runs with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
   }
   if (kept.length > 0) {
     const isFree = hard(kept).length === 0 && plannedNodes(survey, resource).length > 0;
     return amiss(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
   }
   const idle = leftAlone(survey, resource);
-  if (idle) return amiss(`${resource} is not moved to ${node}, because it is left alone`, idle.causes);
+  if (idle) return amiss(`${resource} will not move to ${node} because it is unmanaged`, idle.causes);
   const [first] = members;
   const place = first?.nextNode;
   if (!first || !place) return amiss(fate, whyNowhere(survey, absentOf(survey, resource, members) ?? resource));

@@ -56,7 +56,7 @@ const MINUTE_MS = 60_000;
 export const failureCause = (failure: NodeFailure): Cause =>
   plainCause(failureWords(failure), {
     remedy: remedy({
-      instructions: `mend what made ${failure.resource} fail${logOf(failure)}, then have the failure forgotten`,
+      instructions: `fix the cause of the ${failure.resource} failure${logOf(failure)}, then clear the failure`,
       command: `cleanup ${failure.resource}`,
       assumption: `cleanup ${failure.resource}`,
     }),
@@ -75,7 +75,7 @@ export function tooManyFailures(survey: Survey, failure: NodeFailure): Cause {
   const limit = threshold < INFINITY && count < INFINITY ? `, migration-threshold is ${threshold}` : '';
   return {
     ...failureCause(failure),
-    say: () => `${failureWords(failure)}${limit}, and it is not tried there again before ${until}`,
+    say: () => `${failureWords(failure)}${limit}, so it is banned from that node until ${until}`,
   };
 }
 
@@ -92,7 +92,7 @@ function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
       .flatMap(({ node }) => failureOn(survey, resource, node) ?? [])
       .map((failure) => ({
         ...failureCause(failure),
-        say: () => `${failureWords(failure)}, and on-fail of its ${name} is stop`,
+        say: () => `${failureWords(failure)}, and its ${name} operation has on-fail=stop`,
       })),
   );
 }
@@ -109,10 +109,10 @@ export function failuresBehind(survey: Survey, member: ResourceAssignment, node:
 
 /** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
 const LACKS: Readonly<Record<number, string>> = {
-  [OCF.invalidParameter]: 'its parameters do not fit that node',
-  [OCF.unimplemented]: 'its agent cannot do that there',
-  [OCF.insufficientPrivileges]: 'its agent lacks the rights there',
-  [OCF.notInstalled]: 'something that it needs is not installed there',
+  [OCF.invalidParameter]: 'its parameters are invalid on that node',
+  [OCF.unimplemented]: 'its agent does not implement the operation',
+  [OCF.insufficientPrivileges]: 'its agent has insufficient privileges',
+  [OCF.notInstalled]: 'required software is not installed',
 };
 
 function banOfNode(survey: Survey, failure: NodeFailure): readonly Cause[] {
@@ -131,7 +131,7 @@ function bansOfAllNodes(survey: Survey, { top }: ResourceAssignment): readonly C
     .filter(({ last }) => last?.exitCode === OCF.notConfigured)
     .map((failure) => ({
       ...failureCause(failure),
-      say: () => `${failureWords(failure)}: its agent finds fault with its configuration, so it is tried on no node`,
+      say: () => `${failureWords(failure)}: its agent reports a configuration error, so it is banned from all nodes`,
       isEverywhere: true,
     }));
 }

@@ -32,7 +32,7 @@ function placesNext(members: readonly ResourceAssignment[]): Places {
 }
 
 /**
- * Describes where a resource is now, such as `runs on alpha`, including where it is promoted. Uses "may run" for
+ * Describes where a resource is now, such as `runs on alpha`, including where it is promoted. Uses "may be" for
  * unreachable nodes.
  */
 function restWords(survey: Survey, { on, promoted }: Places, isPromotable: boolean): string {
@@ -41,15 +41,15 @@ function restWords(survey: Survey, { on, promoted }: Places, isPromotable: boole
   const known = { on: on.filter((node) => !isSilent(node)), promoted: promoted.filter((node) => !isSilent(node)) };
   if (silent.on.length === 0) return knownWords(known, isPromotable);
   const isMaybePromoted = isPromotable && silent.promoted.length > 0;
-  const silence = `which ${silent.on.length === 1 ? 'does' : 'do'} not answer`;
-  const doubt = `may ${isMaybePromoted ? 'be' : 'run'} ${whereWords(silent, isPromotable)}, ${silence}`;
+  const silence = `which ${silent.on.length === 1 ? 'is' : 'are'} unreachable`;
+  const doubt = `may be ${isMaybePromoted ? '' : 'running '}${whereWords(silent, isPromotable)}, ${silence}`;
   return known.on.length === 0 ? doubt : `${knownWords(known, isPromotable && !isMaybePromoted)}, and ${doubt}`;
 }
 
 function knownWords(places: Places, isPromotable: boolean): string {
   const { on, promoted } = places;
   if (isPromotable && promoted.length > 0) return `is ${whereWords(places, true)}`;
-  return `runs ${whereWords(places, false)}${isPromotable && on.length > 0 ? ', and is promoted nowhere' : ''}`;
+  return `runs ${whereWords(places, false)}${isPromotable && on.length > 0 ? ', and is not promoted on any node' : ''}`;
 }
 
 /** Returns a phrase such as `on alpha`, or `promoted on alpha` for a promotable clone. */
@@ -86,20 +86,20 @@ function treatmentWords(entries: readonly SummaryEntry[]): string {
 }
 
 function changeOfPlaces(survey: Survey, now: Places, next: Places, isPromotable: boolean): string {
-  if (now.on.length === 0) return `is to start ${whereWords(next, isPromotable)}`;
-  if (next.on.length === 0) return `${restWords(survey, now, isPromotable)}, and is to be stopped`;
+  if (now.on.length === 0) return `will start ${whereWords(next, isPromotable)}`;
+  if (next.on.length === 0) return `${restWords(survey, now, isPromotable)}, and will be stopped`;
   if (now.promoted.join() !== next.promoted.join()) {
-    if (next.promoted.length === 0) return `is to be demoted on ${listed(now.promoted)}`;
+    if (next.promoted.length === 0) return `will be demoted on ${listed(now.promoted)}`;
     const former = now.promoted.filter((node) => !next.promoted.includes(node));
     const instead = former.length === 0 ? '' : ` instead of ${listed(former)}`;
-    return `is to be promoted on ${listed(next.promoted)}${instead}`;
+    return `will be promoted on ${listed(next.promoted)}${instead}`;
   }
-  if (now.on.length === 1 && next.on.length === 1) return `is to move from ${now.on[0]} to ${next.on[0]}`;
+  if (now.on.length === 1 && next.on.length === 1) return `will move from ${now.on[0]} to ${next.on[0]}`;
   const more = next.on.filter((node) => !now.on.includes(node));
   const fewer = now.on.filter((node) => !next.on.includes(node));
   const starts = more.length === 0 ? [] : [`start on ${listed(more)}`];
   const stops = fewer.length === 0 ? [] : [`be stopped on ${listed(fewer)}`];
-  return `${restWords(survey, now, isPromotable)}, and is to ${listed([...starts, ...stops])}`;
+  return `${restWords(survey, now, isPromotable)}, and will ${listed([...starts, ...stops])}`;
 }
 
 /**
@@ -116,14 +116,14 @@ function predicate(survey: Survey, members: readonly ResourceAssignment[]): stri
     // the manager is back, so do not report a stop.
     const isAway = (node: string): boolean =>
       survey.model.nodes.some(({ name, presence }) => name === node && presence === 'joining');
-    if (now.on.every(isAway)) return `may run on ${listed(now.on)}, where nobody can be asked at present`;
-    return `is to be stopped on ${listed(now.on)}, and cannot be`;
+    if (now.on.every(isAway)) return `may be running on ${listed(now.on)}, where the cluster manager is not responding`;
+    return `must be stopped on ${listed(now.on)}, but the stop is blocked`;
   }
   if (entries.length > 0 && entries.every(({ blocked }) => blocked)) {
     return `${restWords(survey, now, isPromotable)}, and cannot be ${treatmentWords(entries)} yet`;
   }
   if (!isSame(now, next)) return changeOfPlaces(survey, now, next, isPromotable);
-  return entries.length > 0 ? `is to be ${treatmentWords(entries)}` : restWords(survey, now, isPromotable);
+  return entries.length > 0 ? `will be ${treatmentWords(entries)}` : restWords(survey, now, isPromotable);
 }
 
 /**
@@ -144,7 +144,7 @@ export function fateWords(survey: Survey, resource: string): string {
   // The running members describe the group; stopped members are always listed as exceptions.
   const weight = ([words, names]: [string, string[]]): number => (words === 'runs nowhere' ? 0 : names.length);
   const [first, ...others] = [...byWords].toSorted((left, right) => weight(right) - weight(left));
-  if (first === undefined) return `nothing is known of ${resource}`;
+  if (first === undefined) return `the state of ${resource} is unknown`;
   const exceptions = others.map(([words, names]) =>
     names.length === 1 ? `${names[0]} ${words}` : `${listed(names)} ${inPlural(words)}`,
   );

@@ -35,7 +35,7 @@ export function leftAlone(survey: Survey, resource: string): Idle | null {
   if (first) {
     const { resource: name, node } = first.failure;
     return {
-      sentence: `${name} has failed on ${node} and is left alone`,
+      sentence: `${name} has failed on ${node} and will not be recovered`,
       causes: together([...whyIdle(survey, first.member), failureCause(first.failure)]),
     };
   }
@@ -58,7 +58,7 @@ function onFail(survey: Survey, { resource, last }: NodeFailure): string {
   const named = own?.kind === 'primitive' ? own.operations.filter(({ name }) => name === last?.operation) : [];
   const operation = named.find(({ intervalMs }) => intervalMs === last?.intervalMs) ?? named[0];
   const setting = operation?.onFail ?? survey.model.operationDefaults?.onFail;
-  return setting === undefined ? '' : `on-fail of its ${last?.operation} is ${setting}`;
+  return setting === undefined ? '' : `its ${last?.operation} operation has on-fail=${setting}`;
 }
 
 function ignoredFailure(survey: Survey, members: readonly ResourceAssignment[]): Idle | null {
@@ -68,10 +68,10 @@ function ignoredFailure(survey: Survey, members: readonly ResourceAssignment[]):
     const found = failureOn(survey, resource, failure.node);
     if (!found) continue;
     return {
-      sentence: `${found.resource} has failed on ${failure.node} and is left as it is`,
+      sentence: `${found.resource} has failed on ${failure.node}, and the failure is ignored`,
       causes: [
-        plainCause(onFail(survey, found) || 'on-fail is ignore for it', {
-          remedy: remedy({ instructions: `set another on-fail for it if ${found.resource} is to be recovered` }),
+        plainCause(onFail(survey, found) || 'it has on-fail=ignore', {
+          remedy: remedy({ instructions: `change on-fail if the cluster should recover ${found.resource}` }),
         }),
         failureCause(found),
       ],
@@ -99,8 +99,8 @@ export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Ca
   if (need && failures.length === 0) return [ticketNotHeld(survey, need.ticket, stripInstance(resource))];
   return failures.map((failure) => {
     const setting = onFail(survey, failure);
-    const why = setting === '' ? 'without fencing nobody can make sure that it has stopped' : setting;
-    return plainCause(`${why}, so that a person must look at it first`, { behind: [failureCause(failure)] });
+    const why = setting === '' ? 'without fencing the cluster cannot confirm that it has stopped' : setting;
+    return plainCause(`${why}, so an operator must intervene`, { behind: [failureCause(failure)] });
   });
 }
 
@@ -120,7 +120,7 @@ function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null 
     `${base} was found running on ${listed(twice.currentNodes.toSorted())}, and multiple-active is block`,
     {
       remedy: remedy({
-        instructions: `stop ${base} by hand on all nodes but one, then have it looked at anew`,
+        instructions: `stop ${base} manually on all nodes but one, then probe it again`,
         command: `cleanup ${base}`,
       }),
     },
@@ -128,6 +128,6 @@ function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null 
 }
 
 const withoutFencing = (): Cause =>
-  plainCause('fencing is on and no fence device is configured, and without one nothing is started or stopped', {
+  plainCause('fencing is enabled but no fence device is configured, so no resource is started or stopped', {
     remedy: remedy({ instructions: 'configure a fence device' }),
   });

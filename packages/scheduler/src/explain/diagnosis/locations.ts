@@ -25,9 +25,12 @@ const LEFT_BEHIND = /^cli-(?:ban|prefer|standby)-/;
 /** Suggests removing a constraint left over from a move or ban. Returns `null` for any other constraint. */
 const undoing = (id: string): Remedy | null =>
   LEFT_BEHIND.test(id)
-    ? remedy({ instructions: `remove ${id} unless it is still wanted`, assumption: `remove constraint ${id}` })
+    ? remedy({
+        instructions: `remove constraint ${id} if it is no longer needed`,
+        assumption: `remove constraint ${id}`,
+      })
     : null;
-const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; a move or a ban has left it behind' : '');
+const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; it is left over from a move or ban' : '');
 
 /** Explains how the location constraint bans the resource from the node. */
 export function forbiddingLocation(survey: Survey, id: string, resource: string, node: string): readonly Cause[] {
@@ -53,7 +56,7 @@ function notLookedFor(survey: Survey, resource: string, node: string): readonly 
       ...plainCause(`constraint ${id} allows no other node`),
       nodes: [node],
       say: (nodes) =>
-        `constraint ${id} has ${named} looked for on its own nodes alone (discovery is exclusive), so it may not run on ${listed(nodes)}`,
+        `constraint ${id} limits ${named} to the nodes it names (discovery is exclusive), so it cannot run on ${listed(nodes)}`,
     }));
 }
 
@@ -71,18 +74,18 @@ function endOfBan(condition: Condition, node: string): number | null {
 
 function banCause({ id, resource, role }: LocationConstraint, node: string, until: string): Cause {
   // These constraints come from a move or ban command, not from the configuration, so describe the command.
-  if (id === `move of ${resource}`) return plainCause(`${resource} was asked to move away from ${node}`);
+  if (id === `move of ${resource}`) return plainCause(`a move of ${resource} away from ${node} was requested`);
   if (id === `ban of ${resource}`) {
-    return plainCause(`${resource} was banned from ${node} with crm_resource --ban, by a person or by its agent`, {
+    return plainCause(`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
       remedy: remedy({
-        instructions: `if it was the agent, mend first what it complains of in the log of ${node}`,
+        instructions: `if the agent set the ban, first fix the problem that it logged on ${node}`,
         command: `cleanup ${resource}`,
         assumption: `remove constraint ${id}`,
       }),
     });
   }
-  const forbids = role === 'Promoted' ? `from being promoted on ${node}` : `off ${node}`;
-  return plainCause(`constraint ${id} keeps ${resource} ${forbids}${until}${leftBehind(id)}`, { remedy: undoing(id) });
+  const forbids = role === 'Promoted' ? `from being promoted on ${node}` : `from ${node}`;
+  return plainCause(`constraint ${id} bans ${resource} ${forbids}${until}${leftBehind(id)}`, { remedy: undoing(id) });
 }
 
 /** Describes a location preference for or against the node, such as `constraint home prefers alpha for web (100)`. */
@@ -102,9 +105,12 @@ export function preferringLocation(survey: Survey, id: string, resource: string,
 }
 
 function preference({ id, resource }: LocationConstraint, score: number, node: string, why: string): Cause {
-  if (id === `move of ${resource}`) return plainCause(`${resource} was asked to move to ${node}`);
-  const wants = score < 0 ? `would rather not have ${resource}` : `wants ${resource}`;
-  return plainCause(`constraint ${id} ${wants} on ${node}${why} (${formatScore(score)})${leftBehind(id)}`, {
-    remedy: undoing(id),
-  });
+  if (id === `move of ${resource}`) return plainCause(`a move of ${resource} to ${node} was requested`);
+  const wants = score < 0 ? 'avoids' : 'prefers';
+  return plainCause(
+    `constraint ${id} ${wants} ${node} for ${resource}${why} (${formatScore(score)})${leftBehind(id)}`,
+    {
+      remedy: undoing(id),
+    },
+  );
 }

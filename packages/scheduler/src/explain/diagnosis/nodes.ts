@@ -13,7 +13,7 @@ interface Trouble {
 }
 
 const back = (node: string): Remedy =>
-  remedy({ instructions: `bring ${node} back`, command: 'status', assumption: `node ${node} up` });
+  remedy({ instructions: `bring ${node} back online`, command: 'status', assumption: `node ${node} up` });
 const wait = (): Remedy => remedy({ command: 'status' });
 
 function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string): Trouble | null {
@@ -26,13 +26,13 @@ function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string
   }
   if (node?.presence === 'joining') return { words: 'has not joined yet', remedy: wait };
   if (verdict && !verdict.online) {
-    return { words: node === undefined ? 'has no connection' : 'is not in the cluster', remedy: back };
+    return { words: node === undefined ? 'is not connected' : 'is offline', remedy: back };
   }
-  if (node?.shutdownRequested) return { words: 'is leaving the cluster', remedy: wait };
+  if (node?.shutdownRequested) return { words: 'is shutting down', remedy: wait };
   if (verdict?.standby && !node?.standby) {
     const forget = (): Remedy =>
-      remedy({ instructions: 'mend what has failed there, then have the failure forgotten', command: 'cleanup' });
-    return { words: 'is treated as in standby after a failure', remedy: forget };
+      remedy({ instructions: 'fix the failed resource on that node, then clear the failure', command: 'cleanup' });
+    return { words: 'is in standby because of a resource failure', remedy: forget };
   }
   if (verdict?.standby) {
     const assumption = (each: string): string => `node ${each} unstandby`;

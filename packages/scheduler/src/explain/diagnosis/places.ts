@@ -76,12 +76,12 @@ function lowering(survey: Survey, member: ResourceAssignment, node: string, part
   if (part.kind === 'health') return [sick(survey, node, part.source)];
   if (part.kind === 'location') return preferringLocation(survey, part.source, member.resource, node);
   if (part.source.startsWith('#')) return besideMembers(survey, member, node);
-  return [plainCause(`${contributionWords(part)} counts against ${node} (${formatScore(part.score)})`)];
+  return [plainCause(`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
 }
 
 /** Handles a remote node whose connection is being stopped: the node is unavailable although its score is unchanged. */
 function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
-  return member.nextNode === null && !available ? [plainCause(`the connection to ${node} is to be stopped`)] : [];
+  return member.nextNode === null && !available ? [plainCause(`the connection to ${node} will be stopped`)] : [];
 }
 
 /**
@@ -97,7 +97,7 @@ function withoutForerunner(survey: Survey, { resource, nextNode }: ResourceAssig
       kind === 'mandatory' && [firstAction, thenAction].every((each) => each === 'start' || each === 'promote');
     const places = plannedNodes(survey, first);
     if (!isNeeded || places.includes(node)) return [];
-    const after = `${then} runs only where ${first} has started before it (constraint ${id}, with interleave)`;
+    const after = `${then} runs only on nodes where ${first} has started (constraint ${id}, with interleave)`;
     if (places.length === 0)
       return [
         plainCause(`${after}, and ${first} runs nowhere`, { behind: whyNowhere(survey, first), isEverywhere: true }),
@@ -136,12 +136,16 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
       return [tooLittleRoom(survey, member, node)];
     case 'health':
       return [sick(survey, node, source)];
-    case 'cut-off':
+    case 'fabric-fenced':
       return [cutOff(node, source)];
     case 'shutdown-lock':
       return [
-        plainCause(`${base} is locked to ${source}, which was shut down in good order, until ${source} is back`, {
-          remedy: remedy({ instructions: `bring ${source} back`, command: 'status', assumption: `node ${source} up` }),
+        plainCause(`${base} is locked to ${source}, which was shut down gracefully, until that node rejoins`, {
+          remedy: remedy({
+            instructions: `bring ${source} back online`,
+            command: 'status',
+            assumption: `node ${source} up`,
+          }),
         }),
       ];
     case 'other':
@@ -165,7 +169,7 @@ function besideMembers(survey: Survey, member: ResourceAssignment, node: string)
   return elsewhere
     ? [
         plainCause(
-          `${own.id} goes with ${stripInstance(elsewhere.resource)}, which is to be on ${elsewhere.nextNode}`,
+          `${own.id} runs with ${stripInstance(elsewhere.resource)}, which is assigned to ${elsewhere.nextNode}`,
           {
             isCompany: true,
           },
@@ -200,7 +204,7 @@ function withinSets(
     ),
   );
   const opposed = hard(behind);
-  const tie = score < 0 ? 'must not be with' : 'must be with';
+  const tie = score < 0 ? 'must not run with' : 'must run with';
   const words = `${stripInstance(member.resource)} ${tie} ${listed(others)} (constraint ${id})`;
   return [plainCause(words, { behind: opposed, isOutdone: opposed.length === 0 })];
 }
@@ -216,23 +220,23 @@ function besides(
   if (!survey.isMeant(dependent, member.resource)) {
     // This resource is the primary. It avoids nodes where its mandatory dependent cannot run.
     const behind = hard(survey.members(dependent).flatMap((each) => keptOff(survey, each, node)));
-    const how = dependentRole === 'Promoted' ? ' promoted' : '';
-    const tie = `${dependent} must be${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
-    return behind.length === 0 ? [] : [plainCause(`${tie}, and cannot be on ${node}`, { behind })];
+    const how = dependentRole === 'Promoted' ? 'be promoted' : 'run';
+    const tie = `${dependent} must ${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
+    return behind.length === 0 ? [] : [plainCause(`${tie}, but cannot run on ${node}`, { behind })];
   }
   const places = plannedNodes(survey, primary, primaryRole);
   const other = `${primary}${inRole(primaryRole)}`;
   if (score < 0) {
-    const words = `${dependent} must not be where ${other} (constraint ${id}), which is on ${listed(places)}`;
+    const words = `${dependent} must not run where ${other} (constraint ${id}), which is on ${listed(places)}`;
     return [plainCause(words)];
   }
   const isPromotion = primaryRole === 'Promoted';
   // Avoid a circular explanation: we are already explaining why the primary is not promoted on this node.
   if (survey.questions.isOpen(promotionOn(primary, node))) return [];
-  const must = `${dependent} must be where ${other} (constraint ${id})`;
+  const must = `${dependent} must run where ${other} (constraint ${id})`;
   if (places.length === 0) {
     const behind = isPromotion ? whyPromotedNowhere(survey, primary) : whyNowhere(survey, primary);
-    const nowhere = isPromotion ? 'is promoted nowhere' : 'runs nowhere';
+    const nowhere = isPromotion ? 'is not promoted on any node' : 'runs nowhere';
     return [plainCause(`${must}, and ${primary} ${nowhere}`, { behind, isEverywhere: true })];
   }
   const [first] = survey.members(primary);
@@ -256,7 +260,7 @@ export function whyNowhere(survey: Survey, resource: string): readonly Cause[] {
   return survey.questions.ask(`${resource} nowhere`, () => {
     if (survey.model.options.stopAllResources) {
       return [
-        plainCause('everything is to be stopped (stop-all-resources is true)', {
+        plainCause('all resources must be stopped (stop-all-resources is true)', {
           remedy: remedy({ assumption: 'set cluster stop-all-resources=false' }),
         }),
       ];
@@ -305,7 +309,7 @@ export function whyNotPromoted(survey: Survey, clone: string, node: string): rea
 
 function neverPromoted(survey: Survey, resource: string): Cause {
   const id = survey.cloneOf(resource)?.id;
-  return plainCause(`${resource} is never promoted, because promotable is not true for it`, {
+  return plainCause(`${resource} is never promoted because it does not have promotable=true`, {
     remedy: id === undefined ? null : remedy({ assumption: `set ${id} promotable=true` }),
   });
 }
@@ -364,8 +368,8 @@ function followersKeptOff(survey: Survey, member: ResourceAssignment, node: stri
     const behind = telling(followers.flatMap((each) => keptOff(survey, each, node))).filter(
       ({ isCompany }) => !isCompany,
     );
-    const must = `${dependent} must be where ${primary} is promoted (constraint ${id})`;
-    return behind.length === 0 ? [] : [plainCause(`${must}, and cannot be on ${node}`, { behind, isWeighed: true })];
+    const must = `${dependent} must run where ${primary} is promoted (constraint ${id})`;
+    return behind.length === 0 ? [] : [plainCause(`${must}, but cannot run on ${node}`, { behind, isWeighed: true })];
   });
 }
 
@@ -374,7 +378,7 @@ function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
   const ask = remedy({
-    instructions: `find out in the log of ${base} why it calls no node fit`,
+    instructions: `check the log of ${base} to see why its agent does not allow promotion`,
     assumption: `set ${node} master-${base}=100`,
   });
   const attribute = `master-${base}`;
@@ -384,13 +388,13 @@ function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node
       key: `${base} has no promotion score`,
       nodes: [node],
       say: (nodes) =>
-        `the agent of ${base} has not said that it is fit to be promoted on ${listed(nodes)} (no promotion score, ${attribute}, is set ${isAnywhere ? 'there' : 'on any node'})`,
+        `the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set ${isAnywhere ? 'there' : 'on any node'})`,
       remedy: ask,
       behind: [],
     };
   }
   return plainCause(
-    `the agent of ${base} says that it is not fit to be promoted on ${node} (its promotion score is ${formatScore(own.score)})`,
+    `the agent of ${base} does not allow promotion on ${node} (its promotion score is ${formatScore(own.score)})`,
     { remedy: ask },
   );
 }
@@ -404,10 +408,13 @@ function outdone(survey: Survey, clone: string, here: ResourceAssignment): reado
   const max = survey.cloneOf(here.resource)?.meta['promoted-max'] ?? '1';
   const places = listed(plannedNodes(survey, clone, 'Promoted'));
   return [
-    plainCause(`${places} is fitter to be promoted (${[...scores, own].join(', ')}), and promoted-max is ${max}`, {
-      remedy: remedy({ command: `move ${clone} ${here.nextNode}`, assumption: `move ${clone} to ${here.nextNode}` }),
-      isOutdone: true,
-      isWeighed: true,
-    }),
+    plainCause(
+      `promotion is preferred on ${places} (scores: ${[...scores, own].join(', ')}), and promoted-max is ${max}`,
+      {
+        remedy: remedy({ command: `move ${clone} ${here.nextNode}`, assumption: `move ${clone} to ${here.nextNode}` }),
+        isOutdone: true,
+        isWeighed: true,
+      },
+    ),
   ];
 }

@@ -47,7 +47,7 @@ export function belowZero(
   behind: readonly Cause[],
 ): Cause {
   return plainCause(
-    `more speaks against ${node} than for it (${formatScore(sum)}), so ${stripInstance(resource)} does not run there even if no other node is left`,
+    `the total score of ${node} is negative (${formatScore(sum)}), so ${stripInstance(resource)} will not run there even if no other node is available`,
     {
       behind,
       isWeighed: true,
@@ -60,14 +60,14 @@ export function belowZero(
 export const asScored = ({ resource }: ResourceAssignment, node: string, part: ScoreContribution): Cause => ({
   ...plainCause(`${stripInstance(resource)} ${contributionWords(part)}`),
   nodes: [node],
-  say: (nodes) => `${stripInstance(resource)} is kept off ${listed(nodes)}: ${contributionWords(part)}`,
+  say: (nodes) => `${stripInstance(resource)} is banned from ${listed(nodes)}: ${contributionWords(part)}`,
 });
 
 export function enoughInstances(survey: Survey, { resource, top }: ResourceAssignment): Cause {
   const clone = survey.cloneOf(resource);
   const max = clone?.meta['clone-max'];
   const limit = max === undefined ? '' : ` (${survey.nameOf('clone-max')} is ${max})`;
-  return plainCause(`${top} has all its instances${limit}`, {
+  return plainCause(`${top} already has its maximum number of instances${limit}`, {
     remedy: max === undefined ? null : remedy({ assumption: `set ${top} clone-max=${Number(max) + 1}` }),
     isOutdone: true,
   });
@@ -78,9 +78,9 @@ export function ticketNotHeld({ model }: Survey, ticket: string, resource: strin
   const words = state?.granted ? 'is in standby' : 'is not granted to this cluster';
   const constraint = model.constraints.tickets.find((each) => each.ticket === ticket);
   const named = constraint === undefined ? '' : ` (constraint ${constraint.id})`;
-  return plainCause(`${resource} needs the ticket ${ticket}${named}, which ${words}`, {
+  return plainCause(`${resource} requires ticket ${ticket}${named}, which ${words}`, {
     remedy: remedy({
-      instructions: state?.granted ? null : `have ${ticket} granted here, once the other site has given it up`,
+      instructions: state?.granted ? null : `grant ${ticket} to this cluster after the other site has released it`,
       command: `ticket ${state?.granted ? 'activate' : 'grant'} ${ticket}`,
       assumption: `ticket ${ticket} ${state?.granted ? 'active' : 'granted'}`,
     }),
@@ -96,12 +96,12 @@ export function tooLittleRoom(survey: Survey, { resource }: ResourceAssignment, 
   const short = Object.entries(needs).flatMap(([name, amount]) => {
     const size = survey.node(node)?.utilization?.[name] ?? 0;
     const free = size - others.reduce((sum, each) => sum + (neededBy(survey, each.resource)[name] ?? 0), 0);
-    return free < amount ? [`${amount} ${name} and ${node} has ${Math.max(0, free)} of ${size} left`] : [];
+    return free < amount ? [`${amount} ${name} but ${node} has only ${Math.max(0, free)} of ${size} free`] : [];
   });
-  const words = short.length === 0 ? 'more room than there is' : listed(short);
+  const words = short.length === 0 ? 'more capacity than the node has free' : listed(short);
   return plainCause(`${stripInstance(resource)} needs ${words}`, {
     remedy: remedy({
-      instructions: `make room: move something else away, or lower what ${stripInstance(resource)} needs`,
+      instructions: `move other resources off the node, or lower the utilization of ${stripInstance(resource)}`,
     }),
   });
 }
@@ -113,9 +113,9 @@ function neededBy(survey: Survey, resource: string): Readonly<Record<string, num
 
 /** Returns the cause "the node is still fabric-fenced": unfencing has not restored its access. */
 export const cutOff = (node: string, reason: string): Cause =>
-  plainCause(`${node} is cut off: ${reason}`, {
+  plainCause(`${node} is fabric-fenced: ${reason}`, {
     remedy: remedy({
-      instructions: `mend what keeps ${node} from being unfenced; that is tried again by itself`,
+      instructions: `fix the problem that prevents unfencing ${node}; unfencing is retried automatically`,
       command: 'status',
     }),
   });
@@ -128,7 +128,7 @@ export function sick(survey: Survey, node: string, strategy: string): Cause {
   const words = bad.map(([name, value]) => `${name} of ${node} is ${value}`);
   return plainCause(`${listed(words)}, and node-health-strategy is ${strategy}`, {
     remedy: remedy({
-      instructions: `mend what makes ${node} unhealthy`,
+      instructions: `fix the health problem on ${node}`,
       assumption: bad[0] ? `set ${node} ${bad[0][0]}=green` : null,
     }),
   });

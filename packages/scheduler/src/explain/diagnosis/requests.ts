@@ -40,7 +40,7 @@ export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
   }
   const restarted = survey.model.restarting?.find((id) => survey.isMeant(id, resource));
   if (restarted !== undefined) {
-    return plainCause(`${restarted} is being restarted, and starts again once it has stopped`, {
+    return plainCause(`${restarted} is being restarted and will start again after it has stopped`, {
       remedy: remedy({ command: 'status' }),
       isEverywhere: true,
     });
@@ -48,7 +48,7 @@ export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
   const setting = survey.setting(resource, 'target-role');
   return setting && setting.value.toLowerCase() !== 'started'
     ? plainCause(settingWords(setting), { remedy: otherSetting(setting, 'Started'), isEverywhere: true })
-    : plainCause(`${stripInstance(resource)} is to be stopped`, { isEverywhere: true });
+    : plainCause(`${stripInstance(resource)} is set to be stopped`, { isEverywhere: true });
 }
 
 /**
@@ -57,7 +57,7 @@ export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
 export function unmanaged(survey: Survey, resource: string): readonly Cause[] {
   const hold = holdOf(survey, 'maintenance', resource);
   const asked = hold && [
-    plainCause(`${hold.resource} was put in maintenance ${askedWords(hold)}`, {
+    plainCause(`${hold.resource} was put in maintenance mode ${askedWords(hold)}`, {
       remedy: remedy({
         command: `maintenance off ${hold.resource}`,
         assumption: `set ${hold.resource} maintenance=false`,
@@ -77,16 +77,20 @@ export function clusterMaintenance({ model }: Survey): Cause {
   const assumption = 'set cluster maintenance-mode=false';
   const hold = model.holds?.find(({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null);
   if (hold) {
-    return plainCause(`the whole cluster was put in maintenance ${askedWords(hold)}`, {
+    return plainCause(`the cluster was put in maintenance mode ${askedWords(hold)}`, {
       remedy: remedy({ command: 'maintenance off', assumption }),
     });
   }
   return model.holds
-    ? plainCause('the configuration has the whole cluster in maintenance (maintenance is true)', {
-        remedy: remedy({ instructions: 'take maintenance out of the configuration', command: 'edit', assumption }),
+    ? plainCause('the configuration puts the cluster in maintenance mode (maintenance is true)', {
+        remedy: remedy({
+          instructions: 'remove the maintenance setting from the configuration',
+          command: 'edit',
+          assumption,
+        }),
       })
-    : plainCause('the whole cluster is in maintenance (maintenance-mode is true)', {
-        remedy: remedy({ instructions: 'end the maintenance', assumption }),
+    : plainCause('the cluster is in maintenance mode (maintenance-mode is true)', {
+        remedy: remedy({ instructions: 'turn off maintenance mode', assumption }),
       });
 }
 
@@ -96,14 +100,14 @@ export function nodeMaintenance({ model }: Pick<Survey, 'model'>, node: string) 
   const hold = model.holds?.find((each) => each.kind === 'maintenance' && each.node === node);
   if (hold) {
     return {
-      words: `was put in maintenance ${askedWords(hold)}`,
+      words: `was put in maintenance mode ${askedWords(hold)}`,
       remedy: remedy({ command: `maintenance off ${node}`, assumption }),
     };
   }
-  const words = 'is in maintenance';
+  const words = 'is in maintenance mode';
   return model.holds
     ? { words, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
-    : { words, remedy: remedy({ instructions: `end the maintenance of ${node}`, assumption }) };
+    : { words, remedy: remedy({ instructions: `take ${node} out of maintenance mode`, assumption }) };
 }
 
 /**
@@ -114,9 +118,9 @@ export function latestData(survey: Survey, resource: string, away: readonly Caus
   const hold = holdOf(survey, 'promotion', resource);
   if (!hold) return null;
   const { node, at } = hold;
-  const lost = `bring ${node} back. Only if it is lost for good, use older data: /run/nyx/programs/drbd-unfence-peer ${hold.resource}`;
+  const lost = `bring ${node} back online. Only if it is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${hold.resource}`;
   return plainCause(
-    `${node} alone has the latest data of ${hold.resource} since ${writtenMomentWords(at)}, and the others have not caught up`,
+    `only ${node} has had up-to-date data for ${hold.resource} since ${writtenMomentWords(at)}; the other nodes are outdated`,
     { behind: away, remedy: remedy({ instructions: away.length === 0 ? null : lost, command: 'status' }) },
   );
 }

@@ -29,7 +29,7 @@ const COMPARISONS: Readonly<Record<AttributeCondition['comparison'], string>> = 
   notDefined: 'is not set',
 };
 
-const nameOf = (attribute: string): string => (attribute === '#uname' ? 'the name' : attribute);
+const nameOf = (attribute: string): string => (attribute === '#uname' ? 'the node name' : attribute);
 
 function attributeWords({ attribute, comparison, value }: AttributeCondition): string {
   return [nameOf(attribute), COMPARISONS[comparison], value].filter((word) => word !== undefined).join(' ');
@@ -45,7 +45,7 @@ function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
   const after = startMs === undefined ? null : `after ${momentWords(startMs)}`;
   const before = endMs === undefined ? null : `before ${momentWords(endMs)}`;
   if (operation === 'date-spec') return `the UTC time has ${specWords(spec ?? {})}`;
-  return `it is ${[after, before].filter((words) => words !== null).join(' and ')}`;
+  return `the time is ${[after, before].filter((words) => words !== null).join(' and ')}`;
 }
 
 /** Describes a rule condition as a clause that can follow "where". */
@@ -106,7 +106,7 @@ export function groundsWords(survey: Survey, condition: Condition, nodes: readon
   const attributes = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   attributes.delete('#uname');
   const values = [...attributes].map((attribute) => valueWords(survey, attribute, nodes));
-  const dated = grounds.some(({ kind }) => kind === 'date') ? [`it is ${momentWords(survey.model.nowMs)}`] : [];
+  const dated = grounds.some(({ kind }) => kind === 'date') ? [`it is now ${momentWords(survey.model.nowMs)}`] : [];
   return listed([...values, ...dated]);
 }
 
@@ -152,8 +152,8 @@ export function forbiddingRule(
   const isTimed = attributesIn(rule.condition).length === 0;
   const link = isTimed ? 'while' : 'where';
   const forbids = promotion
-    ? `keeps ${resource} from being promoted ${link}`
-    : `keeps ${resource} off ${isTimed ? 'every node' : 'nodes'} ${link}`;
+    ? `bans ${resource} from being promoted ${link}`
+    : `bans ${resource} from ${isTimed ? 'every node' : 'nodes'} ${link}`;
   const grounds = groundsOf(survey, rule.condition, node);
   const read = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   return {
@@ -179,9 +179,9 @@ function onlyOn(
   const claim = promotion ? latestData(survey, resource, away) : null;
   if (claim) return claim;
   const names = listed(only);
-  const guard = `replication sets such a constraint where the data of the others may be old: remove it only if ${names} is lost for good`;
+  const guard = `replication adds this kind of constraint when other nodes may have outdated data: remove it only if ${names} is permanently lost`;
   const what = promotion ? 'be promoted' : 'run';
-  return plainCause(`constraint ${id} lets ${resource} ${what} on ${names} only`, {
+  return plainCause(`constraint ${id} allows ${resource} to ${what} only on ${names}`, {
     behind: [...away, ...(promotion ? [plainCause(guard)] : [])],
   });
 }

@@ -97,11 +97,9 @@ function simpleOrder({ id, first, firstAction, then, thenAction, kind, symmetric
   if (kind === 'serialize') {
     return `constraint ${id}: ${firstAction} ${first} and ${thenAction} ${then} never at the same time`;
   }
-  const both = kind === 'optional' ? ', where both are done anyway' : '';
+  const both = kind === 'optional' ? ', if both are scheduled' : '';
   const undoing = [`${OPPOSITE[thenAction]} ${then}`, `${OPPOSITE[firstAction]} ${first}`];
   const isReversed = symmetrical ?? true;
-  const back = isReversed
-    ? `; the other way round ${undoing.join(', then ')}`
-    : `; ${undoing.join(' and ')} in any order`;
+  const back = isReversed ? `; in reverse, ${undoing.join(', then ')}` : `; ${undoing.join(' and ')} in any order`;
   return `constraint ${id}: ${firstAction} ${first}, then ${thenAction} ${then}${both}${back}`;
 }

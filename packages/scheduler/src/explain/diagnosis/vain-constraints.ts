@@ -35,7 +35,7 @@ export function vainConstraints(survey: Survey): readonly VainConstraint[] {
 
 const guess = (name: string, known: readonly string[]): string => {
   const nearest = nearestWord(name, known);
-  return nearest === null ? '' : ` (is ${nearest} meant?)`;
+  return nearest === null ? '' : ` (did you mean ${nearest}?)`;
 };
 
 function unknownResources({ unknownReferences = [], resources }: ClusterModel): readonly VainConstraint[] {
@@ -68,7 +68,7 @@ function ruleThatNeverHolds(survey: Survey, { id, resource, rules }: LocationCon
   return {
     constraint: id,
     resources: [resource],
-    sentence: `constraint ${id} has no effect now: no node is one where ${asked}${found.length === 0 ? '' : `; ${found.join(', ')}`}`,
+    sentence: `constraint ${id} currently has no effect: there is no node where ${asked}${found.length === 0 ? '' : `; ${found.join(', ')}`}`,
   };
 }
 
@@ -91,7 +91,7 @@ function rolesThatNeverAre(survey: Survey): readonly VainConstraint[] {
     const isOfPromotion = role === 'Promoted' || role === 'promote' || role === 'demote';
     if (resource === undefined || !isOfPromotion || survey.lineage(resource).length === 0) return [];
     if (survey.isPromotable(resource)) return [];
-    const sentence = `constraint ${constraint} has no effect: ${resource} is never promoted, because promotable is not true for it`;
+    const sentence = `constraint ${constraint} has no effect: ${resource} is never promoted because it does not have promotable=true`;
     const all = named.flatMap(([id, other]) => (id === constraint ? (other ?? []) : []));
     return [{ constraint, resources: all, sentence }];
   });

@@ -67,7 +67,7 @@ function utilizationFacts(resource: ResourceModel): readonly Fact[] {
     {
       id: `utilization of ${resource.id}`,
       kind: 'utilization',
-      sentence: `${resource.id} needs ${needs.join(' and ')} of its node`,
+      sentence: `${resource.id} needs ${needs.join(' and ')} of node capacity`,
       resources: [resource.id],
       nodes: [],
       without: (model) => changeResource(model, resource.id, (each) => ({ ...each, utilization: {} })),
@@ -111,7 +111,7 @@ const fencingLevelFacts = (model: ClusterModel): readonly Fact[] =>
   (model.fencingLevels ?? []).map(({ target, level }) => ({
     id: `fencing-level ${level} of ${target}`,
     kind: 'fencing-level' as const,
-    sentence: `${target} has a fencing level ${level}`,
+    sentence: `${target} has fencing level ${level}`,
     resources: [],
     nodes: [target],
     without: (changed: ClusterModel) => ({

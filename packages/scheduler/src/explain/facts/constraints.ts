@@ -64,14 +64,14 @@ const inRole = (role: string | undefined): string => (role === undefined || role
 function describeLocation({ id, resource, node, score = 0, rules, role }: LocationConstraint): Described {
   const what = `${resource}${inRole(role)}`;
   if (rules || node === undefined) {
-    return { sentence: `constraint ${id} says by rule where ${what} may run`, resources: [resource] };
+    return { sentence: `constraint ${id} has a rule for where ${what} may run`, resources: [resource] };
   }
   const preference =
     score <= -INFINITY
-      ? `keeps ${what} off ${node}`
+      ? `bans ${what} from ${node}`
       : score < 0
-        ? `lets ${what} avoid ${node} (${score})`
-        : `wants ${what} on ${node} (${formatScore(score)})`;
+        ? `avoids ${node} for ${what} (${score})`
+        : `prefers ${node} for ${what} (${formatScore(score)})`;
   return { sentence: `constraint ${id} ${preference}`, resources: [resource], nodes: [node] };
 }
 
@@ -81,14 +81,14 @@ function describeColocation(constraint: ColocationConstraint | ColocationSetCons
   const { id } = constraint;
   if ('sets' in constraint) {
     const resources = resourcesOf(constraint.sets);
-    return { sentence: `constraint ${id} ties together ${resources.join(', ')}`, resources };
+    return { sentence: `constraint ${id} colocates ${resources.join(', ')}`, resources };
   }
   const { dependent, dependentRole, primary, primaryRole, score } = constraint;
   const strength = Math.abs(score) >= INFINITY ? '' : ` (${score})`;
   const verb =
     score < 0
       ? `keeps ${dependent}${inRole(dependentRole)} away from`
-      : `keeps ${dependent}${inRole(dependentRole)} with`;
+      : `colocates ${dependent}${inRole(dependentRole)} with`;
   return {
     sentence: `constraint ${id} ${verb} ${primary}${inRole(primaryRole)}${strength}`,
     resources: [dependent, primary],
@@ -103,13 +103,16 @@ function describeOrder(constraint: OrderConstraint | OrderSetConstraint): Descri
   }
   const { first, firstAction, then, thenAction } = constraint;
   return {
-    sentence: `constraint ${id} has ${first} ${firstAction} before ${then} may ${thenAction}`,
+    sentence: `constraint ${id} requires ${first} to ${firstAction} before ${then} may ${thenAction}`,
     resources: [first, then],
   };
 }
 
 function describeTicket({ id, ticket, resource, role }: TicketConstraint): Described {
-  return { sentence: `constraint ${id} ties ${resource}${inRole(role)} to ticket ${ticket}`, resources: [resource] };
+  return {
+    sentence: `constraint ${id} makes ${resource}${inRole(role)} depend on ticket ${ticket}`,
+    resources: [resource],
+  };
 }
 
 /** Returns a fact for each required ticket that is not granted or is in standby. */

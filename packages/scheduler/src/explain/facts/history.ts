@@ -79,7 +79,7 @@ function inFlightFact(action: InFlightAction, index: number): Fact {
   return {
     id: `in-flight ${index} ${what} on ${action.node}`,
     kind: 'in-flight',
-    sentence: `${what} on ${action.node} is in flight`,
+    sentence: `${what} on ${action.node} is in progress`,
     resources: action.resource === undefined ? [] : [stripInstance(action.resource)],
     nodes: [action.node],
     without: (model) => ({ ...model, inFlight: model.inFlight.filter((each) => !same(each)) }),
@@ -100,7 +100,7 @@ function parameterFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
     .map(({ node, resource }) => ({
       id: `parameters of ${resource} on ${node}`,
       kind: 'parameters' as const,
-      sentence: `${resource} was begun on ${node} with the parameters of that time`,
+      sentence: `${resource} was started on ${node} with the parameters configured at that time`,
       resources: [stripInstance(resource)],
       nodes: [node],
       without: (changed: ClusterModel) =>
@@ -168,7 +168,7 @@ function unknownFacts(plan: Schedule): readonly Fact[] {
       {
         id: `unknown-state ${resource} on ${node}`,
         kind: 'unknown-state' as const,
-        sentence: `whether ${resource} is active on ${node} is not known yet`,
+        sentence: `${resource} has not been probed on ${node} yet`,
         resources: [stripInstance(resource)],
         nodes: [node],
         without: (model: ClusterModel) => ({

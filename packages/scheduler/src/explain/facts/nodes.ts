@@ -9,10 +9,10 @@ import { configuredTree, type Fact, withoutKey } from './fact.ts';
 
 const PRESENCE_WORDS: Readonly<Record<Exclude<NodePresence, 'member'>, string>> = {
   joining: 'has not joined yet',
-  failed: 'has lost its manager',
+  failed: 'has lost its cluster manager',
   lost: 'is lost and not fenced',
-  left: 'is not in the cluster',
-  neverSeen: 'was not seen since the cluster started',
+  left: 'is offline',
+  neverSeen: 'has not been seen since the cluster started',
 };
 
 export function nodeFacts(model: ClusterModel): readonly Fact[] {
@@ -57,17 +57,17 @@ function stateFacts(node: NodeModel): readonly Fact[] {
   }
   if (node.standby) add('standby', 'is in standby', (each) => ({ ...each, standby: false }));
   if (node.maintenance || node.remoteState?.maintenance) {
-    add('maintenance', 'is in maintenance', (each) => ({
+    add('maintenance', 'is in maintenance mode', (each) => ({
       ...each,
       maintenance: false,
       ...(each.remoteState ? { remoteState: { ...each.remoteState, maintenance: false } } : {}),
     }));
   }
   if (node.shutdownRequested) {
-    add('leaving', 'was asked to leave the cluster', (each) => ({ ...each, shutdownRequested: false }));
+    add('leaving', 'is shutting down', (each) => ({ ...each, shutdownRequested: false }));
   }
   if (node.fenceRequested !== undefined) {
-    add('fence-request', `is to be fenced: ${node.fenceRequested}`, ({ fenceRequested: _, ...each }) => each);
+    add('fence-request', `is scheduled for fencing: ${node.fenceRequested}`, ({ fenceRequested: _, ...each }) => each);
   }
   return facts;
 }
