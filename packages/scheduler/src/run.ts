@@ -9,7 +9,7 @@ import { orderRemoteActions } from './actions/remote-orders.ts';
 import { assignAll } from './assign/assignment-order.ts';
 import { addColocationConstraints } from './constraints/colocation.ts';
 import { applyCriteria } from './constraints/criteria.ts';
-import { applyCutOff } from './constraints/cut-off.ts';
+import { applyFabricFencing } from './constraints/cut-off.ts';
 import { applyHealth } from './constraints/health.ts';
 import { addOrderConstraints, orderAntiColocated } from './constraints/order.ts';
 import { addTicketConstraints } from './constraints/ticket.ts';
@@ -26,7 +26,7 @@ export function run(model: ClusterModel, placementRules?: PlacementRules): Clust
   const cluster = buildCluster(model, placementRules);
   for (const node of cluster.nodes) {
     applyHealth(cluster, node);
-    applyCutOff(cluster, node);
+    applyFabricFencing(cluster, node);
   }
   addTicketConstraints(cluster);
   addColocationConstraints(cluster);

@@ -8,9 +8,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { allNodes, keptOff, whyNowhere } from '../src/explain/diagnosis/places.ts';
+import { allNodes, whyBanned, whyNowhere } from '../src/explain/diagnosis/places.ts';
 import { plannedNodes } from '../src/explain/diagnosis/refusals.ts';
-import { Survey } from '../src/explain/diagnosis/survey.ts';
+import { PlanIndex } from '../src/explain/diagnosis/survey.ts';
 import { addScores, type ClusterModel, readCib, schedule } from '../src/index.ts';
 import { stripInstance } from '../src/state/names.ts';
 import { clockMs } from '../tools/comparison-shape.ts';
@@ -65,13 +65,13 @@ function unexplainedNodes(name: string, model: ClusterModel): readonly string[] 
   if (model.options.stopAllResources) return [];
   const plan = schedule(model);
   return plan.assignment.resources.flatMap((member) => {
-    const survey = new Survey(model, plan);
+    const survey = new PlanIndex(model, plan);
     const lineage = survey.lineage(member.resource);
     const isConfigured = lineage.length > 0 && lineage.every(({ kind }) => kind !== 'bundle');
     if (!isConfigured || !member.managed || plannedNodes(survey, stripInstance(member.resource)).length > 0) return [];
     if (member.nextNode !== null || whyNowhere(survey, member.resource).some((each) => each.isEverywhere)) return [];
     return allNodes(survey)
-      .filter((node) => keptOff(survey, member, node).length === 0)
+      .filter((node) => whyBanned(survey, member, node).length === 0)
       .map((node) => `${name}: ${member.resource} on ${node}`);
   });
 }

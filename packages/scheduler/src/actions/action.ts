@@ -57,7 +57,7 @@ export function newAction(
     expectedExitCode: 0,
     inGraph: false,
     inFlight: false,
-    awaited: false,
+    inFlightOnly: false,
   };
   cluster.actions.push(action);
   if (resource) addToResource(resource, action);

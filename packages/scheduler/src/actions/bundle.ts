@@ -6,7 +6,7 @@ import { colocate } from '../constraints/colocation.ts';
 import { orderOperations } from '../constraints/order.ts';
 import { INFINITY } from '../model/score.ts';
 import type { Cluster, Resource } from '../state/cluster.ts';
-import { addInstanceActions, type ForPart, marker } from './collective.ts';
+import { addInstanceActions, collectivePseudoAction, type ForPart } from './collective.ts';
 import { ORDER } from './flags.ts';
 
 export function addBundleOrders(cluster: Cluster, bundle: Resource, addInternalOrders: ForPart): void {
@@ -74,10 +74,10 @@ export function addBundleActions(cluster: Cluster, bundle: Resource, addActions:
   if (state.inner) {
     addActions(cluster, state.inner);
     if (state.inner.clone?.promotable) {
-      marker(cluster, bundle, 'promote', true, true);
-      marker(cluster, bundle, 'promoted', true, true).priority = INFINITY;
-      marker(cluster, bundle, 'demote', true, true);
-      marker(cluster, bundle, 'demoted', true, true).priority = INFINITY;
+      collectivePseudoAction(cluster, bundle, 'promote', true, true);
+      collectivePseudoAction(cluster, bundle, 'promoted', true, true).priority = INFINITY;
+      collectivePseudoAction(cluster, bundle, 'demote', true, true);
+      collectivePseudoAction(cluster, bundle, 'demoted', true, true).priority = INFINITY;
     }
   }
   for (const { ip, remote } of state.replicas) {

@@ -13,18 +13,18 @@ import { pseudoAction } from './obtain.ts';
 export function addCapacityOrders(cluster: Cluster, resource: Resource): void {
   if (!usesCapacity(cluster) || resource.utilization.size === 0) return;
   for (const node of resource.runningOn) {
-    const emptied = emptiedMarker(cluster, node);
+    const emptied = loadStoppedAction(cluster, node);
     order(cluster, { resource, task: 'stop' }, { action: emptied }, ORDER.ifOnSameNodeOrTarget);
   }
   for (const [node] of sortNodes(cluster, resource.scores, currentNode(resource))) {
-    const emptied = emptiedMarker(cluster, node);
+    const emptied = loadStoppedAction(cluster, node);
     order(cluster, { action: emptied }, { resource, task: 'start' }, ORDER.ifOnSameNodeOrTarget);
     order(cluster, { action: emptied }, { resource, task: 'migrate_to' }, ORDER.ifOnSameNodeOrTarget);
   }
 }
 
 /** Returns the pseudo-action that follows all stops on the node. */
-function emptiedMarker(cluster: Cluster, node: Node): Action {
+function loadStoppedAction(cluster: Cluster, node: Node): Action {
   const emptied = pseudoAction(cluster, `load_stopped_${node.name}`);
   if (!emptied.node) {
     emptied.node = node;

@@ -187,7 +187,7 @@ function observe(instance: Resource, activity: InstanceActivity): void {
 }
 
 /** Returns the pseudo-action of a group, clone or bundle for the given task, creating it if needed. */
-export function marker(
+export function collectivePseudoAction(
   cluster: Cluster,
   collective: Resource,
   task: string,
@@ -213,12 +213,12 @@ export function addInstanceActions(
     addActions(cluster, instance);
     observe(instance, activity);
   }
-  marker(cluster, collective, 'start', !activity.starting, true);
-  const running = marker(cluster, collective, 'running', !activity.starting, false);
+  collectivePseudoAction(cluster, collective, 'start', !activity.starting, true);
+  const running = collectivePseudoAction(cluster, collective, 'running', !activity.starting, false);
   running.priority = INFINITY;
   if (activity.active || activity.starting) setFlag(running, ACTION.runnable);
-  const stop = marker(cluster, collective, 'stop', !activity.stopping, true);
-  const stopped = marker(cluster, collective, 'stopped', !activity.stopping, true);
+  const stop = collectivePseudoAction(cluster, collective, 'stop', !activity.stopping, true);
+  const stopped = collectivePseudoAction(cluster, collective, 'stopped', !activity.stopping, true);
   stopped.priority = INFINITY;
   if (!activity.restarting) setFlag(stop, ACTION.migratable);
 }
@@ -235,10 +235,10 @@ export function addCloneActions(cluster: Cluster, clone: Resource, addActions: F
         if (action.task === 'demote') demoting = true;
       }
     }
-    marker(cluster, clone, 'promote', !promoting, true);
-    marker(cluster, clone, 'promoted', !promoting, true).priority = INFINITY;
-    marker(cluster, clone, 'demote', !demoting, true);
-    marker(cluster, clone, 'demoted', !demoting, true).priority = INFINITY;
+    collectivePseudoAction(cluster, clone, 'promote', !promoting, true);
+    collectivePseudoAction(cluster, clone, 'promoted', !promoting, true).priority = INFINITY;
+    collectivePseudoAction(cluster, clone, 'demote', !demoting, true);
+    collectivePseudoAction(cluster, clone, 'demoted', !demoting, true).priority = INFINITY;
   }
   if (clone.notify) addNotifications(cluster, clone);
 }

@@ -24,7 +24,13 @@ interface Notification {
 
 const notifications = new WeakMap<Resource, Map<string, Notification>>();
 
-function marker(cluster: Cluster, resource: Resource, about: Action, type: string, operation: string): Action {
+function notifyPseudoAction(
+  cluster: Cluster,
+  resource: Resource,
+  about: Action,
+  type: string,
+  operation: string,
+): Action {
   const confirmed = type.startsWith('confirmed');
   const key = notifyKey(resource.id, type, about.task);
   const task = confirmed ? 'notified' : 'notify';
@@ -44,15 +50,15 @@ function around(
   let pre: Action | null = null;
   let preDone: Action | null = null;
   if (begin) {
-    pre = marker(cluster, resource, begin, 'pre', operation);
-    preDone = marker(cluster, resource, begin, 'confirmed-pre', operation);
+    pre = notifyPseudoAction(cluster, resource, begin, 'pre', operation);
+    preDone = notifyPseudoAction(cluster, resource, begin, 'confirmed-pre', operation);
     setFlag(pre, ACTION.runnable);
     setFlag(preDone, ACTION.runnable);
     orderActions(pre, preDone, ORDER.ordered);
     orderActions(preDone, begin, ORDER.ordered);
   }
-  const post = marker(cluster, resource, done, 'post', operation);
-  const postDone = marker(cluster, resource, done, 'confirmed-post', operation);
+  const post = notifyPseudoAction(cluster, resource, done, 'post', operation);
+  const postDone = notifyPseudoAction(cluster, resource, done, 'confirmed-post', operation);
   post.priority = INFINITY;
   postDone.priority = INFINITY;
   if (has(done, ACTION.runnable)) {

@@ -122,14 +122,14 @@ function mayProbe(cluster: Cluster, resource: Resource, node: Node): boolean {
   if (resource.removed || resource.known.has(node)) return false;
   if (isSuspected(cluster, resource, node)) return true;
   // Only the bundle's own primitive can run on a bundle node.
-  return isSought(resource, node) && (!node.ofBundle || resource.scores.get(node)?.probe === 'exclusive');
+  return isDiscoveryAllowed(resource, node) && (!node.ofBundle || resource.scores.get(node)?.probe === 'exclusive');
 }
 
 const isSuspected = ({ model: { suspected = [] } }: Cluster, { id, baseId }: Resource, node: Node): boolean =>
   suspected.some((each) => each.node === node.name && (each.resource === id || each.resource === baseId));
 
 /** True if the `discovery` settings of the resource's location constraints allow probing it on the node. */
-export function isSought(resource: Resource, node: Node): boolean {
+export function isDiscoveryAllowed(resource: Resource, node: Node): boolean {
   const discovery = resource.scores.get(node)?.probe;
   const isExclusive = resource.exclusiveDiscovery || topOf(resource).exclusiveDiscovery;
   return isExclusive ? discovery === 'exclusive' : discovery !== 'never';

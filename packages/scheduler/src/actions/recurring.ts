@@ -6,7 +6,7 @@ import { rankOf } from '../state/meta.ts';
 import { actionsWithKey, clearFlag, has, operationKey } from './action.ts';
 import { ACTION, ORDER } from './flags.ts';
 import { obtainAction, startAction } from './obtain.ts';
-import { isSought } from './probes.ts';
+import { isDiscoveryAllowed } from './probes.ts';
 
 const NEVER_RECURRING = new Set([
   'start',
@@ -156,7 +156,7 @@ function addForInactive(cluster: Cluster, resource: Resource, place: Node | null
       continue;
     }
     const optional = running.some(hasResult);
-    if (!optional && !isSought(resource, node)) continue;
+    if (!optional && !isDiscoveryAllowed(resource, node)) continue;
     const action = obtainAction(cluster, resource, key, operation.name, node, optional);
     action.expectedExitCode = 7;
     action.role = 'Stopped';

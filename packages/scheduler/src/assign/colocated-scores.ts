@@ -11,7 +11,7 @@ import { addScores, INFINITY } from '../model/score.ts';
 import { anyAvailable, isAvailable } from '../state/availability.ts';
 import type { Cluster, Colocation, Node, NodeScore, NodeScores, Resource } from '../state/cluster.ts';
 import { addToScore, bringScoreTo, copyScores, replaceScore } from '../state/node-scores.ts';
-import { dependentNeighbour, type Neighbour, neighboursOf } from './colocations.ts';
+import { type ColocatedNeighbor, dependentNeighbor, neighborsOf } from './colocations.ts';
 import { additionOf, ScoreAdditions } from './score-additions.ts';
 
 /** Options for adding the scores of a colocated resource. */
@@ -91,7 +91,7 @@ export function addDependentScores(cluster: Cluster, resource: Resource, colocat
   const result = sumUp(cluster, [], (sum) => {
     let scores = resource.scores;
     for (const colocation of colocations) {
-      scores = addNeighbour(sum, dependentNeighbour(cluster, colocation), scores, options) ?? scores;
+      scores = addNeighbor(sum, dependentNeighbor(cluster, colocation), scores, options) ?? scores;
     }
     return scores;
   });
@@ -102,25 +102,25 @@ export function addDependentScores(cluster: Cluster, resource: Resource, colocat
  * Returns `scores` plus the scores of a resource colocated with `owner` and of its dependents, or `scores` itself if
  * there is nothing to add. The owner's scores are not added if colocations lead back to it.
  */
-export const withNeighbour = (
+export const withNeighborScores = (
   cluster: Cluster,
   owner: Resource,
-  neighbour: Neighbour,
+  neighbor: ColocatedNeighbor,
   scores: NodeScores,
   options: AddingOptions,
-): NodeScores => sumUp(cluster, [owner], (sum) => addNeighbour(sum, neighbour, scores, options)) ?? scores;
+): NodeScores => sumUp(cluster, [owner], (sum) => addNeighbor(sum, neighbor, scores, options)) ?? scores;
 
 /**
  * Adds the scores of a colocated resource to the target's scores. The target's own scores are not added again if
  * colocations lead back to it.
  */
-export function addNeighbourScores(
+export function addNeighborScores(
   cluster: Cluster,
   target: Resource,
-  neighbour: Neighbour,
+  neighbor: ColocatedNeighbor,
   options: AddingOptions,
 ): void {
-  const result = sumUp(cluster, [target], (sum) => addNeighbour(sum, neighbour, target.scores, options));
+  const result = sumUp(cluster, [target], (sum) => addNeighbor(sum, neighbor, target.scores, options));
   if (result) target.scores = result;
 }
 
@@ -130,9 +130,9 @@ export function withPrimaries(cluster: Cluster, resource: Resource): NodeScores 
   return sumUp(cluster, [], (sum) => add(sum, resource, null, 1, adding)) ?? resource.scores;
 }
 
-function addNeighbour(
+function addNeighbor(
   sum: Sum,
-  { colocation, other }: Neighbour,
+  { colocation, other }: ColocatedNeighbor,
   scores: NodeScores,
   { onlyNonNegative, undoable }: AddingOptions,
 ): NodeScores | null {
@@ -201,7 +201,7 @@ function addBeyond(sum: Sum, source: Resource, scores: NodeScores, strength: num
   const { strengthOver } = sum.cluster.placementRules;
   let work = scores;
   sum.onPath.add(source);
-  for (const { colocation, other } of neighboursOf(sum.cluster, source, adding.towardsPrimaries)) {
+  for (const { colocation, other } of neighborsOf(sum.cluster, source, adding.towardsPrimaries)) {
     if (!sum.isFar && !isWithinGroup(colocation)) continue;
     const beyond = { ...adding, colocation, undoable: true };
     work = add(sum, other, work, strengthOver(strength, colocation.score), beyond) ?? work;
@@ -280,7 +280,7 @@ function ownAdditionsAndBeyond(
 ): ScoreAdditions | null {
   const { strengthOver } = sum.cluster.placementRules;
   const additions = new ScoreAdditions(nodes.map(additionOf(sum.cluster, source, strength, adding.colocation)));
-  for (const { colocation, other } of neighboursOf(sum.cluster, source, adding.towardsPrimaries)) {
+  for (const { colocation, other } of neighborsOf(sum.cluster, source, adding.towardsPrimaries)) {
     const next = distinct(strengthOver(strength, colocation.score));
     const beyond = additionsFrom(sum, other, nodes, next, { ...adding, colocation });
     if (!beyond) return null;

@@ -81,7 +81,7 @@ function concernsBundle(bundle: Resource, original: Resource): boolean {
 }
 
 /** A colocation together with the resource at its other end. */
-export interface Neighbour {
+export interface ColocatedNeighbor {
   readonly colocation: Colocation;
   readonly other: Resource;
 }
@@ -90,7 +90,7 @@ export interface Neighbour {
  * Returns the dependent whose scores are added to the primary's. If that is a group member that the whole group must
  * follow, returns the group, because the primary needs a node where all members can run.
  */
-export function dependentNeighbour({ placementRules }: Cluster, colocation: Colocation): Neighbour {
+export function dependentNeighbor({ placementRules }: Cluster, colocation: Colocation): ColocatedNeighbor {
   const { dependent } = colocation;
   const group = dependent.parent?.kind === 'group' ? dependent.parent : null;
   const takesGroup =
@@ -102,14 +102,18 @@ export function dependentNeighbour({ placementRules }: Cluster, colocation: Colo
  * Returns the colocated resources whose scores are added to the resource's: its primaries if `towardsPrimaries` is set,
  * otherwise its dependents.
  */
-export function neighboursOf(cluster: Cluster, resource: Resource, towardsPrimaries: boolean): readonly Neighbour[] {
-  const neighbours = towardsPrimaries
+export function neighborsOf(
+  cluster: Cluster,
+  resource: Resource,
+  towardsPrimaries: boolean,
+): readonly ColocatedNeighbor[] {
+  const neighbors = towardsPrimaries
     ? colocationsOf(cluster, resource).map((colocation) => ({ colocation, other: colocation.primary }))
     : dependentsOf(resource)
         .filter((colocation) => hasInfluence(colocation))
-        .map((colocation) => dependentNeighbour(cluster, colocation));
+        .map((colocation) => dependentNeighbor(cluster, colocation));
   const { passesOnScores } = cluster.placementRules;
-  return neighbours.filter(({ colocation }) =>
+  return neighbors.filter(({ colocation }) =>
     passesOnScores(towardsPrimaries ? colocation.dependent : colocation.primary),
   );
 }
@@ -123,16 +127,16 @@ export function colocatedResources(cluster: Cluster, resource: Resource): readon
   const visit = (each: Resource): void => {
     if (found.has(each)) return;
     found.add(each);
-    visitNeighbours(each);
+    visitNeighbors(each);
   };
-  const visitNeighbours = (each: Resource): void => {
+  const visitNeighbors = (each: Resource): void => {
     for (const { score, primary } of colocationsOf(cluster, each)) if (score === INFINITY) visit(primary);
     for (const { score, dependent } of allDependentsOf(each)) {
       if (score === INFINITY && (!isClone(each) || isClone(dependent))) visit(dependent);
     }
     if (each.kind === 'group') for (const member of each.children) visit(member);
   };
-  visitNeighbours(resource);
+  visitNeighbors(resource);
   found.delete(resource);
   return [...found];
 }

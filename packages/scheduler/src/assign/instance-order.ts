@@ -15,8 +15,8 @@ import {
 } from '../state/cluster.ts';
 import { newScore } from '../state/node-scores.ts';
 import { activeNodes, currentNode } from '../state/place.ts';
-import { withNeighbour } from './colocated-scores.ts';
-import { colocationsOf, dependentNeighbour, dependentsOf } from './colocations.ts';
+import { withNeighborScores } from './colocated-scores.ts';
+import { colocationsOf, dependentNeighbor, dependentsOf } from './colocations.ts';
 
 /**
  * Returns the node's score entry for the instance's clone or bundle. That entry also counts the instances on the node.
@@ -25,20 +25,20 @@ export const parentScore = (instance: Resource, node: Node): NodeScore | undefin
   (instance.parent ?? instance).scores.get(node);
 
 export const sortInstances = (cluster: Cluster, instances: readonly Resource[]): Resource[] =>
-  sortByHalves(instances, instanceOrder(cluster));
+  mergeSort(instances, instanceOrder(cluster));
 
 /**
  * A top-down merge sort. The comparison of instances is not transitive: a multiple-active instance sorts after one that
  * is active on a single node, which sorts after a stopped one if it must leave its node, which sorts after the
  * multiple-active one. The result thus depends on the sort algorithm, and this one gives the same order as Pacemaker.
  */
-export function sortByHalves<T>(items: readonly T[], compare: (left: T, right: T) => number): T[] {
+export function mergeSort<T>(items: readonly T[], compare: (left: T, right: T) => number): T[] {
   if (items.length < 2) return [...items];
   const middle = items.length >> 1;
-  const others = sortByHalves(items.slice(middle), compare);
+  const others = mergeSort(items.slice(middle), compare);
   const merged: T[] = [];
   let taken = 0;
-  for (const item of sortByHalves(items.slice(0, middle), compare)) {
+  for (const item of mergeSort(items.slice(0, middle), compare)) {
     for (; taken < others.length && compare(item, others[taken] as T) > 0; taken += 1) merged.push(others[taken] as T);
     merged.push(item);
   }
@@ -125,12 +125,12 @@ function colocatedScore(cluster: Cluster, instance: Resource): number {
   const options = { onlyNonNegative: false, undoable: false };
   let scores: NodeScores = new Map([[node, newScore()]]);
   for (const colocation of colocationsOf(cluster, clone)) {
-    scores = withNeighbour(cluster, clone, { colocation, other: colocation.primary }, scores, options);
+    scores = withNeighborScores(cluster, clone, { colocation, other: colocation.primary }, scores, options);
   }
   for (const colocation of dependentsOf(clone)) {
     if (!hasInfluence(colocation, instance)) continue;
-    const neighbour = dependentNeighbour(cluster, colocation);
-    scores = withNeighbour(cluster, clone, neighbour, scores, { ...options, onlyNonNegative: true });
+    const neighbor = dependentNeighbor(cluster, colocation);
+    scores = withNeighborScores(cluster, clone, neighbor, scores, { ...options, onlyNonNegative: true });
   }
   return scores.get(node)?.value ?? -INFINITY;
 }

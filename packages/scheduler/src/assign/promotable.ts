@@ -22,9 +22,9 @@ import {
 import { addToScore, contributionsOf } from '../state/node-scores.ts';
 import { currentRoleOf, locationOf, nextRoleOf } from '../state/place.ts';
 import { applyColocation } from './colocate.ts';
-import { addNeighbourScores } from './colocated-scores.ts';
-import { colocationsOf, dependentNeighbour, dependentsOf } from './colocations.ts';
-import { instanceOrder, sortByHalves } from './instance-order.ts';
+import { addNeighborScores } from './colocated-scores.ts';
+import { colocationsOf, dependentNeighbor, dependentsOf } from './colocations.ts';
+import { instanceOrder, mergeSort } from './instance-order.ts';
 
 /**
  * Adds positive promotion scores to the instances' node scores, so that the best nodes for promotion are sure to get an
@@ -199,7 +199,7 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
     else if (place && instance.sortScore >= 0) instance.sortScore = clone.scores.get(place)?.value ?? -INFINITY;
   }
   const compare = instanceOrder(cluster);
-  clone.children = sortByHalves(
+  clone.children = mergeSort(
     clone.children,
     (left, right) =>
       right.sortScore - left.sortScore || currentRoleOf(right) - currentRoleOf(left) || compare(left, right),
@@ -211,12 +211,12 @@ function addRoleColocations(cluster: Cluster, clone: Resource): void {
   for (const colocation of colocationsOf(cluster, clone)) {
     if (colocation.dependentRole !== ROLE.promoted || !cluster.placementRules.promotesByScores(colocation)) continue;
     const options = { onlyNonNegative: false, undoable: colocation.score < INFINITY };
-    addNeighbourScores(cluster, clone, { colocation, other: colocation.primary }, options);
+    addNeighborScores(cluster, clone, { colocation, other: colocation.primary }, options);
   }
   for (const colocation of dependentsOf(clone)) {
     if (colocation.primaryRole !== ROLE.promoted || !hasInfluence(colocation)) continue;
     const options = { onlyNonNegative: true, undoable: true };
-    addNeighbourScores(cluster, clone, dependentNeighbour(cluster, colocation), options);
+    addNeighborScores(cluster, clone, dependentNeighbor(cluster, colocation), options);
   }
 }
 

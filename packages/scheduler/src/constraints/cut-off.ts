@@ -10,8 +10,8 @@ const needsUnfencing = (resource: Resource): boolean =>
   resource.needsUnfencing || resource.children.some(needsUnfencing);
 
 /** Bans the resources that require unfencing from a fabric-fenced node. */
-export function applyCutOff(cluster: Cluster, node: Node): void {
-  const reason = node.model?.cutOff;
+export function applyFabricFencing(cluster: Cluster, node: Node): void {
+  const reason = node.model?.fabricFencedReason;
   if (reason === undefined) return;
   for (const resource of cluster.resources) if (needsUnfencing(resource)) ban(resource, node, 'fabric-fenced', reason);
 }

@@ -40,7 +40,7 @@ function connected(
     resources: [gateway(), ...resources],
     constraints: { ...constraints, locations: [{ id: '1', resource: 'nyx-service', rules: reachable }] },
     history: [...serviceOn(HERE), ...measured],
-    holds: [],
+    overrides: [],
     ...overrides,
   });
 }
@@ -52,7 +52,7 @@ describe("'a node attribute used in a location rule'", () => {
   });
 
   it('points to the ping resource if that is not running', () => {
-    const hold = {
+    const override = {
       kind: 'stop',
       resource: 'gateway',
       node: null,
@@ -61,7 +61,10 @@ describe("'a node attribute used in a location rule'", () => {
       reason: '',
     } as const;
     const resources = [gateway({ 'target-role': 'Stopped' }), ...twoNodes().resources];
-    const { reasons, suggestion } = why(connected([null, null], [], { resources, holds: [hold] }), 'nyx-service');
+    const { reasons, suggestion } = why(
+      connected([null, null], [], { resources, overrides: [override] }),
+      'nyx-service',
+    );
     expect(reasons.map(({ sentence }) => sentence).slice(1)).toEqual([
       `pingd is set by gateway, which is not running on ${HERE} and ${THERE}`,
       'gateway was stopped by root at 2026-12-21 12:00 UTC',
@@ -98,7 +101,7 @@ describe('the dry run of a configuration change', () => {
 
   it('explains each restart in a group by the earlier member that restarts', () => {
     const { resources } = twoNodes();
-    const before = twoNodes({ history: serviceOn(HERE), holds: [] });
+    const before = twoNodes({ history: serviceOn(HERE), overrides: [] });
     // Record a start digest that differs from the configured parameters.
     const history = before.history.map((entry) => ({
       ...entry,

@@ -5,8 +5,8 @@
 import { addScores, INFINITY } from '../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
-import { isLeftOut } from './diagnosis/places.ts';
-import type { Survey } from './diagnosis/survey.ts';
+import { isDependentBanned } from './diagnosis/places.ts';
+import type { PlanIndex } from './diagnosis/survey.ts';
 import type { CandidateReasons, MemberReasons, ScorePart } from './reasons.ts';
 import { contributionWords } from './words.ts';
 
@@ -43,10 +43,13 @@ function standing({ node, score, contributions, available }: Candidate, chosen: 
 }
 
 /** Returns the promotion candidates of a promotable clone, best first. Empty for other resources. */
-export function promotionReasons(survey: Survey, members: readonly ResourceAssignment[]): readonly CandidateReasons[] {
+export function promotionReasons(
+  survey: PlanIndex,
+  members: readonly ResourceAssignment[],
+): readonly CandidateReasons[] {
   const seen = new Set<string>();
   const words = (part: ScoreContribution): string => {
-    if (isLeftOut(survey, part)) return `${stripInstance(part.source)} cannot run there`;
+    if (isDependentBanned(survey, part)) return `${stripInstance(part.source)} cannot run there`;
     return part.source.startsWith('#') ? 'colocated resources' : contributionWords(part);
   };
   return bestFirst(
@@ -55,7 +58,7 @@ export function promotionReasons(survey: Survey, members: readonly ResourceAssig
       seen.add(promotion.node);
       const { node } = promotion;
       const contributions = promotion.contributions.map((part) =>
-        isLeftOut(survey, part) ? { ...part, score: -INFINITY } : part,
+        isDependentBanned(survey, part) ? { ...part, score: -INFINITY } : part,
       );
       const isRefused = contributions.some(({ score }) => score <= -INFINITY);
       const score = isRefused ? -INFINITY : promotion.score;

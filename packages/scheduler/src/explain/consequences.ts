@@ -4,9 +4,9 @@ import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import { attributesSet } from './diagnosis/attribute-sources.ts';
-import { told } from './diagnosis/cause.ts';
+import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
-import { Survey } from './diagnosis/survey.ts';
+import { PlanIndex } from './diagnosis/survey.ts';
 import { configuredTree } from './facts/fact.ts';
 import { changeWords, reasonWords } from './words.ts';
 
@@ -37,7 +37,7 @@ export function consequences(before: ClusterModel, changed: ClusterModel): Conse
   const after = withoutAttributes(changed, attributesSet(before), attributesSet(changed));
   const without = schedule(before);
   const planned = schedule(after);
-  const survey = new Survey(after, planned);
+  const survey = new PlanIndex(after, planned);
   const known = new Set(without.summary.map(changeWords));
   const blocked = new Set(blockedIn(without).map(({ resource }) => resource));
   const configured = new Set(after.resources.flatMap(configuredTree).map(({ id }) => id));
@@ -67,12 +67,12 @@ function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, aft
 }
 
 /** Describes a planned change and, if it interrupts a running resource, its cause. */
-function sentenceOf(survey: Survey, entry: SummaryEntry, configured: ReadonlySet<string>): string {
+function sentenceOf(survey: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string {
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && !configured.has(stripInstance(resource));
   if (isRemoved) return `${changeWords(entry)}: it is no longer configured`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
-  const [cause] = isPlain ? [] : told(whyChanged(survey, resource));
+  const [cause] = isPlain ? [] : causesToReasons(whyChanged(survey, resource));
   if (cause) return `${changeWords(entry)}: ${cause.sentence}`;
   const words = reason === null ? null : reasonWords(reason);
   return words === null || words === reason ? changeWords(entry) : `${changeWords(entry)}: ${words}`;

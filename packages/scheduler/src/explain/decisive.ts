@@ -109,11 +109,11 @@ class Search {
     const { ranked } = this.#inquiry;
     // A resource's type and the nodes where it is active affect almost every decision, so report such facts only if no
     // other fact is decisive.
-    const telling = yield* this.#deciding(
+    const informative = yield* this.#deciding(
       ranked.filter((fact) => !isPlain(fact)),
       wanted,
     );
-    if (telling.length > 0) return telling;
+    if (informative.length > 0) return informative;
     return yield* this.#deciding(ranked.filter(isPlain), wanted);
   }
 

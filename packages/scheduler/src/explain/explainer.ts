@@ -4,8 +4,8 @@ import type { Schedule } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
 import { withPresentSettings } from '../state/present-settings.ts';
 import { DEFAULT_LIMITS, type Decisive, findDecisive, type SearchLimits } from './decisive.ts';
-import { fateWords } from './diagnosis/fate.ts';
-import { Survey } from './diagnosis/survey.ts';
+import { describeOutcome } from './diagnosis/fate.ts';
+import { PlanIndex } from './diagnosis/survey.ts';
 import type { Fact } from './facts/fact.ts';
 import { factsOf } from './facts/list.ts';
 import { type Members, membersIn } from './members.ts';
@@ -19,7 +19,7 @@ export class Explainer {
   readonly model: ClusterModel;
   readonly plan: Schedule;
   readonly members: Members;
-  readonly survey: Survey;
+  readonly survey: PlanIndex;
   readonly #limits: SearchLimits;
   #facts: readonly Fact[] | null = null;
 
@@ -29,7 +29,7 @@ export class Explainer {
     this.model = model;
     this.plan = schedule(model);
     this.members = membersIn(model);
-    this.survey = new Survey(model, this.plan);
+    this.survey = new PlanIndex(model, this.plan);
     this.#limits = limits;
   }
 
@@ -67,8 +67,8 @@ export class Explainer {
    */
   #otherwise(other: Schedule, subject: string): string {
     const ids = this.members(other, subject);
-    const words = fateWords(new Survey(this.model, other), subject);
-    if (words !== fateWords(this.survey, subject)) return words;
+    const words = describeOutcome(new PlanIndex(this.model, other), subject);
+    if (words !== describeOutcome(this.survey, subject)) return words;
     const changes = other.summary.filter(({ resource }) => resource !== null && ids.has(resource)).map(changeWords);
     return changes.length === 0 ? words : changes.join(', ');
   }

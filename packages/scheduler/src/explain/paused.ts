@@ -6,7 +6,7 @@
 export type Paused<Outcome> = Generator<void, Outcome, void>;
 
 /** Runs a pausable computation to completion and returns its result. */
-export function atOnce<Outcome>(work: Paused<Outcome>): Outcome {
+export function runToCompletion<Outcome>(work: Paused<Outcome>): Outcome {
   for (;;) {
     const step = work.next();
     if (step.done) return step.value;

@@ -8,11 +8,11 @@ import { formatScore } from '../model/score.ts';
 import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import type { PresentFailure } from '../status/resource-activity.ts';
-import { type Cause, told } from './diagnosis/cause.ts';
+import { type Cause, causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
-import { whyIdle } from './diagnosis/idle.ts';
+import { whyUnmanaged } from './diagnosis/idle.ts';
 import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
-import { Survey } from './diagnosis/survey.ts';
+import { PlanIndex } from './diagnosis/survey.ts';
 import { contributionWords, resultWords } from './words.ts';
 
 /**
@@ -23,7 +23,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return withCauses('it is blocked', whyIdle(new Survey(model, plan), assignment));
+  if (blocked) return withCauses('it is blocked', whyUnmanaged(new PlanIndex(model, plan), assignment));
   if (!managed) return 'it is unmanaged: the cluster monitors it but does not start or stop it';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
@@ -52,7 +52,7 @@ function heldBackWords(
     ({ blocked, verb, resource: id }) =>
       blocked && (verb === 'Start' || verb === 'Promote') && members.some((each) => each.resource === id),
   );
-  const causes = entry ? whyChanged(new Survey(model, plan), resource) : [];
+  const causes = entry ? whyChanged(new PlanIndex(model, plan), resource) : [];
   if (causes.length === 0) return null;
   return withCauses(entry?.verb === 'Start' ? 'it cannot start' : 'it cannot be promoted', causes);
 }
@@ -75,8 +75,9 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   const [first] = instances;
   if (!first) return 'it has not been scheduled yet';
   const placed = instances.filter(({ nextNode }) => nextNode !== null);
-  const telling = instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
-  if (telling) return placementWords(model, plan, telling.resource);
+  const representative =
+    instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
+  if (representative) return placementWords(model, plan, representative.resource);
   if (placed.every((each) => awaitsQuorum(model, plan, each))) return NO_QUORUM;
   const held = heldBackWords(model, plan, placed, primitive);
   if (held !== null) return held;
@@ -87,12 +88,12 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   if (promoted.length > 0) return `it is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
   if (clone.meta['target-role'] === 'Unpromoted')
     return `it is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
-  return withCauses('it is not promoted on any node', whyPromotedNowhere(new Survey(model, plan), primitive));
+  return withCauses('it is not promoted on any node', whyPromotedNowhere(new PlanIndex(model, plan), primitive));
 }
 
-function withCauses(fate: string, causes: readonly Cause[]): string {
-  const reasons = told(causes).map(({ sentence }) => sentence);
-  return reasons.length === 0 ? fate : `${fate}: ${reasons.join('; ')}`;
+function withCauses(outcome: string, causes: readonly Cause[]): string {
+  const reasons = causesToReasons(causes).map(({ sentence }) => sentence);
+  return reasons.length === 0 ? outcome : `${outcome}: ${reasons.join('; ')}`;
 }
 
 /** Describes a failure that has not been recovered, such as `monitor failed on alpha: not running`. */
@@ -106,7 +107,7 @@ function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: Resourc
   const predecessor = plan.assignment.resources.find((each) => each.resource === before);
   if (predecessor?.nextNode === null)
     return `it must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
-  const reasons = told(whyNowhere(new Survey(model, plan), resource)).map(({ sentence }) => sentence);
+  const reasons = causesToReasons(whyNowhere(new PlanIndex(model, plan), resource)).map(({ sentence }) => sentence);
   return reasons.length === 0 ? 'no node can run it' : `it runs nowhere: ${reasons.join('; ')}`;
 }
 

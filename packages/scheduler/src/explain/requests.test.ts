@@ -5,7 +5,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import { dummy, member, runningOn, serviceOn, stoppedOn, twoNodes } from '../../test/models.ts';
-import { type ClusterModel, type HoldModel, INFINITY, type ResourceHistory, schedule, why, whyNot } from '../index.ts';
+import {
+  type ClusterModel,
+  INFINITY,
+  type OverrideModel,
+  type ResourceHistory,
+  schedule,
+  why,
+  whyNot,
+} from '../index.ts';
 import { inject } from '../simulate/inject.ts';
 import type { WhyAnswer } from './reasons.ts';
 
@@ -13,7 +21,7 @@ const [HERE, THERE] = ['nyx-primary', 'nyx-secondary'];
 const ASKED = { at: '2026-12-21T12:00:00.000Z', by: 'root', reason: 'upgrade' } as const;
 const WORDS = 'by root at 2026-12-21 12:00 UTC ("upgrade")';
 
-const hold = (kind: HoldModel['kind'], resource: string | null, node: string | null = null): HoldModel => ({
+const override = (kind: OverrideModel['kind'], resource: string | null, node: string | null = null): OverrideModel => ({
   kind,
   resource,
   node,
@@ -47,19 +55,19 @@ function withData(meta: Readonly<Record<string, string>>, overrides: Partial<Clu
       colocations: [{ id: '1', dependent: 'nyx-service', primary: 'data', primaryRole: 'Promoted', score: INFINITY }],
     },
     history: RUNNING,
-    holds: [],
+    overrides: [],
     ...overrides,
   });
 }
 
-const told = ({ sentence, reasons }: Pick<WhyAnswer, 'sentence' | 'reasons'>): readonly string[] => [
+const sentencesOf = ({ sentence, reasons }: Pick<WhyAnswer, 'sentence' | 'reasons'>): readonly string[] => [
   sentence,
   ...reasons.map((reason) => reason.sentence),
 ];
 
 describe('an operator override or request', () => {
-  const stopped = withData({ 'target-role': 'Stopped' }, { history: RESTING, holds: [hold('stop', 'data')] });
-  const alone = withData({ maintenance: 'true' }, { holds: [hold('maintenance', 'data')] });
+  const stopped = withData({ 'target-role': 'Stopped' }, { history: RESTING, overrides: [override('stop', 'data')] });
+  const alone = withData({ maintenance: 'true' }, { overrides: [override('maintenance', 'data')] });
   const { options } = twoNodes();
 
   it.each([
@@ -77,7 +85,7 @@ describe('an operator override or request', () => {
       'node maintenance mode',
       {
         ...inject(withData({}), [{ kind: 'node', node: THERE, state: 'maintenance' }]),
-        holds: [hold('maintenance', null, THERE)],
+        overrides: [override('maintenance', null, THERE)],
       },
       'nyx-service',
       `${THERE} was put in maintenance mode ${WORDS}`,
@@ -85,7 +93,7 @@ describe('an operator override or request', () => {
     ],
     [
       'cluster maintenance mode',
-      withData({}, { options: { ...options, maintenanceMode: true }, holds: [hold('maintenance', null)] }),
+      withData({}, { options: { ...options, maintenanceMode: true }, overrides: [override('maintenance', null)] }),
       'nyx-service',
       `the cluster was put in maintenance mode ${WORDS}`,
       'maintenance off',
@@ -100,7 +108,10 @@ describe('an operator override or request', () => {
   );
 
   it('reports the state of resources on an unreachable node as uncertain', () => {
-    const model = withData({}, { options: { ...options, maintenanceMode: true }, holds: [hold('maintenance', null)] });
+    const model = withData(
+      {},
+      { options: { ...options, maintenanceMode: true }, overrides: [override('maintenance', null)] },
+    );
     const nodes = model.nodes.map((node) => (node.name === HERE ? { ...node, presence: 'lost' as const } : node));
     const dc = THERE;
     expect(why({ ...model, nodes, dc }, 'nyx-service').sentence).toBe(
@@ -120,12 +131,12 @@ describe('an operator override or request', () => {
 
   it('is reported as a restart while the restart is in progress', () => {
     const answer = why(withData({ 'target-role': 'Stopped' }, { history: RESTING, restarting: ['data'] }), 'data');
-    expect(told(answer)).toContain('data is being restarted and will start again after it has stopped');
+    expect(sentencesOf(answer)).toContain('data is being restarted and will start again after it has stopped');
   });
 
   it('names the only node that has up-to-date data', () => {
     const condition = { kind: 'attribute', attribute: '#uname', comparison: 'ne', value: HERE } as const;
-    const model = withData({}, { holds: [hold('promotion', 'data', HERE)] });
+    const model = withData({}, { overrides: [override('promotion', 'data', HERE)] });
     const claim = {
       id: 'x',
       resource: 'data',

@@ -11,13 +11,13 @@ import type { ResourceAssignment } from '../plan/schedule.ts';
 import { nodeNames, requireNode, unknownName } from '../simulate/model-names.ts';
 import { stripInstance } from '../state/names.ts';
 import { memberReasons, promotionReasons } from './candidates.ts';
-import { remedyOf, told } from './diagnosis/cause.ts';
+import { causesToReasons, remedyOf } from './diagnosis/cause.ts';
 import { type Diagnosis, diagnose, diagnoseAbsence } from './diagnosis/diagnose.ts';
 import { orderWords, stepsOf } from './diagnosis/steps.ts';
-import { vainConstraints } from './diagnosis/vain-constraints.ts';
+import { ineffectiveConstraints } from './diagnosis/vain-constraints.ts';
 import { Explainer } from './explainer.ts';
 import { configuredTree } from './facts/fact.ts';
-import { atOnce, type Paused } from './paused.ts';
+import { type Paused, runToCompletion } from './paused.ts';
 import type { Question } from './question.ts';
 import type { WhyAnswer, WhyNotAnswer } from './reasons.ts';
 
@@ -25,7 +25,7 @@ import type { WhyAnswer, WhyNotAnswer } from './reasons.ts';
  * Explains the placement and planned actions of a resource of any kind, or of an instance (`id:N`). Throws
  * `NYX_SCHEDULER_UNKNOWN_NAME` if the resource does not exist.
  */
-export const why = (model: ClusterModel, resource: string): WhyAnswer => atOnce(askWhy(model, resource));
+export const why = (model: ClusterModel, resource: string): WhyAnswer => runToCompletion(askWhy(model, resource));
 
 /** The pausable form of {@link why}. */
 export function* askWhy(model: ClusterModel, resource: string): Paused<WhyAnswer> {
@@ -49,7 +49,7 @@ export const whyNot = (
   resource: string,
   node: string,
   role: 'Promoted' | null = null,
-): WhyNotAnswer => atOnce(askWhyNot(model, resource, node, role));
+): WhyNotAnswer => runToCompletion(askWhyNot(model, resource, node, role));
 
 /** The pausable form of {@link whyNot}. */
 export function* askWhyNot(
@@ -73,7 +73,7 @@ export function* askWhyNot(
 function* explained(
   explainer: Explainer,
   resource: string,
-  { sentence, causes, isWell, isDecidedByScore }: Diagnosis,
+  { sentence, causes, isHealthy, isDecidedByScore }: Diagnosis,
   question: Question,
 ): Paused<Omit<WhyAnswer, 'actions' | 'orders'>> {
   const { survey } = explainer;
@@ -81,11 +81,11 @@ function* explained(
   return {
     resource,
     sentence,
-    reasons: told(causes),
-    because: isWell || causes.length > 0 ? null : yield* explainer.because(question, resource),
-    remarks: vainConstraints(survey)
-      .filter(({ resources }) => resources.some((id) => members.some((member) => survey.isMeant(id, member.resource))))
-      .map((vain) => vain.sentence),
+    reasons: causesToReasons(causes),
+    because: isHealthy || causes.length > 0 ? null : yield* explainer.because(question, resource),
+    remarks: ineffectiveConstraints(survey)
+      .filter(({ resources }) => resources.some((id) => members.some((member) => survey.refersTo(id, member.resource))))
+      .map((ineffective) => ineffective.sentence),
     suggestion: remedyOf(causes),
     isDecidedByScore,
     members: members.map(memberReasons),

@@ -11,22 +11,22 @@ import { ACTION, ORDER } from '../actions/flags.ts';
 import type { Action } from '../state/cluster.ts';
 
 /** Returns the in-flight operations that precede `then` through pseudo-actions that are not in the graph. */
-export function awaitedThroughMarkers(then: Action): readonly Action[] {
+export function inFlightPredecessors(then: Action): readonly Action[] {
   const found = new Set<Action>();
   const seen = new Set<Action>();
-  const open: Action[] = markersBefore(then);
+  const open: Action[] = omittedPseudoActionsBefore(then);
   for (let marker = open.pop(); marker; marker = open.pop()) {
     if (seen.has(marker)) continue;
     seen.add(marker);
     for (const { action, flags } of marker.before) {
       if (flags !== ORDER.none && action.inFlight && action !== then) found.add(action);
     }
-    open.push(...markersBefore(marker));
+    open.push(...omittedPseudoActionsBefore(marker));
   }
   return [...found].sort((left, right) => left.index - right.index);
 }
 
-const markersBefore = (then: Action): Action[] =>
+const omittedPseudoActionsBefore = (then: Action): Action[] =>
   then.before
     .filter(({ action, flags }) => flags !== ORDER.none && has(action, ACTION.pseudo) && !action.inGraph)
     .map(({ action }) => action);

@@ -8,11 +8,11 @@ import { flagsOf } from '../ordering/collective.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
 import type { Action, Cluster, Node, Relation, Resource } from '../state/cluster.ts';
 import { failureHandling, HANDLING, settingsOf } from '../state/operations.ts';
-import { awaitedThroughMarkers } from './awaited.ts';
+import { inFlightPredecessors } from './awaited.ts';
 import { breakLoops } from './loops.ts';
 import type { Pair } from './pair.ts';
 import { relayOf } from './relay.ts';
-import { isInForce, isInGraph, waitsForMigrated } from './select.ts';
+import { isInGraph, isOrderingEffective, waitsForMigrated } from './select.ts';
 
 /** Returns all actions, resource by resource, followed by the cluster-level actions. */
 function inOrder(cluster: Cluster): readonly Action[] {
@@ -97,13 +97,13 @@ function ordersAmong(actions: readonly Action[]): readonly Pair[] {
     if (action.inFlight) return;
     for (const relation of action.before) {
       const first = places.get(relation.action);
-      if (first === undefined || !isInForce(action, relation)) continue;
+      if (first === undefined || !isOrderingEffective(action, relation)) continue;
       const yields = waitsForRoom(relation) || waitsForMigrated(relation);
       pairs.push({ first, then, yields, vital: isVital(relation.action, action) });
     }
     if (!hasInFlight) return;
-    for (const awaited of awaitedThroughMarkers(action)) {
-      const first = places.get(awaited);
+    for (const inFlight of inFlightPredecessors(action)) {
+      const first = places.get(inFlight);
       if (first !== undefined) pairs.push({ first, then });
     }
   });
@@ -194,7 +194,7 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     meta: isOperation ? { ...resource.meta, ...settings?.meta } : {},
     digests: carriesDigest ? digestsFor(cluster, resource, node, action.task, action.intervalMs) : null,
     inFlight: action.inFlight,
-    awaited: action.inFlight && has(action, ACTION.optional),
+    inFlight: action.inFlight && has(action, ACTION.optional),
     failureIgnored: kind === 'notify',
     priority: action.priority,
     reason: action.reason,

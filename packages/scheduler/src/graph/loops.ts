@@ -6,7 +6,7 @@
  * that closes the cycle is dropped, or another one if that ordering is `vital`.
  */
 import type { Pair } from './pair.ts';
-import { withoutHarmlessOnes } from './turns.ts';
+import { dropNonVitalEdges } from './turns.ts';
 
 /** Returns the orderings among `count` actions, without those that must be dropped to break cycles. */
 export function breakLoops(count: number, pairs: readonly Pair[]): readonly Pair[] {
@@ -18,7 +18,7 @@ export function breakLoops(count: number, pairs: readonly Pair[]): readonly Pair
   }
   const rest = pairs.filter((pair) => !leftOut.has(pair));
   const closing = closingPairs(count, rest);
-  if ([...closing].some(({ vital }) => vital)) return withoutHarmlessOnes(count, rest);
+  if ([...closing].some(({ vital }) => vital)) return dropNonVitalEdges(count, rest);
   return rest.filter((pair) => !closing.has(pair));
 }
 

@@ -33,7 +33,7 @@ function goesWithGuest({ resource }: Action, node: Node): boolean {
 const ENTAILS_NOTHING = ORDER.ordered | ORDER.firstImpliesThenGraphed | ORDER.thenImpliesFirstGraphed;
 
 /** True if `then` must wait for the other action of this ordering in the transition graph. */
-export function isInForce(then: Action, relation: Relation): boolean {
+export function isOrderingEffective(then: Action, relation: Relation): boolean {
   const first = relation.action;
   const flags = relation.flags;
   if (flags === ORDER.none) return false;

@@ -5,10 +5,10 @@
 import type { Pair } from './pair.ts';
 
 /** Returns an acyclic subset of the orderings that keeps the vital ones wherever possible. */
-export function withoutHarmlessOnes(count: number, pairs: readonly Pair[]): readonly Pair[] {
-  const turns = new Turns(count, pairs);
+export function dropNonVitalEdges(count: number, pairs: readonly Pair[]): readonly Pair[] {
+  const turns = new ForcedTopologicalSort(count, pairs);
   turns.takeReady();
-  for (let item = turns.leastBound(); item !== null; item = turns.leastBound()) {
+  for (let item = turns.nextCycleBreak(); item !== null; item = turns.nextCycleBreak()) {
     turns.take(item);
     turns.takeReady();
   }
@@ -18,7 +18,7 @@ export function withoutHarmlessOnes(count: number, pairs: readonly Pair[]): read
 /**
  * A topological sort that can be forced: an item is taken once all its predecessors are, or earlier to break a cycle.
  */
-class Turns {
+class ForcedTopologicalSort {
   taken = 0;
   private readonly turn: number[];
   private readonly waiting: number[];
@@ -63,7 +63,7 @@ class Turns {
    * Returns the item at which to break a cycle: the first one with no pending vital predecessor, otherwise the first
    * one on any cycle. Returns `null` if no cycle is left.
    */
-  leastBound(): number | null {
+  nextCycleBreak(): number | null {
     let first: number | null = null;
     for (let item = 0; item < this.count; item += 1) {
       if (this.turn[item] !== -1 || !this.isOnLoop(item)) continue;

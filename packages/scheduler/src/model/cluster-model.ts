@@ -54,7 +54,7 @@ export interface UnknownReference {
 }
 
 /** An override: a runtime request that applies on top of the configuration, with who made it, when and why. */
-export interface HoldModel {
+export interface OverrideModel {
   /**
    * The kind of override:
    * - `maintenance`: the resource, the node or, if neither is given, the whole cluster is in maintenance mode.
@@ -105,7 +105,7 @@ export interface ClusterModel {
    * The active overrides. The model's settings and constraints already reflect them, so this list is used only to
    * explain who requested what. Absent if the model does not come from a live Nyx cluster.
    */
-  readonly holds?: readonly HoldModel[];
+  readonly overrides?: readonly OverrideModel[];
   /**
    * The resources that are stopped as part of a restart and will start again automatically. Used only for explanations.
    */

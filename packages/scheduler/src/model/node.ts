@@ -79,7 +79,7 @@ export interface NodeModel {
    * If set, the node is online but still fabric-fenced, because its unfencing failed or cannot start yet. The value is
    * the reason. Resources that require unfencing are banned from the node.
    */
-  readonly cutOff?: string;
+  readonly fabricFencedReason?: string;
   /**
    * False if the node has `resource-discovery-enabled=false`, which disables probes on a remote or guest node. Defaults
    * to true.

@@ -125,7 +125,7 @@ export function flagsForOrdering(action: Action, node: Node | null): number {
  * True if a resource on `node` loses the clone that it depends on for a while: the clone has no instance on that node,
  * so any instance would do, and all instances are being restarted or promoted again.
  */
-export function isBegunAnewEverywhere(done: Action, node: Node): boolean {
+export function restartsAllInstances(done: Action, node: Node): boolean {
   const collective = done.resource;
   if ((collective?.kind !== 'clone' && collective?.kind !== 'bundle') || !isDone(done)) return false;
   const task = originalTask(done);

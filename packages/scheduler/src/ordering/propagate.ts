@@ -8,7 +8,7 @@ import { ACTION, ORDER } from '../actions/flags.ts';
 import { type Action, type Cluster, outermost, type Relation, type Resource } from '../state/cluster.ts';
 import { locationOf } from '../state/place.ts';
 import { blockColocated } from './block-colocated.ts';
-import { actionForOrdering, flagsForOrdering, isBegunAnewEverywhere, originalTask } from './collective.ts';
+import { actionForOrdering, flagsForOrdering, originalTask, restartsAllInstances } from './collective.ts';
 import { type Propagation, revisitAfter } from './propagation.ts';
 import { type Changes, updateOrdered } from './update.ts';
 
@@ -157,7 +157,7 @@ function evaluate(propagation: Propagation, then: Action, relation: Relation, ch
     first = actionForOrdering(first);
   }
   let firstFlags = flagsForOrdering(first, thenNode);
-  if (thenNode && propagation.cluster.placementRules.needsSomeInstance && isBegunAnewEverywhere(first, thenNode)) {
+  if (thenNode && propagation.cluster.placementRules.needsSomeInstance && restartsAllInstances(first, thenNode)) {
     firstFlags &= ~ACTION.optional;
   }
   const thenFlags = flagsForOrdering(then, firstNode);

@@ -65,13 +65,13 @@ export function readCondition(text: string): ConditionReading {
   try {
     return { ok: true, condition: new ConditionReader(tokens).whole() };
   } catch (error) {
-    if (error instanceof Misfit) return { ok: false, expected: error.expected, found: error.found };
+    if (error instanceof ConditionSyntaxError) return { ok: false, expected: error.expected, found: error.found };
     throw error;
   }
 }
 
 /** A syntax error. It aborts the parser and is always caught in `readCondition`. */
-class Misfit extends Error {
+class ConditionSyntaxError extends Error {
   readonly expected: string;
   readonly found: string;
   constructor(expected: string, found: string) {
@@ -202,7 +202,7 @@ class ConditionReader {
   }
 
   #misfit(expected: string): never {
-    throw new Misfit(expected, this.#tokens[this.#next]?.text ?? '');
+    throw new ConditionSyntaxError(expected, this.#tokens[this.#next]?.text ?? '');
   }
 }
 

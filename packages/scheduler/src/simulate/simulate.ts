@@ -3,8 +3,8 @@
  * result is plain data and omits resource parameters, which may contain secrets.
  */
 
-import { Survey } from '../explain/diagnosis/survey.ts';
-import { vainConstraints } from '../explain/diagnosis/vain-constraints.ts';
+import { PlanIndex } from '../explain/diagnosis/survey.ts';
+import { ineffectiveConstraints } from '../explain/diagnosis/vain-constraints.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { GraphAction, GraphEdge, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
@@ -78,7 +78,7 @@ export function simulate(model: ClusterModel, request: SimulationInput): Simulat
   const assumed = inject(model, request.changes);
   const before = describeStatus(assumed);
   const first = schedule(assumed);
-  const remarks = vainConstraints(new Survey(assumed, first)).map(({ sentence }) => sentence);
+  const remarks = ineffectiveConstraints(new PlanIndex(assumed, first)).map(({ sentence }) => sentence);
   if (!request.run || !hasWork(first)) {
     const after = request.run ? before : null;
     return { before, remarks, transitions: [transition(first, null)], settled: request.run ? true : null, after };

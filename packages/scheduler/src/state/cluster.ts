@@ -283,7 +283,7 @@ export interface Action {
   /** True if the operation is already executing. */
   inFlight: boolean;
   /** True if the action is in the graph only because it is already executing. */
-  awaited: boolean;
+  inFlightOnly: boolean;
 }
 
 /** One side of an ordering: an existing action, or an operation of a resource. */

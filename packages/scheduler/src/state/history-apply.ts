@@ -148,15 +148,15 @@ function applyShutdownLock(cluster: Cluster, resource: Resource, node: Node, sin
 function noteRecurring(cluster: Cluster, resource: Resource, node: Node, records: readonly OperationRecord[]): void {
   if (!node.online) return;
   const { start, stop } = activeFrom(records);
-  const told = new Set<Action>();
+  const withCurrentResult = new Set<Action>();
   records.forEach((record, index) => {
     if (start < stop && index <= stop) return;
     if (index < start) return;
     if (record.intervalMs === 0 || record.status === 'pending') return;
     const key = operationKey(resource.id, record.operation, record.intervalMs);
     const action = obtainAction(cluster, resource, key, record.operation, node, true);
-    if (!isExpiredFailure(cluster, resource, record)) told.add(action);
-    if (told.has(action)) clearFlag(action, ACTION.expired);
+    if (!isExpiredFailure(cluster, resource, record)) withCurrentResult.add(action);
+    if (withCurrentResult.has(action)) clearFlag(action, ACTION.expired);
     else setFlag(action, ACTION.expired);
   });
 }

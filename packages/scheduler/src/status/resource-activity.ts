@@ -60,7 +60,7 @@ const namesOf = (nodes: Iterable<Node>): readonly string[] => Array.from(nodes, 
 function presentFailure(cluster: Cluster, resource: Resource): PresentFailure | null {
   const present = resource.failedOperations.findLast(
     ({ node, record }) =>
-      resource.runningOn.includes(node) && (resource.failed || !isMadeGood(cluster, resource, node, record)),
+      resource.runningOn.includes(node) && (resource.failed || !isSuperseded(cluster, resource, node, record)),
   );
   if (!present) return null;
   const { node, record } = present;
@@ -72,7 +72,7 @@ function presentFailure(cluster: Cluster, resource: Resource): PresentFailure | 
  * True if an ignored failure is over. Any later success supersedes a failed one-time operation. A failed recurring
  * monitor is superseded only by a successful operation that changes the resource's state.
  */
-function isMadeGood(cluster: Cluster, resource: Resource, node: Node, failed: OperationRecord): boolean {
+function isSuperseded(cluster: Cluster, resource: Resource, node: Node, failed: OperationRecord): boolean {
   const records = sortRecords(historyOf(cluster, node.name, resource.historyName ?? resource.id));
   return records
     .slice(records.indexOf(failed) + 1)

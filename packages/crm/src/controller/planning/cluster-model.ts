@@ -105,7 +105,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     resourceDefaults: metaAttributes(defaults),
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
     constraints: constraintModels(state, configuration),
-    holds: state.holds,
+    overrides: state.holds,
     restarting: state.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),
     history: histories(state, configuration),
@@ -177,8 +177,8 @@ function accessModel(
   if (unfencedMs !== null) return { unfencedAt: Math.floor(unfencedMs / 1000) };
   // What runs there is found out all the same, or nothing of it could be started elsewhere.
   if (phase === 'cut-off') return { unfencedAt: 1 };
-  const cutOff = unfencingTrouble(state, configuration, name);
-  return cutOff === null ? {} : { unfencedAt: 1, cutOff };
+  const fabricFencedReason = unfencingTrouble(state, configuration, name);
+  return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
 }
 
 /** The agent of a configured resource, whose name was checked when the document was read. */

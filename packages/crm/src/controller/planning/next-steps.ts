@@ -22,7 +22,7 @@ export function readyActions(
     (action) =>
       !isMarker(action) &&
       !action.inFlight &&
-      !action.awaited &&
+      !action.inFlight &&
       (!waits.has(action.id) || (!waitsForWork.has(action.id) && needsNoFencing(action))),
   );
 }

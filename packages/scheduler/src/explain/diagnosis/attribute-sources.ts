@@ -8,15 +8,15 @@ import type { PrimitiveModel } from '../../model/resource.ts';
 import { configuredPrimitives } from '../../simulate/model-names.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { failuresBehind } from './failures.ts';
-import { nodeTrouble } from './nodes.ts';
+import { nodeUnavailableCause } from './nodes.ts';
 import { stoppedOnPurpose } from './requests.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 interface Measure {
   /** Returns the name of the node attribute that the resource sets. */
   readonly attribute: (resource: PrimitiveModel) => string;
   /** Returns a phrase that describes what the agent measures. It is printed after the resource name. */
-  readonly tells: (resource: PrimitiveModel) => string;
+  readonly description: (resource: PrimitiveModel) => string;
 }
 
 /** The node attributes that each agent type sets, according to the agent's metadata. */
@@ -24,31 +24,32 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
   ping: [
     {
       attribute: ({ parameters }) => parameters.name ?? 'pingd',
-      tells: ({ parameters }) =>
+      description: ({ parameters }) =>
         `counts the reachable ping targets (${parameters.host_list ?? 'host_list'}): check the network between them and the nodes`,
     },
   ],
   ethmonitor: [
     {
       attribute: ({ parameters }) => parameters.name ?? `ethmonitor-${parameters.interface}`,
-      tells: ({ parameters }) => `monitors the link of ${parameters.interface ?? 'an interface'}: check that link`,
+      description: ({ parameters }) =>
+        `monitors the link of ${parameters.interface ?? 'an interface'}: check that link`,
     },
   ],
   pgsql: [
-    { attribute: ({ id }) => `${id}-status`, tells: () => 'reports the PostgreSQL replication state' },
-    { attribute: ({ id }) => `${id}-data-status`, tells: () => 'reports whether the data is up to date' },
+    { attribute: ({ id }) => `${id}-status`, description: () => 'reports the PostgreSQL replication state' },
+    { attribute: ({ id }) => `${id}-data-status`, description: () => 'reports whether the data is up to date' },
   ],
   SAPInstance: [
     {
       attribute: ({ parameters }) => `runs_ers_${parameters.InstanceName?.split('_')[0]}`,
-      tells: () => 'reports where the enqueue replication server runs',
+      description: () => 'reports where the enqueue replication server runs',
     },
   ],
-  HealthCPU: [{ attribute: () => '#health-cpu', tells: () => 'monitors CPU idle time' }],
-  HealthIOWait: [{ attribute: () => '#health-iowait', tells: () => 'monitors CPU I/O wait time' }],
-  HealthSMART: [{ attribute: () => '#health-smart', tells: () => 'monitors the SMART status of the disks' }],
+  HealthCPU: [{ attribute: () => '#health-cpu', description: () => 'monitors CPU idle time' }],
+  HealthIOWait: [{ attribute: () => '#health-iowait', description: () => 'monitors CPU I/O wait time' }],
+  HealthSMART: [{ attribute: () => '#health-smart', description: () => 'monitors the SMART status of the disks' }],
   attribute: [
-    { attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`, tells: () => 'sets it while it runs' },
+    { attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`, description: () => 'sets it while it runs' },
   ],
 };
 
@@ -61,13 +62,13 @@ export const attributesSet = (model: ClusterModel): ReadonlySet<string> =>
   );
 
 /** Explains why a node attribute has its value, or is unset, on the node. Empty if there is nothing to add. */
-export function attributeCauses(survey: Survey, attribute: string, node: string): readonly Cause[] {
+export function attributeCauses(survey: PlanIndex, attribute: string, node: string): readonly Cause[] {
   for (const { primitive } of configuredPrimitives(survey.model)) {
     const measure = setBy(primitive).find((each) => each.attribute(primitive) === attribute);
     if (!measure) continue;
     const members = survey.members(primitive.id);
     if (members.some(({ currentNodes }) => currentNodes.includes(node))) {
-      return [plainCause(`${attribute} is set by ${primitive.id}, which ${measure.tells(primitive)}`)];
+      return [plainCause(`${attribute} is set by ${primitive.id}, which ${measure.description(primitive)}`)];
     }
     return [
       {
@@ -84,9 +85,9 @@ export function attributeCauses(survey: Survey, attribute: string, node: string)
 }
 
 /** Checks the common reasons why the resource that sets an attribute is not running on the node. */
-function whyAbsent(survey: Survey, resource: string, node: string): readonly Cause[] {
-  const trouble = nodeTrouble(survey, node);
-  if (trouble) return [trouble];
+function whyAbsent(survey: PlanIndex, resource: string, node: string): readonly Cause[] {
+  const unavailable = nodeUnavailableCause(survey, node);
+  if (unavailable) return [unavailable];
   const [member] = survey.members(resource).filter(({ nextNode }) => nextNode === null);
   const parts = member?.candidates.find((each) => each.node === node)?.contributions ?? [];
   if (!member) return [];

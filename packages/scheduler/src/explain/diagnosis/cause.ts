@@ -16,9 +16,9 @@ export interface Cause {
   /** True if the cause applies to every node, so it alone explains why a resource is stopped. */
   readonly isEverywhere?: boolean;
   /** True if the cause only states that the members of a group run together. */
-  readonly isCompany?: boolean;
+  readonly isGroupColocation?: boolean;
   /** True if the node is allowed but another node has a better score. */
-  readonly isOutdone?: boolean;
+  readonly isOutscored?: boolean;
   /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isWeighed?: boolean;
 }
@@ -50,7 +50,7 @@ export const anyWeighed = (causes: readonly Cause[]): boolean =>
   [...rootsFirst(causes)].some(({ isWeighed }) => isWeighed);
 
 /** Merges causes that have the same key, preserving their order. */
-export function together(causes: readonly Cause[]): readonly Cause[] {
+export function mergeCauses(causes: readonly Cause[]): readonly Cause[] {
   const byKey = new Map<string, Cause>();
   for (const cause of causes) {
     const known = byKey.get(cause.key);
@@ -66,7 +66,7 @@ export function together(causes: readonly Cause[]): readonly Cause[] {
 }
 
 /** A long linear chain of causes is shortened to this many links: the first and the last. */
-const LINKS_TOLD = 2;
+const LINKS_SHOWN = 2;
 
 /** Follows a linear chain of causes to the last link before the root cause, and counts the steps taken. */
 function lastLink(first: Cause): { readonly cause: Cause; readonly passed: number } {
@@ -81,20 +81,20 @@ function lastLink(first: Cause): { readonly cause: Cause; readonly passed: numbe
 }
 
 /** Converts causes to sentences, each followed by its underlying causes. Omits duplicates and shortens long chains. */
-export function told(causes: readonly Cause[]): readonly Reason[] {
+export function causesToReasons(causes: readonly Cause[]): readonly Reason[] {
   const said = new Set<string>();
-  const tell = (each: readonly Cause[], depth: number): readonly Reason[] =>
-    together(each).flatMap((cause) => {
+  const toReasons = (each: readonly Cause[], depth: number): readonly Reason[] =>
+    mergeCauses(each).flatMap((cause) => {
       const sentence = cause.say(cause.nodes);
       if (said.has(sentence)) return [];
       said.add(sentence);
       const end = lastLink(cause);
-      if (end.passed <= LINKS_TOLD) return [{ sentence, depth }, ...tell(cause.behind, depth + 1)];
-      const [last, ...root] = tell([end.cause], depth + 1);
+      if (end.passed <= LINKS_SHOWN) return [{ sentence, depth }, ...toReasons(cause.behind, depth + 1)];
+      const [last, ...root] = toReasons([end.cause], depth + 1);
       const link = last && { ...last, sentence: `and so on (${end.passed - 1} more steps): ${last.sentence}` };
       return [{ sentence, depth }, ...(link ? [link] : []), ...root];
     });
-  const all = tell(causes, 0);
+  const all = toReasons(causes, 0);
   if (all.length <= SENTENCES_MAX) return all;
   const rest = all.length - SENTENCES_MAX + 1;
   return [...all.slice(0, SENTENCES_MAX - 1), { sentence: `and ${rest} more reasons`, depth: 0 }];

@@ -7,24 +7,24 @@ import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution, SummaryEntry } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { reasonWords } from '../words.ts';
-import { type Cause, plainCause, remedy, together } from './cause.ts';
+import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn } from './failures.ts';
-import { fateWords } from './fate.ts';
+import { describeOutcome } from './fate.ts';
 import { preferringLocation } from './locations.ts';
-import { keptOff, telling, whyNotPromoted, whyNowhere } from './places.ts';
+import { informativeCauses, whyBanned, whyNotPromoted, whyNowhere } from './places.ts';
 import { plannedNodes } from './refusals.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 /** Returns the causes of all planned changes to the resource. Empty if there are none, or only an ordinary start. */
-export function whyChanged(survey: Survey, resource: string): readonly Cause[] {
+export function whyChanged(survey: PlanIndex, resource: string): readonly Cause[] {
   return survey.questions.ask(`${resource} changes`, () => {
     const members = new Map(survey.members(resource).map((member) => [member.resource, member]));
     // List recoveries first: a failure is the most informative cause, and other changes often follow from it.
     const entries = survey.plan.summary.toSorted(
       (left, right) => Number(right.verb === 'Recover') - Number(left.verb === 'Recover'),
     );
-    return telling(
-      together(
+    return informativeCauses(
+      mergeCauses(
         entries.flatMap((entry) => {
           const member = members.get(entry.resource ?? '');
           return member ? causesOf(survey, member, entry) : [];
@@ -34,17 +34,17 @@ export function whyChanged(survey: Survey, resource: string): readonly Cause[] {
   });
 }
 
-function causesOf(survey: Survey, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
+function causesOf(survey: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
   const { verb, fromNode, toNode, reason, blocked } = entry;
-  if (member.currentNodes.length > 1 && !survey.cloneOf(member.resource)) return [activeTwice(survey, member)];
+  if (member.currentNodes.length > 1 && !survey.cloneOf(member.resource)) return [multipleActiveCause(survey, member)];
   if (blocked || reason !== null) {
     const named = becauseOf(survey, member, reason ?? '');
     if (named.length > 0) return named;
   }
   if (fromNode !== null && fromNode !== toNode) {
     if (toNode === null) return whyStopped(survey, member, fromNode);
-    const kept = keptOff(survey, member, fromNode);
-    const causes = kept.length > 0 ? followed(survey, member, kept) : betterPlace(survey, member, fromNode, toNode);
+    const kept = whyBanned(survey, member, fromNode);
+    const causes = kept.length > 0 ? followed(survey, member, kept) : whyPrefersNode(survey, member, fromNode, toNode);
     return verb === 'Move' ? [...causes, ...notMigrated(survey, member)] : causes;
   }
   if (verb === 'Recover' && fromNode !== null) {
@@ -60,13 +60,13 @@ function causesOf(survey: Survey, member: ResourceAssignment, entry: SummaryEntr
     const causes = whyNotPromoted(survey, member.top, fromNode);
     return causes.length === 0 && !survey.model.quorate ? [withoutQuorum(survey)] : causes;
   }
-  return verb === 'Start' && toNode !== null ? wishesFor(survey, member, toNode) : [];
+  return verb === 'Start' && toNode !== null ? preferencesFor(survey, member, toNode) : [];
 }
 
 const changedParameters = ({ resource }: ResourceAssignment): Cause =>
   plainCause(`the parameters of ${stripInstance(resource)} have changed since it was started`);
 
-function activeTwice(survey: Survey, { resource, currentNodes }: ResourceAssignment): Cause {
+function multipleActiveCause(survey: PlanIndex, { resource, currentNodes }: ResourceAssignment): Cause {
   const policy = survey.setting(resource, 'multiple-active')?.value ?? 'stop_start';
   const base = stripInstance(resource);
   return plainCause(
@@ -80,12 +80,12 @@ function activeTwice(survey: Survey, { resource, currentNodes }: ResourceAssignm
 }
 
 /** If the resource leaves a node only to follow a colocation primary, adds the reason why the primary moves. */
-function followed(survey: Survey, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
-  if (kept.some(({ isOutdone, behind }) => !isOutdone || behind.length > 0)) return kept;
+function followed(survey: PlanIndex, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
+  if (kept.some(({ isOutscored, behind }) => !isOutscored || behind.length > 0)) return kept;
   const leaders = survey.model.constraints.colocations.flatMap((each) =>
-    'sets' in each || each.score < INFINITY || !survey.isMeant(each.dependent, member.resource) ? [] : [each.primary],
+    'sets' in each || each.score < INFINITY || !survey.refersTo(each.dependent, member.resource) ? [] : [each.primary],
   );
-  const behind = together(leaders.flatMap((primary) => whyChanged(survey, primary)));
+  const behind = mergeCauses(leaders.flatMap((primary) => whyChanged(survey, primary)));
   return kept.map((cause) => ({ ...cause, behind }));
 }
 
@@ -93,11 +93,11 @@ function followed(survey: Survey, member: ResourceAssignment, kept: readonly Cau
  * Explains why a resource that allows live migration is stopped and started instead: it is ordered after a resource
  * that also changes.
  */
-function notMigrated(survey: Survey, { resource }: ResourceAssignment): readonly Cause[] {
+function notMigrated(survey: PlanIndex, { resource }: ResourceAssignment): readonly Cause[] {
   if (survey.setting(resource, 'allow-migrate')?.value !== 'true') return [];
   const changing = survey.plan.summary.flatMap((entry) => entry.resource ?? []);
   const [order] = survey.model.constraints.orders.flatMap((each) =>
-    'sets' in each || !survey.isMeant(each.then, resource) || !changing.some((id) => survey.isMeant(each.first, id))
+    'sets' in each || !survey.refersTo(each.then, resource) || !changing.some((id) => survey.refersTo(each.first, id))
       ? []
       : [each],
   );
@@ -113,24 +113,25 @@ function notMigrated(survey: Survey, { resource }: ResourceAssignment): readonly
  * Explains a stop. A clone instance may stop because of its own node or the instance limit; any other resource stops
  * because no node can run it.
  */
-function whyStopped(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
-  const kept = survey.cloneOf(member.resource) ? keptOff(survey, member, node) : [];
+function whyStopped(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+  const kept = survey.cloneOf(member.resource) ? whyBanned(survey, member, node) : [];
   return kept.length > 0 ? kept : whyNowhere(survey, member.resource);
 }
 
 /** Converts the reason that the scheduler recorded for an action into causes. */
-function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): readonly Cause[] {
+function becauseOf(survey: PlanIndex, member: ResourceAssignment, reason: string): readonly Cause[] {
   const [, how, named = '', task] = /^(required|unrunnable) (\S+) (\S+)$/.exec(reason) ?? [];
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(survey, named)];
   const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
   if (gate !== undefined) return tooFewBefore(survey, member, gate, isClone !== undefined);
   // "Start required by its own stop" explains nothing. Look for the earlier resource that forced the stop.
-  const other = survey.isMeant(named, member.resource) ? forerunner(survey, member) : named || undefined;
+  const other = survey.refersTo(named, member.resource) ? changingPredecessor(survey, member) : named || undefined;
   if (other !== undefined) {
     const behind = how === 'required' ? whyChanged(survey, other) : whyNotStarted(survey, other);
     const order = orderWords(survey, other, member.resource);
-    const what = how === 'required' ? fateWords(survey, stripInstance(other)) : `${stripInstance(other)} cannot start`;
-    return [...asWholes(survey, other, member), plainCause(`${order}, and ${what}`, { behind })];
+    const what =
+      how === 'required' ? describeOutcome(survey, stripInstance(other)) : `${stripInstance(other)} cannot start`;
+    return [...nonInterleavedCauses(survey, other, member), plainCause(`${order}, and ${what}`, { behind })];
   }
   if (reason === 'resource definition change') return [changedParameters(member)];
   if (reason === 'no quorum' || reason === 'quorum freeze') return [withoutQuorum(survey)];
@@ -141,7 +142,7 @@ function becauseOf(survey: Survey, member: ResourceAssignment, reason: string): 
  * Explains an ordering that needs a minimum number of `first` resources when too few can run. `id` is the constraint's
  * ID for a clone, and the resource set's ID otherwise.
  */
-function tooFewBefore(survey: Survey, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
+function tooFewBefore(survey: PlanIndex, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
   const name = stripInstance(member.resource);
   return survey.model.constraints.orders.flatMap((order) => {
     if (isClone) {
@@ -162,7 +163,7 @@ function tooFewBefore(survey: Survey, member: ResourceAssignment, id: string, is
 }
 
 /** Returns the cause "the resource cannot be probed yet". Starting it without a probe could make it multiple-active. */
-function notProbed(survey: Survey, resource: string): Cause {
+function notProbed(survey: PlanIndex, resource: string): Cause {
   const away = survey.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
   const where =
     away.length === 0 ? 'everywhere' : `on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
@@ -174,7 +175,7 @@ function notProbed(survey: Survey, resource: string): Cause {
 /**
  * Returns a resource with a planned change that precedes the given resource in its group or by an ordering constraint.
  */
-function forerunner(survey: Survey, { resource }: ResourceAssignment): string | undefined {
+function changingPredecessor(survey: PlanIndex, { resource }: ResourceAssignment): string | undefined {
   const changing = new Set(survey.plan.summary.map((entry) => entry.resource));
   const [own, group] = survey.lineage(resource);
   if (own !== undefined && group?.kind === 'group') {
@@ -186,17 +187,17 @@ function forerunner(survey: Survey, { resource }: ResourceAssignment): string | 
     if (first !== undefined) return first;
   }
   const firsts = survey.model.constraints.orders.flatMap((each) =>
-    'sets' in each || !survey.isMeant(each.then, resource) ? [] : [each.first],
+    'sets' in each || !survey.refersTo(each.then, resource) ? [] : [each.first],
   );
   return firsts.find((id) => survey.members(id).some((member) => changing.has(member.resource)));
 }
 
-export function whyNotStarted(survey: Survey, resource: string): readonly Cause[] {
+export function whyNotStarted(survey: PlanIndex, resource: string): readonly Cause[] {
   const changed = whyChanged(survey, resource);
   return changed.length > 0 ? changed : whyNowhere(survey, resource);
 }
 
-function withoutQuorum(survey: Survey): Cause {
+function withoutQuorum(survey: PlanIndex): Cause {
   const away = survey.model.nodes.filter(({ name }) => survey.verdict(name)?.online !== true).map(({ name }) => name);
   const absent = away.length === 0 ? '' : ` because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} offline`;
   const { noQuorumPolicy } = survey.model.options;
@@ -213,11 +214,11 @@ function withoutQuorum(survey: Survey): Cause {
 }
 
 /** Describes the ordering constraint or group order that makes `then` wait for `first`. */
-function orderWords(survey: Survey, first: string, then: string): string {
+function orderWords(survey: PlanIndex, first: string, then: string): string {
   const order = survey.model.constraints.orders.find((each) =>
     'sets' in each
-      ? [first, then].every((id) => each.sets.some((set) => set.resources.some((one) => survey.isMeant(one, id))))
-      : survey.isMeant(each.first, first) && survey.isMeant(each.then, then),
+      ? [first, then].every((id) => each.sets.some((set) => set.resources.some((one) => survey.refersTo(one, id))))
+      : survey.refersTo(each.first, first) && survey.refersTo(each.then, then),
   );
   const [after, before] = [stripInstance(then), stripInstance(first)];
   if (!order) return `${after} comes after ${before} in its group`;
@@ -230,7 +231,11 @@ function orderWords(survey: Survey, first: string, then: string): string {
  * Without `interleave`, ordering applies to whole clones, so a change to one instance affects every instance of the
  * dependent clone.
  */
-function asWholes(survey: Survey, other: string, { resource, top }: ResourceAssignment): readonly Cause[] {
+function nonInterleavedCauses(
+  survey: PlanIndex,
+  other: string,
+  { resource, top }: ResourceAssignment,
+): readonly Cause[] {
   const [first, then] = [survey.cloneOf(other), survey.cloneOf(resource)];
   if (!first || !then || first === then || then.meta.interleave === 'true') return [];
   const ids = new Set(survey.members(other).map((each) => each.resource));
@@ -251,7 +256,12 @@ function asWholes(survey: Survey, other: string, { resource, top }: ResourceAssi
  * Explains why the resource prefers node `to` over node `from`: the scores that favor the move, and the stickiness that
  * opposes it.
  */
-export function betterPlace(survey: Survey, member: ResourceAssignment, from: string, to: string): readonly Cause[] {
+export function whyPrefersNode(
+  survey: PlanIndex,
+  member: ResourceAssignment,
+  from: string,
+  to: string,
+): readonly Cause[] {
   const family = survey.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
   const members = survey.members(family);
   const partsOn = (node: string): readonly ScoreContribution[] =>
@@ -264,12 +274,12 @@ export function betterPlace(survey: Survey, member: ResourceAssignment, from: st
       .filter(({ score }) => score < 0)
       .map((part) => ({ part, node: from })),
   ];
-  const causes = together(speaking.flatMap(({ part, node }) => speaksFor(survey, member, part, node)));
+  const causes = mergeCauses(speaking.flatMap(({ part, node }) => scoreCauses(survey, member, part, node)));
   const stickiness = partsOn(from).filter(({ kind }) => kind === 'stickiness');
-  const held = stickiness.reduce((sum, { score }) => sum + score, 0);
+  const stickinessScore = stickiness.reduce((sum, { score }) => sum + score, 0);
   const base = stripInstance(family);
   const name = survey.nameOf('resource-stickiness');
-  const weak = `${base} has ${held === 0 ? 'no' : 'too little'} preference for staying on ${from} (${name} is ${formatScore(held)})`;
+  const weak = `${base} has ${stickinessScore === 0 ? 'no' : 'too little'} preference for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
   const tie = `${weak}; ties go to the node with fewer resources, then to the first by name`;
   const enough = strongerThan(partsOn(to));
   const setting = `${member.top} ${name}=${enough}`;
@@ -280,39 +290,44 @@ export function betterPlace(survey: Survey, member: ResourceAssignment, from: st
 }
 
 /** Explains why the resource stays on its current node although node `other` could also run it. */
-export function whyStays(survey: Survey, member: ResourceAssignment, place: string, other: string): readonly Cause[] {
+export function whyStays(
+  survey: PlanIndex,
+  member: ResourceAssignment,
+  place: string,
+  other: string,
+): readonly Cause[] {
   const family = survey.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
   const partsOn = (node: string): readonly ScoreContribution[] =>
     survey
       .members(family)
       .flatMap(({ candidates }) => candidates.find((each) => each.node === node)?.contributions ?? []);
-  const held = partsOn(place).reduce((sum, { kind, score }) => sum + (kind === 'stickiness' ? score : 0), 0);
+  const stickinessScore = partsOn(place).reduce((sum, { kind, score }) => sum + (kind === 'stickiness' ? score : 0), 0);
   const speak = (node: string, isFor: boolean): readonly Cause[] =>
     partsOn(node)
       .filter(({ score }) => score > 0 === isFor)
-      .flatMap((part) => speaksFor(survey, member, part, node));
-  const causes = together([...speak(place, true), ...speak(other, false)]);
-  const wishes = together(speak(other, true));
+      .flatMap((part) => scoreCauses(survey, member, part, node));
+  const causes = mergeCauses([...speak(place, true), ...speak(other, false)]);
+  const preferences = mergeCauses(speak(other, true));
   const move = remedy({ command: `move ${member.top} ${other}`, assumption: `move ${member.top} to ${other}` });
   const stays =
-    held > 0
-      ? `it is already running on ${place}, which ${wishes.length > 0 ? 'carries more weight' : 'favors that node'} (${survey.nameOf('resource-stickiness')} is ${formatScore(held)})`
+    stickinessScore > 0
+      ? `it is already running on ${place}, which ${preferences.length > 0 ? 'carries more weight' : 'favors that node'} (${survey.nameOf('resource-stickiness')} is ${formatScore(stickinessScore)})`
       : 'both nodes have the same score; ties go to the node with fewer resources, then to the first by name';
   return [
     ...causes,
-    ...wishes,
-    plainCause(causes.length > 0 && held === 0 ? `${other} does not have a higher score` : stays, {
+    ...preferences,
+    plainCause(causes.length > 0 && stickinessScore === 0 ? `${other} does not have a higher score` : stays, {
       remedy: move,
-      isWeighed: held > 0 || causes.length + wishes.length > 0,
+      isWeighed: stickinessScore > 0 || causes.length + preferences.length > 0,
     }),
   ];
 }
 
 /** Returns the location constraints that prefer the node on which the resource will start. */
-function wishesFor(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
+function preferencesFor(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   const parts = member.candidates.find((each) => each.node === node)?.contributions ?? [];
   return parts.flatMap((part) =>
-    part.kind === 'location' && part.score > 0 ? speaksFor(survey, member, part, node) : [],
+    part.kind === 'location' && part.score > 0 ? scoreCauses(survey, member, part, node) : [],
   );
 }
 
@@ -320,8 +335,8 @@ const strongerThan = (parts: readonly ScoreContribution[]): number =>
   parts.reduce((sum, { score }) => sum + Math.max(0, score), 1);
 
 /** Converts one positive or negative contribution to a node's score into causes. */
-export function speaksFor(
-  survey: Survey,
+export function scoreCauses(
+  survey: PlanIndex,
   member: ResourceAssignment,
   { kind, source, score }: ScoreContribution,
   node: string,
@@ -337,7 +352,7 @@ export function speaksFor(
       : [];
   }
   const { dependent, primary, primaryRole } = constraint;
-  if (survey.isMeant(dependent, member.resource)) {
+  if (survey.refersTo(dependent, member.resource)) {
     const where = plannedNodes(survey, primary, primaryRole);
     const tie = constraint.score < 0 ? 'away from' : 'with';
     const place = where.length === 0 ? '' : `, which is assigned to ${listed(where)}`;
@@ -347,7 +362,7 @@ export function speaksFor(
   // This resource is the colocation primary, so the dependent's location preferences add to its scores.
   const behind = survey.members(dependent).flatMap((each) => {
     const parts = each.candidates.find((candidate) => candidate.node === node)?.contributions ?? [];
-    return parts.flatMap((part) => (part.kind === 'location' ? speaksFor(survey, each, part, node) : []));
+    return parts.flatMap((part) => (part.kind === 'location' ? scoreCauses(survey, each, part, node) : []));
   });
   const better = score < 0 ? 'worse' : 'better';
   return behind.length === 0

@@ -2,58 +2,71 @@
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { anyWeighed, type Cause, together } from './cause.ts';
-import { betterPlace, whyChanged, whyStays } from './changes.ts';
-import { fateWords } from './fate.ts';
-import { leftAlone } from './idle.ts';
-import { allNodes, hard, keptOff, telling, whyNotPromoted, whyNowhere, whyPromotedNowhere } from './places.ts';
+import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
+import { whyChanged, whyPrefersNode, whyStays } from './changes.ts';
+import { describeOutcome } from './fate.ts';
+import { explainInaction } from './idle.ts';
+import {
+  allNodes,
+  hardCauses,
+  informativeCauses,
+  whyBanned,
+  whyNotPromoted,
+  whyNowhere,
+  whyPromotedNowhere,
+} from './places.ts';
 import { enoughInstances, plannedNodes } from './refusals.ts';
-import type { Survey } from './survey.ts';
-import { whyNotTakenOver } from './takeover.ts';
+import type { PlanIndex } from './survey.ts';
+import { whyNoFailover } from './takeover.ts';
 
 export interface Diagnosis {
   readonly sentence: string;
   readonly causes: readonly Cause[];
   /** True if there is no problem to explain. */
-  readonly isWell: boolean;
+  readonly isHealthy: boolean;
   /** True if node scores decided the outcome, so they are worth displaying. */
   readonly isDecidedByScore: boolean;
 }
 
-const amiss = (sentence: string, causes: readonly Cause[]): Diagnosis => ({
+const problemDiagnosis = (sentence: string, causes: readonly Cause[]): Diagnosis => ({
   sentence,
-  causes: together(causes),
-  isWell: false,
+  causes: mergeCauses(causes),
+  isHealthy: false,
   isDecidedByScore: anyWeighed(causes),
 });
-const well = (sentence: string): Diagnosis => ({ sentence, causes: [], isWell: true, isDecidedByScore: false });
+const healthyDiagnosis = (sentence: string): Diagnosis => ({
+  sentence,
+  causes: [],
+  isHealthy: true,
+  isDecidedByScore: false,
+});
 
 /** Returns the diagnosis of the resource as a whole. */
-export function diagnose(survey: Survey, resource: string): Diagnosis {
-  const fate = fateWords(survey, resource);
-  const idle = leftAlone(survey, resource);
-  if (idle) return amiss(idle.sentence === '' ? `${fate}, and is unmanaged` : idle.sentence, idle.causes);
+export function diagnose(survey: PlanIndex, resource: string): Diagnosis {
+  const outcome = describeOutcome(survey, resource);
+  const idle = explainInaction(survey, resource);
+  if (idle) return problemDiagnosis(idle.sentence === '' ? `${outcome}, and is unmanaged` : idle.sentence, idle.causes);
   const members = survey.members(resource);
   const ids = new Set(members.map((member) => member.resource));
   const changes = survey.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
   if (changes.length > 0) {
     const causes = whyChanged(survey, resource);
     const isStart = changes.every(({ verb, blocked }) => ['Start', 'Promote'].includes(verb) && !blocked);
-    return causes.length > 0 || !isStart ? amiss(fate, causes) : well(fate);
+    return causes.length > 0 || !isStart ? problemDiagnosis(outcome, causes) : healthyDiagnosis(outcome);
   }
   const absent = absentOf(survey, resource, members);
-  if (absent !== null) return amiss(fate, whyNowhere(survey, absent));
+  if (absent !== null) return problemDiagnosis(outcome, whyNowhere(survey, absent));
   if (isPromotedNowhere(survey, resource, members)) {
-    return amiss(fate, whyPromotedNowhere(survey, resource));
+    return problemDiagnosis(outcome, whyPromotedNowhere(survey, resource));
   }
-  return placed(survey, resource, members, fate);
+  return placed(survey, resource, members, outcome);
 }
 
 /**
  * Returns the ID of the first part of the resource that will not run anywhere: a group member, or a cloned resource
  * with no instance. Returns `null` if all parts run.
  */
-function absentOf(survey: Survey, resource: string, members: readonly ResourceAssignment[]): string | null {
+function absentOf(survey: PlanIndex, resource: string, members: readonly ResourceAssignment[]): string | null {
   if (survey.cloneOf(resource)) {
     if (plannedNodes(survey, resource).length === 0) return resource;
     const bases = members.map((member) => stripInstance(member.resource));
@@ -62,28 +75,33 @@ function absentOf(survey: Survey, resource: string, members: readonly ResourceAs
   return members.find(({ nextNode, nextRole }) => nextNode === null || nextRole === 'Stopped')?.resource ?? null;
 }
 
-const isPromotedNowhere = (survey: Survey, resource: string, members: readonly ResourceAssignment[]): boolean =>
+const isPromotedNowhere = (survey: PlanIndex, resource: string, members: readonly ResourceAssignment[]): boolean =>
   survey.isPromotable(resource) &&
   members.some(({ promotion }) => promotion !== null) &&
   plannedNodes(survey, resource, 'Promoted').length === 0;
 
 /** Diagnoses a resource that is running and stays in place, by checking whether it could fail over to another node. */
-function placed(survey: Survey, resource: string, members: readonly ResourceAssignment[], fate: string): Diagnosis {
+function placed(
+  survey: PlanIndex,
+  resource: string,
+  members: readonly ResourceAssignment[],
+  outcome: string,
+): Diagnosis {
   const here = plannedNodes(survey, resource);
   const others = allNodes(survey).filter((node) => !here.includes(node));
-  const kept = new Map(others.map((node) => [node, hard(whyNotOn(survey, members, node))]));
+  const kept = new Map(others.map((node) => [node, hardCauses(whyNotOn(survey, members, node))]));
   const free = others.filter((node) => kept.get(node)?.length === 0);
-  if (survey.cloneOf(resource)) return clonePlaced(survey, resource, fate, kept);
+  if (survey.cloneOf(resource)) return clonePlaced(survey, resource, outcome, kept);
   if (free.length > 0) {
-    const obstacles = whyNotTakenOver(survey, resource, here);
-    if (obstacles === null) return well(`${fate}, and can fail over to ${listed(free)}`);
+    const obstacles = whyNoFailover(survey, resource, here);
+    if (obstacles === null) return healthyDiagnosis(`${outcome}, and can fail over to ${listed(free)}`);
     // Failover would not work, but no cause was found, so say nothing about failover.
-    if (obstacles.length === 0) return well(fate);
-    return amiss(`${fate}, and cannot fail over to any other node`, obstacles);
+    if (obstacles.length === 0) return healthyDiagnosis(outcome);
+    return problemDiagnosis(`${outcome}, and cannot fail over to any other node`, obstacles);
   }
   return others.length === 0
-    ? well(fate)
-    : amiss(`${fate}, and cannot fail over to any other node`, [...kept.values()].flat());
+    ? healthyDiagnosis(outcome)
+    : problemDiagnosis(`${outcome}, and cannot fail over to any other node`, [...kept.values()].flat());
 }
 
 /**
@@ -91,46 +109,51 @@ function placed(survey: Survey, resource: string, members: readonly ResourceAssi
  * promoted.
  */
 function clonePlaced(
-  survey: Survey,
+  survey: PlanIndex,
   clone: string,
-  fate: string,
+  outcome: string,
   kept: ReadonlyMap<string, readonly Cause[]>,
 ): Diagnosis {
   const missing = [...kept].filter(([, causes]) => causes.length > 0).map(([node]) => node);
   const promoted = plannedNodes(survey, clone, 'Promoted');
   const others = allNodes(survey).filter((node) => !promoted.includes(node));
   const unfit = promoted.length === 0 ? [] : others.map((node) => whyNotPromoted(survey, clone, node));
-  if (unfit.length > 0 && unfit.every((causes) => hard(causes).length > 0)) {
-    return amiss(`${fate}, and cannot be promoted on any other node`, unfit.flat());
+  if (unfit.length > 0 && unfit.every((causes) => hardCauses(causes).length > 0)) {
+    return problemDiagnosis(`${outcome}, and cannot be promoted on any other node`, unfit.flat());
   }
   const causes = missing.flatMap((node) => kept.get(node) ?? []);
-  return causes.length === 0 ? well(fate) : amiss(`${fate}, but not on ${listed(missing)}`, causes);
+  return causes.length === 0
+    ? healthyDiagnosis(outcome)
+    : problemDiagnosis(`${outcome}, but not on ${listed(missing)}`, causes);
 }
 
 /**
  * Explains why the resource is not on the node. For a clone, uses the unassigned instance with the fewest obstacles.
  */
-function whyNotOn(survey: Survey, members: readonly ResourceAssignment[], node: string): readonly Cause[] {
+function whyNotOn(survey: PlanIndex, members: readonly ResourceAssignment[], node: string): readonly Cause[] {
   const [first] = members;
   if (!first || survey.cloneOf(first.resource) === null) {
-    const causes = together(members.flatMap((member) => keptOff(survey, member, node)));
-    return members.length > 1 ? causes.filter(({ isCompany }) => !isCompany) : telling(causes);
+    const causes = mergeCauses(members.flatMap((member) => whyBanned(survey, member, node)));
+    return members.length > 1
+      ? causes.filter(({ isGroupColocation }) => !isGroupColocation)
+      : informativeCauses(causes);
   }
   const spare = members.filter(({ nextNode }) => nextNode === null);
   if (spare.length === 0) return [enoughInstances(survey, first)];
   return (
-    spare.map((member) => keptOff(survey, member, node)).toSorted((left, right) => left.length - right.length)[0] ?? []
+    spare.map((member) => whyBanned(survey, member, node)).toSorted((left, right) => left.length - right.length)[0] ??
+    []
   );
 }
 
 /** Explains why the resource will not run on the node, or will not be promoted there if `role` is given. */
-export function diagnoseAbsence(survey: Survey, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
+export function diagnoseAbsence(survey: PlanIndex, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
   const members = survey.members(resource);
-  const fate = fateWords(survey, resource);
-  const couldRun = `${resource} could run on ${node}, but ${fate.slice(resource.length + 1)}`;
+  const outcome = describeOutcome(survey, resource);
+  const couldRun = `${resource} could run on ${node}, but ${outcome.slice(resource.length + 1)}`;
   if (role === 'Promoted') {
     const causes = whyNotPromoted(survey, resource, node);
-    return amiss(`${resource} will not be promoted on ${node}`, causes);
+    return problemDiagnosis(`${resource} will not be promoted on ${node}`, causes);
   }
   const kept = whyNotOn(survey, members, node);
   const [, group] = survey.lineage(resource);
@@ -139,22 +162,23 @@ export function diagnoseAbsence(survey: Survey, resource: string, node: string, 
     group?.kind === 'group' &&
     !survey.cloneOf(resource) &&
     kept.length > 0 &&
-    kept.every(({ isCompany }) => isCompany)
+    kept.every(({ isGroupColocation }) => isGroupColocation)
   ) {
     const ofGroup = diagnoseAbsence(survey, group.id, node, null);
     return { ...ofGroup, sentence: `${resource} runs with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
   }
   if (kept.length > 0) {
-    const isFree = hard(kept).length === 0 && plannedNodes(survey, resource).length > 0;
-    return amiss(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
+    const isFree = hardCauses(kept).length === 0 && plannedNodes(survey, resource).length > 0;
+    return problemDiagnosis(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
   }
-  const idle = leftAlone(survey, resource);
-  if (idle) return amiss(`${resource} will not move to ${node} because it is unmanaged`, idle.causes);
+  const idle = explainInaction(survey, resource);
+  if (idle) return problemDiagnosis(`${resource} will not move to ${node} because it is unmanaged`, idle.causes);
   const [first] = members;
   const place = first?.nextNode;
-  if (!first || !place) return amiss(fate, whyNowhere(survey, absentOf(survey, resource, members) ?? resource));
+  if (!first || !place)
+    return problemDiagnosis(outcome, whyNowhere(survey, absentOf(survey, resource, members) ?? resource));
   const causes = first.currentNodes.includes(place)
     ? whyStays(survey, first, place, node)
-    : betterPlace(survey, first, node, place);
-  return amiss(couldRun, causes);
+    : whyPrefersNode(survey, first, node, place);
+  return problemDiagnosis(couldRun, causes);
 }

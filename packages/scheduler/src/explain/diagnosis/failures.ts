@@ -6,8 +6,8 @@ import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
 import { momentWords, resultWords } from '../words.ts';
-import { type Cause, plainCause, remedy, together } from './cause.ts';
-import type { Survey } from './survey.ts';
+import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
+import type { PlanIndex } from './survey.ts';
 
 export interface NodeFailure {
   /** The configured resource ID, without an instance number. */
@@ -22,7 +22,7 @@ export interface NodeFailure {
 const isBad = (record: OperationRecord): boolean => ['failed', 'cannot-run'].includes(judgeResult(record));
 
 /** Returns the failures of a primitive on a node, or `null` if none is recorded. */
-export function failureOn({ model }: Survey, resource: string, node: string): NodeFailure | null {
+export function failureOn({ model }: PlanIndex, resource: string, node: string): NodeFailure | null {
   const base = stripInstance(resource);
   const isOwn = (entry: { readonly node: string; readonly resource: string }): boolean =>
     entry.node === node && stripInstance(entry.resource) === base;
@@ -63,7 +63,7 @@ export const failureCause = (failure: NodeFailure): Cause =>
   });
 
 /** Explains that a primitive is banned from a node because its fail count reached the migration threshold. */
-export function tooManyFailures(survey: Survey, failure: NodeFailure): Cause {
+export function tooManyFailures(survey: PlanIndex, failure: NodeFailure): Cause {
   const { resource, node, count } = failure;
   const threshold = parseScore(survey.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
   const timeout = survey.setting(resource, 'failure-timeout')?.value ?? '0';
@@ -80,7 +80,7 @@ export function tooManyFailures(survey: Survey, failure: NodeFailure): Cause {
 }
 
 /** Returns failures of operations with `on-fail=stop`. Such a failure on any node bans the primitive from all nodes. */
-function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
+function stoppedByFailure(survey: PlanIndex, resource: string): readonly Cause[] {
   const [own] = survey.lineage(resource);
   const stopping = own?.kind === 'primitive' ? own.operations.filter(({ onFail }) => onFail === 'stop') : [];
   return stopping.flatMap(({ name, intervalMs }) =>
@@ -98,13 +98,13 @@ function stoppedByFailure(survey: Survey, resource: string): readonly Cause[] {
 }
 
 /** Returns the failures that ban the resource from the node: its own, or those of another member of the same clone. */
-export function failuresBehind(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
+export function failuresBehind(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   const stopped = stoppedByFailure(survey, member.resource);
-  if (stopped.length > 0) return together(stopped);
+  if (stopped.length > 0) return mergeCauses(stopped);
   const own = failureOn(survey, member.resource, node);
   const all = own ? [own] : survey.members(member.top).map(({ resource }) => failureOn(survey, resource, node));
   const here = all.flatMap((failure) => (failure ? banOfNode(survey, failure) : []));
-  return together(here.length > 0 ? here : bansOfAllNodes(survey, member));
+  return mergeCauses(here.length > 0 ? here : bansOfAllNodes(survey, member));
 }
 
 /** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
@@ -115,7 +115,7 @@ const LACKS: Readonly<Record<number, string>> = {
   [OCF.notInstalled]: 'required software is not installed',
 };
 
-function banOfNode(survey: Survey, failure: NodeFailure): readonly Cause[] {
+function banOfNode(survey: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const { resource, node, count, last } = failure;
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
   if (!lack) return count > 0 && last?.exitCode !== OCF.notConfigured ? [tooManyFailures(survey, failure)] : [];
@@ -124,7 +124,7 @@ function banOfNode(survey: Survey, failure: NodeFailure): readonly Cause[] {
 }
 
 /** Returns failures with the OCF exit code "not configured", which bans the resource from every node. */
-function bansOfAllNodes(survey: Survey, { top }: ResourceAssignment): readonly Cause[] {
+function bansOfAllNodes(survey: PlanIndex, { top }: ResourceAssignment): readonly Cause[] {
   return survey
     .members(top)
     .flatMap(({ resource }) => survey.model.nodes.flatMap(({ name }) => failureOn(survey, resource, name) ?? []))

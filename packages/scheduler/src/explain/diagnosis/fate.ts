@@ -2,7 +2,7 @@
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 /** The nodes on which a resource runs, and the nodes on which it is promoted. */
 interface Places {
@@ -35,15 +35,15 @@ function placesNext(members: readonly ResourceAssignment[]): Places {
  * Describes where a resource is now, such as `runs on alpha`, including where it is promoted. Uses "may be" for
  * unreachable nodes.
  */
-function restWords(survey: Survey, { on, promoted }: Places, isPromotable: boolean): string {
-  const isSilent = (node: string): boolean => survey.verdict(node)?.online === false;
-  const silent = { on: on.filter(isSilent), promoted: promoted.filter(isSilent) };
-  const known = { on: on.filter((node) => !isSilent(node)), promoted: promoted.filter((node) => !isSilent(node)) };
-  if (silent.on.length === 0) return knownWords(known, isPromotable);
-  const isMaybePromoted = isPromotable && silent.promoted.length > 0;
-  const silence = `which ${silent.on.length === 1 ? 'is' : 'are'} unreachable`;
-  const doubt = `may be ${isMaybePromoted ? '' : 'running '}${whereWords(silent, isPromotable)}, ${silence}`;
-  return known.on.length === 0 ? doubt : `${knownWords(known, isPromotable && !isMaybePromoted)}, and ${doubt}`;
+function restWords(survey: PlanIndex, { on, promoted }: Places, isPromotable: boolean): string {
+  const isOffline = (node: string): boolean => survey.verdict(node)?.online === false;
+  const offline = { on: on.filter(isOffline), promoted: promoted.filter(isOffline) };
+  const known = { on: on.filter((node) => !isOffline(node)), promoted: promoted.filter((node) => !isOffline(node)) };
+  if (offline.on.length === 0) return knownWords(known, isPromotable);
+  const isMaybePromoted = isPromotable && offline.promoted.length > 0;
+  const unreachable = `which ${offline.on.length === 1 ? 'is' : 'are'} unreachable`;
+  const uncertain = `may be ${isMaybePromoted ? '' : 'running '}${whereWords(offline, isPromotable)}, ${unreachable}`;
+  return known.on.length === 0 ? uncertain : `${knownWords(known, isPromotable && !isMaybePromoted)}, and ${uncertain}`;
 }
 
 function knownWords(places: Places, isPromotable: boolean): string {
@@ -85,7 +85,7 @@ function treatmentWords(entries: readonly SummaryEntry[]): string {
   return [...nodes].map(([words, where]) => `${words} on ${listed(sorted(where))}`).join(' and ');
 }
 
-function changeOfPlaces(survey: Survey, now: Places, next: Places, isPromotable: boolean): string {
+function changeOfPlaces(survey: PlanIndex, now: Places, next: Places, isPromotable: boolean): string {
   if (now.on.length === 0) return `will start ${whereWords(next, isPromotable)}`;
   if (next.on.length === 0) return `${restWords(survey, now, isPromotable)}, and will be stopped`;
   if (now.promoted.join() !== next.promoted.join()) {
@@ -105,7 +105,7 @@ function changeOfPlaces(survey: Survey, now: Places, next: Places, isPromotable:
 /**
  * Describes the state and planned changes of one primitive and all its instances. The text follows the resource name.
  */
-function predicate(survey: Survey, members: readonly ResourceAssignment[]): string {
+function predicate(survey: PlanIndex, members: readonly ResourceAssignment[]): string {
   const ids = new Set(members.map(({ resource }) => resource));
   const entries = survey.plan.summary.filter(({ resource }) => resource !== null && ids.has(resource));
   const isPromotable = members.some(({ resource }) => survey.isPromotable(resource));
@@ -130,7 +130,7 @@ function predicate(survey: Survey, members: readonly ResourceAssignment[]): stri
  * Returns a sentence such as `web runs on alpha`. Group members that differ are listed as exceptions:
  * `site runs on alpha, but web runs nowhere`.
  */
-export function fateWords(survey: Survey, resource: string): string {
+export function describeOutcome(survey: PlanIndex, resource: string): string {
   const members = survey.members(resource);
   const bases = [...new Set(members.map((each) => stripInstance(each.resource)))];
   const byWords = new Map<string, string[]>();

@@ -3,15 +3,15 @@ import { listed } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { resourceActivity } from '../../status/resource-activity.ts';
-import { type Cause, plainCause, remedy, together } from './cause.ts';
+import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn, type NodeFailure } from './failures.ts';
-import { nodeTrouble } from './nodes.ts';
+import { nodeUnavailableCause } from './nodes.ts';
 import { ticketNotHeld } from './refusals.ts';
 import { clusterMaintenance, unmanaged } from './requests.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 /** The explanation for a resource on which the cluster takes no action. */
-export interface Idle {
+export interface Inaction {
   /** A clause that describes the resource's failure, without the reason. Empty if the resource has not failed. */
   readonly sentence: string;
   readonly causes: readonly Cause[];
@@ -21,39 +21,39 @@ export interface Idle {
  * Explains why the cluster takes no action on the resource, reporting failed members first. Returns `null` if the
  * resource is managed normally.
  */
-export function leftAlone(survey: Survey, resource: string): Idle | null {
+export function explainInaction(survey: PlanIndex, resource: string): Inaction | null {
   const members = survey.members(resource);
   const idle = members.filter(({ managed, blocked }) => !managed || blocked);
   const activities = idle.length === 0 ? [] : resourceActivity(survey.model);
   // Ignore past failures of a resource that is running again.
-  const isWell = ({ resource: id, currentNodes }: ResourceAssignment): boolean =>
+  const isHealthy = ({ resource: id, currentNodes }: ResourceAssignment): boolean =>
     currentNodes.length > 0 && activities.some((each) => each.resource === id && each.failure === null);
   const failed = idle
-    .filter((member) => !isWell(member))
+    .filter((member) => !isHealthy(member))
     .flatMap((member) => failuresOf(survey, member).map((failure) => ({ member, failure })));
   const [first] = failed;
   if (first) {
     const { resource: name, node } = first.failure;
     return {
       sentence: `${name} has failed on ${node} and will not be recovered`,
-      causes: together([...whyIdle(survey, first.member), failureCause(first.failure)]),
+      causes: mergeCauses([...whyUnmanaged(survey, first.member), failureCause(first.failure)]),
     };
   }
   const ignored = ignoredFailure(survey, members);
   if (ignored) return ignored;
   const [member] = idle;
   if (!member || idle.length < members.length) return null;
-  return { sentence: '', causes: together(idle.flatMap((each) => whyIdle(survey, each))) };
+  return { sentence: '', causes: mergeCauses(idle.flatMap((each) => whyUnmanaged(survey, each))) };
 }
 
 /** Returns the resource's failures on the nodes where it is active, or on all nodes if it is stopped. */
-function failuresOf(survey: Survey, { resource, currentNodes }: ResourceAssignment): readonly NodeFailure[] {
+function failuresOf(survey: PlanIndex, { resource, currentNodes }: ResourceAssignment): readonly NodeFailure[] {
   const nodes = currentNodes.length > 0 ? currentNodes : survey.model.nodes.map(({ name }) => name);
   return nodes.flatMap((node) => failureOn(survey, resource, node) ?? []);
 }
 
 /** Describes the `on-fail` setting of the failed operation. Empty if none is configured. */
-function onFail(survey: Survey, { resource, last }: NodeFailure): string {
+function onFail(survey: PlanIndex, { resource, last }: NodeFailure): string {
   const [own] = survey.lineage(resource);
   const named = own?.kind === 'primitive' ? own.operations.filter(({ name }) => name === last?.operation) : [];
   const operation = named.find(({ intervalMs }) => intervalMs === last?.intervalMs) ?? named[0];
@@ -61,7 +61,7 @@ function onFail(survey: Survey, { resource, last }: NodeFailure): string {
   return setting === undefined ? '' : `its ${last?.operation} operation has on-fail=${setting}`;
 }
 
-function ignoredFailure(survey: Survey, members: readonly ResourceAssignment[]): Idle | null {
+function ignoredFailure(survey: PlanIndex, members: readonly ResourceAssignment[]): Inaction | null {
   const ids = new Set(members.map(({ resource }) => resource));
   for (const { resource, failure } of resourceActivity(survey.model)) {
     if (!failure?.ignored || !ids.has(resource)) continue;
@@ -81,20 +81,20 @@ function ignoredFailure(survey: Survey, members: readonly ResourceAssignment[]):
 }
 
 /** Returns the reasons why the resource is unmanaged or blocked. */
-export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Cause[] {
+export function whyUnmanaged(survey: PlanIndex, member: ResourceAssignment): readonly Cause[] {
   const { model } = survey;
   const { resource, currentNodes, blocked } = member;
   if (model.options.maintenanceMode) return [clusterMaintenance(survey)];
   const nodes = currentNodes.length > 0 ? currentNodes : failuresOf(survey, member).map(({ node }) => node);
   const kept = nodes
     .filter((node) => survey.verdict(node)?.maintenance)
-    .flatMap((node) => nodeTrouble(survey, node) ?? []);
+    .flatMap((node) => nodeUnavailableCause(survey, node) ?? []);
   const found = [...kept, ...unmanaged(survey, resource)];
   if (found.length > 0) return found;
   if (!blocked) return [withoutFencing()];
-  const twice = blockedTwice(survey, member);
+  const twice = multipleActiveBlock(survey, member);
   if (twice) return [twice];
-  const [need] = model.constraints.tickets.filter((each) => survey.isMeant(each.resource, resource));
+  const [need] = model.constraints.tickets.filter((each) => survey.refersTo(each.resource, resource));
   const failures = failuresOf(survey, member);
   if (need && failures.length === 0) return [ticketNotHeld(survey, need.ticket, stripInstance(resource))];
   return failures.map((failure) => {
@@ -107,7 +107,7 @@ export function whyIdle(survey: Survey, member: ResourceAssignment): readonly Ca
 /**
  * Returns a cause if the primitive or a member of its group is active on several nodes and has `multiple-active=block`.
  */
-function blockedTwice(survey: Survey, member: ResourceAssignment): Cause | null {
+function multipleActiveBlock(survey: PlanIndex, member: ResourceAssignment): Cause | null {
   const [, parent] = survey.lineage(member.resource);
   const company = parent?.kind === 'group' ? survey.members(parent.id) : [];
   const twice = [member, ...company].find(

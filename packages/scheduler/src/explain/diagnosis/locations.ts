@@ -6,15 +6,15 @@ import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Remedy } from '../reasons.ts';
 import { momentWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
-import { conditionWords, forbiddingRule, groundsWords, holdsOn, isForPromotion } from './rules.ts';
-import type { Survey } from './survey.ts';
+import { conditionWords, describeMatchingValues, forbiddingRule, holdsOn, isForPromotion } from './rules.ts';
+import type { PlanIndex } from './survey.ts';
 
 /**
  * Returns the location constraints with this ID that apply to the resource. A resource set expands to one constraint
  * per resource.
  */
-const constraintsOf = (survey: Survey, id: string, resource: string): readonly LocationConstraint[] =>
-  survey.model.constraints.locations.filter((each) => each.id === id && survey.isMeant(each.resource, resource));
+const constraintsOf = (survey: PlanIndex, id: string, resource: string): readonly LocationConstraint[] =>
+  survey.model.constraints.locations.filter((each) => each.id === id && survey.refersTo(each.resource, resource));
 
 /**
  * Matches the IDs of constraints created by the move and ban commands of other tools. They are easily forgotten and
@@ -33,7 +33,7 @@ const undoing = (id: string): Remedy | null =>
 const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; it is left over from a move or ban' : '');
 
 /** Explains how the location constraint bans the resource from the node. */
-export function forbiddingLocation(survey: Survey, id: string, resource: string, node: string): readonly Cause[] {
+export function forbiddingLocation(survey: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
   if (id === 'resource-discovery=exclusive') return notLookedFor(survey, resource, node);
   return constraintsOf(survey, id, resource).flatMap((constraint) => {
     if (!constraint.rules) return constraint.node === node ? [banCause(constraint, node, '')] : [];
@@ -49,9 +49,9 @@ export function forbiddingLocation(survey: Survey, id: string, resource: string,
 }
 
 /** With `resource-discovery=exclusive`, a resource may run only on the nodes where it is probed. */
-function notLookedFor(survey: Survey, resource: string, node: string): readonly Cause[] {
+function notLookedFor(survey: PlanIndex, resource: string, node: string): readonly Cause[] {
   return survey.model.constraints.locations
-    .filter((each) => each.discovery === 'exclusive' && survey.isMeant(each.resource, resource))
+    .filter((each) => each.discovery === 'exclusive' && survey.refersTo(each.resource, resource))
     .map(({ id, resource: named }) => ({
       ...plainCause(`constraint ${id} allows no other node`),
       nodes: [node],
@@ -89,7 +89,7 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, unti
 }
 
 /** Describes a location preference for or against the node, such as `constraint home prefers alpha for web (100)`. */
-export function preferringLocation(survey: Survey, id: string, resource: string, node: string): readonly Cause[] {
+export function preferringLocation(survey: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
   return constraintsOf(survey, id, resource).flatMap((constraint) => {
     if (!constraint.rules) {
       const { score = 0 } = constraint;
@@ -98,7 +98,7 @@ export function preferringLocation(survey: Survey, id: string, resource: string,
     return constraint.rules
       .filter((rule) => !isForPromotion(constraint, rule) && holdsOn(survey, rule.condition, node))
       .map((rule) => {
-        const isNamed = groundsWords(survey, rule.condition, [node]) === '';
+        const isNamed = describeMatchingValues(survey, rule.condition, [node]) === '';
         return preference(constraint, rule.score, node, isNamed ? '' : `, where ${conditionWords(rule.condition)}`);
       });
   });

@@ -4,9 +4,9 @@ import { listed } from '@nyx/foundation';
 import type { Remedy } from '../reasons.ts';
 import { type Cause, remedy } from './cause.ts';
 import { nodeMaintenance } from './requests.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
-interface Trouble {
+interface Unavailability {
   /** A phrase that follows the node name. For several nodes, a leading `is`, `was` or `has` is made plural. */
   readonly words: string;
   readonly remedy: (node: string) => Remedy;
@@ -16,7 +16,7 @@ const back = (node: string): Remedy =>
   remedy({ instructions: `bring ${node} back online`, command: 'status', assumption: `node ${node} up` });
 const wait = (): Remedy => remedy({ command: 'status' });
 
-function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string): Trouble | null {
+function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, name: string): Unavailability | null {
   const verdict = plan.nodes.find(({ node }) => node === name);
   const node = model.nodes.find((each) => each.name === name);
   if (verdict?.unclean) {
@@ -47,14 +47,14 @@ function troubleOf({ model, plan }: Pick<Survey, 'model' | 'plan'>, name: string
 }
 
 /** Returns the reason why no resource can start on the node, or `null` if the node is available. */
-export function nodeTrouble(survey: Survey, name: string): Cause | null {
-  const trouble = troubleOf(survey, name);
-  if (!trouble) return null;
+export function nodeUnavailableCause(survey: PlanIndex, name: string): Cause | null {
+  const unavailable = unavailabilityOf(survey, name);
+  if (!unavailable) return null;
   return {
-    key: `node ${trouble.words}`,
+    key: `node ${unavailable.words}`,
     nodes: [name],
-    say: (nodes) => `${listed(nodes)} ${nodes.length > 1 ? inPlural(trouble.words) : trouble.words}`,
-    remedy: trouble.remedy(name),
+    say: (nodes) => `${listed(nodes)} ${nodes.length > 1 ? inPlural(unavailable.words) : unavailable.words}`,
+    remedy: unavailable.remedy(name),
     behind: [],
   };
 }

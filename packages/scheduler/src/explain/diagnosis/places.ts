@@ -8,44 +8,45 @@ import { addScores, formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { contributionWords } from '../words.ts';
-import { type Cause, plainCause, remedy, together } from './cause.ts';
+import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failuresBehind } from './failures.ts';
-import { whyIdle } from './idle.ts';
+import { whyUnmanaged } from './idle.ts';
 import { forbiddingLocation, preferringLocation } from './locations.ts';
-import { nodeTrouble } from './nodes.ts';
+import { nodeUnavailableCause } from './nodes.ts';
 import {
   asScored,
   belowZero,
-  cutOff,
   enoughInstances,
+  fabricFencedCause,
+  insufficientCapacityCause,
   notAllowed,
   plannedNodes,
-  sick,
   ticketNotHeld,
-  tooLittleRoom,
+  unhealthyNodeCause,
 } from './refusals.ts';
 import { stoppedOnPurpose } from './requests.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 /** Returns the names of all nodes that could run resources, online or not. */
-export const allNodes = ({ model }: Survey): readonly string[] =>
+export const allNodes = ({ model }: PlanIndex): readonly string[] =>
   model.nodes.filter(({ kind }) => kind !== 'ping').map(({ name }) => name);
 
 /** Returns the causes that prevent the primitive or instance from running on the node. Empty if there are none. */
-export function keptOff(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
+export function whyBanned(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   return survey.questions.ask(placeOn(member.resource, node), () => {
-    const trouble = nodeTrouble(survey, node);
+    const unavailable = nodeUnavailableCause(survey, node);
     // An offline node has lost its transient attributes, so other causes cannot be evaluated.
-    if (trouble && survey.verdict(node)?.online !== true) return [trouble];
+    if (unavailable && survey.verdict(node)?.online !== true) return [unavailable];
     const candidate = member.candidates.find((each) => each.node === node);
-    if (!candidate) return [...(trouble ? [trouble] : []), notAllowed(survey, member, node)];
+    if (!candidate) return [...(unavailable ? [unavailable] : []), notAllowed(survey, member, node)];
     // Prefer the resource's own scores. Colocation and clone-limit scores often just reflect them.
     const own = against(survey, member, candidate, isOwn);
-    if (trouble) return together([trouble, ...(own ?? []).filter((cause) => !followsFrom(cause, trouble.key))]);
-    if (own) return together(own);
-    const lacking = withoutForerunner(survey, member, node);
+    if (unavailable)
+      return mergeCauses([unavailable, ...(own ?? []).filter((cause) => !followsFrom(cause, unavailable.key))]);
+    if (own) return mergeCauses(own);
+    const lacking = missingInterleavedInstance(survey, member, node);
     if (lacking.length > 0) return lacking;
-    return together(against(survey, member, candidate, () => true) ?? disconnected(member, candidate));
+    return mergeCauses(against(survey, member, candidate, () => true) ?? disconnected(member, candidate));
   });
 }
 
@@ -56,14 +57,14 @@ const isOwn = ({ kind }: ScoreContribution): boolean => kind !== 'colocation' &&
  * allow the node.
  */
 function against(
-  survey: Survey,
+  survey: PlanIndex,
   member: ResourceAssignment,
   { node, score, contributions }: Candidate,
   counts: (part: ScoreContribution) => boolean,
 ): readonly Cause[] | null {
   const parts = contributions.filter(counts);
-  const refusals = parts.filter((part) => part.score <= -INFINITY);
-  if (refusals.length > 0) return refusals.flatMap((part) => causeOf(survey, member, node, part));
+  const bans = parts.filter((part) => part.score <= -INFINITY);
+  if (bans.length > 0) return bans.flatMap((part) => causeOf(survey, member, node, part));
   const sum = parts.reduce((all, part) => addScores(all, part.score), 0);
   // For a resource that is moving away, the better target node is a more useful explanation than the negative score.
   const isLeaving = member.nextNode !== null && member.currentNodes.includes(node);
@@ -72,8 +73,13 @@ function against(
   return [belowZero(member, node, sum, behind)];
 }
 
-function lowering(survey: Survey, member: ResourceAssignment, node: string, part: ScoreContribution): readonly Cause[] {
-  if (part.kind === 'health') return [sick(survey, node, part.source)];
+function lowering(
+  survey: PlanIndex,
+  member: ResourceAssignment,
+  node: string,
+  part: ScoreContribution,
+): readonly Cause[] {
+  if (part.kind === 'health') return [unhealthyNodeCause(survey, node, part.source)];
   if (part.kind === 'location') return preferringLocation(survey, part.source, member.resource, node);
   if (part.source.startsWith('#')) return besideMembers(survey, member, node);
   return [plainCause(`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
@@ -88,10 +94,14 @@ function disconnected(member: ResourceAssignment, { node, available }: Candidate
  * An instance of an interleaved clone needs an instance of the clone ordered before it on the same node. The scores do
  * not show this requirement.
  */
-function withoutForerunner(survey: Survey, { resource, nextNode }: ResourceAssignment, node: string): readonly Cause[] {
+function missingInterleavedInstance(
+  survey: PlanIndex,
+  { resource, nextNode }: ResourceAssignment,
+  node: string,
+): readonly Cause[] {
   if (nextNode !== null || survey.cloneOf(resource)?.meta.interleave !== 'true') return [];
   return survey.model.constraints.orders.flatMap((order) => {
-    if ('sets' in order || !survey.isMeant(order.then, resource) || !survey.cloneOf(order.first)) return [];
+    if ('sets' in order || !survey.refersTo(order.then, resource) || !survey.cloneOf(order.first)) return [];
     const { id, first, firstAction, then, thenAction, kind } = order;
     const isNeeded =
       kind === 'mandatory' && [firstAction, thenAction].every((each) => each === 'start' || each === 'promote');
@@ -112,7 +122,12 @@ function withoutForerunner(survey: Survey, { resource, nextNode }: ResourceAssig
 const followsFrom = ({ behind }: Cause, key: string): boolean =>
   behind.length > 0 && behind.every((each) => each.key === key || followsFrom(each, key));
 
-function causeOf(survey: Survey, member: ResourceAssignment, node: string, part: ScoreContribution): readonly Cause[] {
+function causeOf(
+  survey: PlanIndex,
+  member: ResourceAssignment,
+  node: string,
+  part: ScoreContribution,
+): readonly Cause[] {
   const { kind, source } = part;
   const base = stripInstance(member.resource);
   switch (kind) {
@@ -133,11 +148,11 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
     case 'ticket':
       return [ticketNotHeld(survey, source, base)];
     case 'utilization':
-      return [tooLittleRoom(survey, member, node)];
+      return [insufficientCapacityCause(survey, member, node)];
     case 'health':
-      return [sick(survey, node, source)];
+      return [unhealthyNodeCause(survey, node, source)];
     case 'fabric-fenced':
-      return [cutOff(node, source)];
+      return [fabricFencedCause(node, source)];
     case 'shutdown-lock':
       return [
         plainCause(`${base} is locked to ${source}, which was shut down gracefully, until that node rejoins`, {
@@ -156,14 +171,14 @@ function causeOf(survey: Survey, member: ResourceAssignment, node: string, part:
 }
 
 /** Group members run together, so a cause that bans one member from the node applies to all members. */
-function besideMembers(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
+function besideMembers(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   const [own, group] = survey.lineage(member.resource);
   if (own === undefined || group?.kind !== 'group') return [];
   const suffix = member.resource.slice(own.id.length);
   const others = group.members
     .flatMap(({ id }) => survey.plan.assignment.resources.find(({ resource }) => resource === id + suffix) ?? [])
     .filter(({ resource }) => resource !== member.resource);
-  const kept = others.flatMap((each) => (each.nextNode === null ? whyNotTaken : keptOff)(survey, each, node));
+  const kept = others.flatMap((each) => (each.nextNode === null ? whyNotTaken : whyBanned)(survey, each, node));
   if (kept.length > 0) return kept;
   const elsewhere = others.find(({ nextNode }) => nextNode !== null && nextNode !== node);
   return elsewhere
@@ -171,14 +186,14 @@ function besideMembers(survey: Survey, member: ResourceAssignment, node: string)
         plainCause(
           `${own.id} runs with ${stripInstance(elsewhere.resource)}, which is assigned to ${elsewhere.nextNode}`,
           {
-            isCompany: true,
+            isGroupColocation: true,
           },
         ),
       ]
     : [];
 }
 
-function byColocation(survey: Survey, member: ResourceAssignment, node: string, id: string): readonly Cause[] {
+function byColocation(survey: PlanIndex, member: ResourceAssignment, node: string, id: string): readonly Cause[] {
   return survey
     .colocations(id, member.resource)
     .flatMap((constraint) =>
@@ -191,35 +206,35 @@ function byColocation(survey: Survey, member: ResourceAssignment, node: string, 
  * applying to all of them.
  */
 function withinSets(
-  survey: Survey,
+  survey: PlanIndex,
   member: ResourceAssignment,
   node: string,
   { id, sets, score }: ColocationSetConstraint,
 ): readonly Cause[] {
   const all = sets.flatMap(({ resources }) => resources);
-  const others = all.filter((other) => !survey.isMeant(other, member.resource));
+  const others = all.filter((other) => !survey.refersTo(other, member.resource));
   const behind = survey.questions.ask(`${id} on ${node}`, () =>
-    together(
-      others.flatMap((other) => survey.members(other).slice(0, 1)).flatMap((each) => keptOff(survey, each, node)),
+    mergeCauses(
+      others.flatMap((other) => survey.members(other).slice(0, 1)).flatMap((each) => whyBanned(survey, each, node)),
     ),
   );
-  const opposed = hard(behind);
+  const opposed = hardCauses(behind);
   const tie = score < 0 ? 'must not run with' : 'must run with';
   const words = `${stripInstance(member.resource)} ${tie} ${listed(others)} (constraint ${id})`;
-  return [plainCause(words, { behind: opposed, isOutdone: opposed.length === 0 })];
+  return [plainCause(words, { behind: opposed, isOutscored: opposed.length === 0 })];
 }
 
 const inRole = (role: string | undefined): string => (role === 'Promoted' ? ' is promoted' : ' runs');
 
 function besides(
-  survey: Survey,
+  survey: PlanIndex,
   member: ResourceAssignment,
   node: string,
   { id, dependent, dependentRole, primary, primaryRole, score }: ColocationConstraint,
 ): readonly Cause[] {
-  if (!survey.isMeant(dependent, member.resource)) {
+  if (!survey.refersTo(dependent, member.resource)) {
     // This resource is the primary. It avoids nodes where its mandatory dependent cannot run.
-    const behind = hard(survey.members(dependent).flatMap((each) => keptOff(survey, each, node)));
+    const behind = hardCauses(survey.members(dependent).flatMap((each) => whyBanned(survey, each, node)));
     const how = dependentRole === 'Promoted' ? 'be promoted' : 'run';
     const tie = `${dependent} must ${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
     return behind.length === 0 ? [] : [plainCause(`${tie}, but cannot run on ${node}`, { behind })];
@@ -241,13 +256,13 @@ function besides(
   }
   const [first] = survey.members(primary);
   const behind = isPromotion ? whyNotPromoted(survey, primary, node) : first ? whyNotTaken(survey, first, node) : [];
-  const isOutdone = behind.every((cause) => cause.isOutdone || cause.isCompany);
-  return [plainCause(`${must}, which is on ${listed(places)}`, { behind, isOutdone })];
+  const isOutscored = behind.every((cause) => cause.isOutscored || cause.isGroupColocation);
+  return [plainCause(`${must}, which is on ${listed(places)}`, { behind, isOutscored })];
 }
 
 /** Returns the causes that would prevent the resource from starting on the node, including being unmanaged. */
-const whyNotTaken = (survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] =>
-  member.managed ? keptOff(survey, member, node) : whyIdle(survey, member);
+const whyNotTaken = (survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] =>
+  member.managed ? whyBanned(survey, member, node) : whyUnmanaged(survey, member);
 
 const placeOn = (resource: string, node: string): string => `${resource} on ${node}`;
 const promotionOn = (clone: string, node: string): string => `${clone} promoted on ${node}`;
@@ -256,7 +271,7 @@ const promotionOn = (clone: string, node: string): string => `${clone} promoted 
  * Explains why the resource is not assigned to any node: one cause that applies to all nodes if there is one, otherwise
  * the causes for each node.
  */
-export function whyNowhere(survey: Survey, resource: string): readonly Cause[] {
+export function whyNowhere(survey: PlanIndex, resource: string): readonly Cause[] {
   return survey.questions.ask(`${resource} nowhere`, () => {
     if (survey.model.options.stopAllResources) {
       return [
@@ -266,7 +281,7 @@ export function whyNowhere(survey: Survey, resource: string): readonly Cause[] {
       ];
     }
     const absent = survey.members(resource).filter(({ nextNode }) => nextNode === null);
-    const causes = together(
+    const causes = mergeCauses(
       allNodes(survey).flatMap((node) => fewest(absent.map((member) => whyNotTaken(survey, member, node)))),
     );
     const everywhere = causes.find(({ isEverywhere }) => isEverywhere);
@@ -282,32 +297,32 @@ const fewest = (all: readonly (readonly Cause[])[]): readonly Cause[] =>
   all.toSorted((left, right) => left.length - right.length)[0] ?? [];
 
 /** Explains why no instance of the clone is promoted. */
-export function whyPromotedNowhere(survey: Survey, clone: string): readonly Cause[] {
+export function whyPromotedNowhere(survey: PlanIndex, clone: string): readonly Cause[] {
   return survey.questions.ask(`${clone} promoted nowhere`, () => {
-    return together(allNodes(survey).flatMap((node) => whyNotPromoted(survey, clone, node)));
+    return mergeCauses(allNodes(survey).flatMap((node) => whyNotPromoted(survey, clone, node)));
   });
 }
 
 /** Explains why the clone is not promoted on the node. Empty if it is promoted there. */
-export function whyNotPromoted(survey: Survey, clone: string, node: string): readonly Cause[] {
+export function whyNotPromoted(survey: PlanIndex, clone: string, node: string): readonly Cause[] {
   return survey.questions.ask(promotionOn(clone, node), () => {
     if (!survey.isPromotable(clone)) return [neverPromoted(survey, clone)];
     const members = survey.members(clone);
     const here = members.find((each) => each.nextNode === node && each.nextRole !== 'Stopped');
-    if (!here) return telling(fewest(members.map((member) => whyNotTaken(survey, member, node))));
+    if (!here) return informativeCauses(fewest(members.map((member) => whyNotTaken(survey, member, node))));
     if (here.nextRole === 'Promoted') return [];
     const { promotion } = here;
-    const trouble = nodeTrouble(survey, node);
+    const unavailable = nodeUnavailableCause(survey, node);
     const opposed = (promotion?.contributions ?? []).flatMap((part) => againstPromotion(survey, here, node, part));
-    const found = together([...(trouble ? [trouble] : []), ...opposed]);
+    const found = mergeCauses([...(unavailable ? [unavailable] : []), ...opposed]);
     if (found.length > 0) return found;
-    if (!here.managed) return whyIdle(survey, here);
-    if (promotion && promotion.score < 0) return [unfit(survey, here, node)];
-    return outdone(survey, clone, here);
+    if (!here.managed) return whyUnmanaged(survey, here);
+    if (promotion && promotion.score < 0) return [promotionScoreCause(survey, here, node)];
+    return outscoredCauses(survey, clone, here);
   });
 }
 
-function neverPromoted(survey: Survey, resource: string): Cause {
+function neverPromoted(survey: PlanIndex, resource: string): Cause {
   const id = survey.cloneOf(resource)?.id;
   return plainCause(`${resource} is never promoted because it does not have promotable=true`, {
     remedy: id === undefined ? null : remedy({ assumption: `set ${id} promotable=true` }),
@@ -318,32 +333,34 @@ function neverPromoted(survey: Survey, resource: string): Cause {
  * Returns the causes that rule out a node, omitting those that only say that group members run together or that another
  * node is better.
  */
-export const hard = (causes: readonly Cause[]): readonly Cause[] =>
-  causes.filter(({ isCompany, isOutdone }) => !isCompany && !isOutdone);
+export const hardCauses = (causes: readonly Cause[]): readonly Cause[] =>
+  causes.filter(({ isGroupColocation, isOutscored }) => !isGroupColocation && !isOutscored);
 
 /**
  * Returns the causes that rule out a node and do not just repeat other causes. Returns all causes if none qualifies.
  */
-export function telling(causes: readonly Cause[]): readonly Cause[] {
-  const opposed = hard(causes);
+export function informativeCauses(causes: readonly Cause[]): readonly Cause[] {
+  const opposed = hardCauses(causes);
   const said = new Set(opposed.map(({ key }) => key));
-  const news = opposed.filter(({ behind }) => behind.length === 0 || behind.some(({ key }) => !said.has(key)));
-  return news.length > 0 ? news : causes;
+  const distinct = opposed.filter(({ behind }) => behind.length === 0 || behind.some(({ key }) => !said.has(key)));
+  return distinct.length > 0 ? distinct : causes;
 }
 
 function againstPromotion(
-  survey: Survey,
+  survey: PlanIndex,
   member: ResourceAssignment,
   node: string,
   part: ScoreContribution,
 ): readonly Cause[] {
   const { kind, source, score } = part;
-  if (isLeftOut(survey, part)) return followersKeptOff(survey, member, node);
+  if (isDependentBanned(survey, part)) return bannedDependents(survey, member, node);
   if (score > -INFINITY) return [];
-  if (kind === 'promotion') return [unfit(survey, member, node)];
+  if (kind === 'promotion') return [promotionScoreCause(survey, member, node)];
   if (kind === 'target-role') return [stoppedOnPurpose(survey, member.resource)];
   if (kind === 'ticket') {
-    const [need] = survey.model.constraints.tickets.filter(({ resource }) => survey.isMeant(resource, member.resource));
+    const [need] = survey.model.constraints.tickets.filter(({ resource }) =>
+      survey.refersTo(resource, member.resource),
+    );
     return need ? [ticketNotHeld(survey, need.ticket, need.resource)] : [];
   }
   if (kind === 'location') return forbiddingLocation(survey, source, member.resource, node);
@@ -354,19 +371,19 @@ function againstPromotion(
  * True if the score contribution means that a dependent of the promoted instance cannot run on the node. The scheduler
  * then reduces the promotion score to 1 and records the dependent's ID as the source, instead of a constraint ID.
  */
-export const isLeftOut = ({ model }: Survey, { kind, source }: ScoreContribution): boolean =>
+export const isDependentBanned = ({ model }: PlanIndex, { kind, source }: ScoreContribution): boolean =>
   kind === 'colocation' && !source.startsWith('#') && !model.constraints.colocations.some(({ id }) => id === source);
 
 /** Explains which mandatory dependents of the promoted instance cannot run on the node. */
-function followersKeptOff(survey: Survey, member: ResourceAssignment, node: string): readonly Cause[] {
+function bannedDependents(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   return survey.model.constraints.colocations.flatMap((constraint) => {
     if ('sets' in constraint || constraint.score < INFINITY || constraint.primaryRole !== 'Promoted') return [];
     const { id, dependent, primary } = constraint;
     const followers = survey.members(dependent);
     const isAsked = followers.some(({ resource }) => survey.questions.isOpen(placeOn(resource, node)));
-    if (isAsked || !survey.isMeant(primary, member.resource)) return [];
-    const behind = telling(followers.flatMap((each) => keptOff(survey, each, node))).filter(
-      ({ isCompany }) => !isCompany,
+    if (isAsked || !survey.refersTo(primary, member.resource)) return [];
+    const behind = informativeCauses(followers.flatMap((each) => whyBanned(survey, each, node))).filter(
+      ({ isGroupColocation }) => !isGroupColocation,
     );
     const must = `${dependent} must run where ${primary} is promoted (constraint ${id})`;
     return behind.length === 0 ? [] : [plainCause(`${must}, but cannot run on ${node}`, { behind, isWeighed: true })];
@@ -374,7 +391,7 @@ function followersKeptOff(survey: Survey, member: ResourceAssignment, node: stri
 }
 
 /** Returns the cause "the agent has set no promotion score on the node, or a negative one". */
-function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node: string): Cause {
+function promotionScoreCause(survey: PlanIndex, { resource, promotion }: ResourceAssignment, node: string): Cause {
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
   const ask = remedy({
@@ -400,7 +417,7 @@ function unfit(survey: Survey, { resource, promotion }: ResourceAssignment, node
 }
 
 /** Returns the cause "instances on other nodes rank higher for promotion". */
-function outdone(survey: Survey, clone: string, here: ResourceAssignment): readonly Cause[] {
+function outscoredCauses(survey: PlanIndex, clone: string, here: ResourceAssignment): readonly Cause[] {
   const promoted = survey.members(clone).filter(({ nextRole }) => nextRole === 'Promoted');
   if (promoted.length === 0) return [];
   const scores = promoted.map(({ nextNode, promotion }) => `${nextNode} ${formatScore(promotion?.score ?? 0)}`);
@@ -412,7 +429,7 @@ function outdone(survey: Survey, clone: string, here: ResourceAssignment): reado
       `promotion is preferred on ${places} (scores: ${[...scores, own].join(', ')}), and promoted-max is ${max}`,
       {
         remedy: remedy({ command: `move ${clone} ${here.nextNode}`, assumption: `move ${clone} to ${here.nextNode}` }),
-        isOutdone: true,
+        isOutscored: true,
         isWeighed: true,
       },
     ),

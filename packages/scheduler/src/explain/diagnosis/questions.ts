@@ -5,7 +5,7 @@
 import type { Cause } from './cause.ts';
 
 /** After this many answers, answers that were cut short by a cycle are cached too, to bound the running time. */
-const PATIENCE = 2000;
+const EXACT_ANSWERS_MAX = 2000;
 
 export class Questions {
   readonly #known = new Map<string, readonly Cause[]>();
@@ -25,7 +25,7 @@ export class Questions {
     this.#open.delete(question);
     this.#answered += 1;
     // An answer that was cut short by a cycle may be incomplete in another context, so normally it is not cached.
-    if (this.#circles === before || this.#answered > PATIENCE) this.#known.set(question, causes);
+    if (this.#circles === before || this.#answered > EXACT_ANSWERS_MAX) this.#known.set(question, causes);
     return causes;
   }
 

@@ -5,12 +5,12 @@ import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.
 import { stripInstance } from '../../state/names.ts';
 import { contributionWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 /**
  * Returns the nodes that the resource is assigned to; if `role` is `Promoted`, only those where it will be promoted.
  */
-export const plannedNodes = (survey: Survey, resource: string, role?: string): readonly string[] => [
+export const plannedNodes = (survey: PlanIndex, resource: string, role?: string): readonly string[] => [
   ...new Set(
     survey
       .members(resource)
@@ -20,8 +20,8 @@ export const plannedNodes = (survey: Survey, resource: string, role?: string): r
 ];
 
 /** Returns the cause "no location constraint allows the resource on the node" in an opt-in cluster. */
-export function notAllowed({ model }: Survey, { resource, top }: ResourceAssignment, node: string): Cause {
-  const setting = model.holds === undefined ? 'symmetric-cluster is false' : 'opt-in is true';
+export function notAllowed({ model }: PlanIndex, { resource, top }: ResourceAssignment, node: string): Cause {
+  const setting = model.overrides === undefined ? 'symmetric-cluster is false' : 'opt-in is true';
   return {
     key: `${resource} is not allowed`,
     nodes: [node],
@@ -63,17 +63,17 @@ export const asScored = ({ resource }: ResourceAssignment, node: string, part: S
   say: (nodes) => `${stripInstance(resource)} is banned from ${listed(nodes)}: ${contributionWords(part)}`,
 });
 
-export function enoughInstances(survey: Survey, { resource, top }: ResourceAssignment): Cause {
+export function enoughInstances(survey: PlanIndex, { resource, top }: ResourceAssignment): Cause {
   const clone = survey.cloneOf(resource);
   const max = clone?.meta['clone-max'];
   const limit = max === undefined ? '' : ` (${survey.nameOf('clone-max')} is ${max})`;
   return plainCause(`${top} already has its maximum number of instances${limit}`, {
     remedy: max === undefined ? null : remedy({ assumption: `set ${top} clone-max=${Number(max) + 1}` }),
-    isOutdone: true,
+    isOutscored: true,
   });
 }
 
-export function ticketNotHeld({ model }: Survey, ticket: string, resource: string): Cause {
+export function ticketNotHeld({ model }: PlanIndex, ticket: string, resource: string): Cause {
   const state = model.tickets.find(({ id }) => id === ticket);
   const words = state?.granted ? 'is in standby' : 'is not granted to this cluster';
   const constraint = model.constraints.tickets.find((each) => each.ticket === ticket);
@@ -88,7 +88,7 @@ export function ticketNotHeld({ model }: Survey, ticket: string, resource: strin
   });
 }
 
-export function tooLittleRoom(survey: Survey, { resource }: ResourceAssignment, node: string): Cause {
+export function insufficientCapacityCause(survey: PlanIndex, { resource }: ResourceAssignment, node: string): Cause {
   const needs = neededBy(survey, resource);
   const others = survey.plan.assignment.resources.filter(
     (each) => each.nextNode === node && each.resource !== resource,
@@ -106,13 +106,13 @@ export function tooLittleRoom(survey: Survey, { resource }: ResourceAssignment, 
   });
 }
 
-function neededBy(survey: Survey, resource: string): Readonly<Record<string, number>> {
+function neededBy(survey: PlanIndex, resource: string): Readonly<Record<string, number>> {
   const [own] = survey.lineage(resource);
   return own?.kind === 'primitive' ? (own.utilization ?? {}) : {};
 }
 
 /** Returns the cause "the node is still fabric-fenced": unfencing has not restored its access. */
-export const cutOff = (node: string, reason: string): Cause =>
+export const fabricFencedCause = (node: string, reason: string): Cause =>
   plainCause(`${node} is fabric-fenced: ${reason}`, {
     remedy: remedy({
       instructions: `fix the problem that prevents unfencing ${node}; unfencing is retried automatically`,
@@ -120,7 +120,7 @@ export const cutOff = (node: string, reason: string): Cause =>
     }),
   });
 
-export function sick(survey: Survey, node: string, strategy: string): Cause {
+export function unhealthyNodeCause(survey: PlanIndex, node: string, strategy: string): Cause {
   const { attributes = {}, transientAttributes = {} } = survey.node(node) ?? {};
   const bad = Object.entries({ ...attributes, ...transientAttributes }).filter(
     ([name, value]) => name.startsWith('#health') && value !== 'green' && !(Number(value) >= 0),

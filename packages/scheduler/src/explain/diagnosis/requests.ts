@@ -2,21 +2,21 @@
  * Explains why a resource is deliberately stopped or unmanaged, either by an operator's command or by the
  * configuration. Each cause includes the command that reverts it.
  */
-import type { HoldModel } from '../../model/cluster-model.ts';
+import type { OverrideModel } from '../../model/cluster-model.ts';
 import { stripInstance } from '../../state/names.ts';
 import type { Remedy } from '../reasons.ts';
 import { writtenMomentWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
-import { type Setting, type Survey, settingWords } from './survey.ts';
+import { type PlanIndex, type Setting, settingWords } from './survey.ts';
 
 /** Describes who set an override, for example `by root at 2026-01-01 12:00 UTC ("upgrade")`. */
-const askedWords = ({ by, at, reason }: HoldModel): string =>
+const describeRequester = ({ by, at, reason }: OverrideModel): string =>
   `by ${by} at ${writtenMomentWords(at)}${reason === '' ? '' : ` ("${reason}")`}`;
 
 /** Returns the override of the given kind on the resource or on one of its parents. */
-function holdOf(survey: Survey, kind: HoldModel['kind'], resource: string): HoldModel | undefined {
-  return survey.model.holds?.find(
-    (hold) => hold.kind === kind && hold.resource !== null && survey.isMeant(hold.resource, resource),
+function overrideOf(survey: PlanIndex, kind: OverrideModel['kind'], resource: string): OverrideModel | undefined {
+  return survey.model.overrides?.find(
+    (override) => override.kind === kind && override.resource !== null && survey.refersTo(override.resource, resource),
   );
 }
 
@@ -30,15 +30,18 @@ export function otherSetting({ name, owner }: Setting, value: string): Remedy {
 }
 
 /** Explains why the resource is deliberately stopped: a stop command, a restart in progress, or its `target-role`. */
-export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
-  const hold = holdOf(survey, 'stop', resource);
-  if (hold) {
-    return plainCause(`${hold.resource} was stopped ${askedWords(hold)}`, {
-      remedy: remedy({ command: `start ${hold.resource}`, assumption: `set ${hold.resource} target-role=Started` }),
+export function stoppedOnPurpose(survey: PlanIndex, resource: string): Cause {
+  const override = overrideOf(survey, 'stop', resource);
+  if (override) {
+    return plainCause(`${override.resource} was stopped ${describeRequester(override)}`, {
+      remedy: remedy({
+        command: `start ${override.resource}`,
+        assumption: `set ${override.resource} target-role=Started`,
+      }),
       isEverywhere: true,
     });
   }
-  const restarted = survey.model.restarting?.find((id) => survey.isMeant(id, resource));
+  const restarted = survey.model.restarting?.find((id) => survey.refersTo(id, resource));
   if (restarted !== undefined) {
     return plainCause(`${restarted} is being restarted and will start again after it has stopped`, {
       remedy: remedy({ command: 'status' }),
@@ -54,13 +57,13 @@ export function stoppedOnPurpose(survey: Survey, resource: string): Cause {
 /**
  * Returns the overrides and settings on the resource or its parents that make it unmanaged. Empty if there are none.
  */
-export function unmanaged(survey: Survey, resource: string): readonly Cause[] {
-  const hold = holdOf(survey, 'maintenance', resource);
-  const asked = hold && [
-    plainCause(`${hold.resource} was put in maintenance mode ${askedWords(hold)}`, {
+export function unmanaged(survey: PlanIndex, resource: string): readonly Cause[] {
+  const override = overrideOf(survey, 'maintenance', resource);
+  const asked = override && [
+    plainCause(`${override.resource} was put in maintenance mode ${describeRequester(override)}`, {
       remedy: remedy({
-        command: `maintenance off ${hold.resource}`,
-        assumption: `set ${hold.resource} maintenance=false`,
+        command: `maintenance off ${override.resource}`,
+        assumption: `set ${override.resource} maintenance=false`,
       }),
     }),
   ];
@@ -73,15 +76,17 @@ export function unmanaged(survey: Survey, resource: string): readonly Cause[] {
 }
 
 /** Returns the cause "the cluster is in maintenance mode". */
-export function clusterMaintenance({ model }: Survey): Cause {
+export function clusterMaintenance({ model }: PlanIndex): Cause {
   const assumption = 'set cluster maintenance-mode=false';
-  const hold = model.holds?.find(({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null);
-  if (hold) {
-    return plainCause(`the cluster was put in maintenance mode ${askedWords(hold)}`, {
+  const override = model.overrides?.find(
+    ({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null,
+  );
+  if (override) {
+    return plainCause(`the cluster was put in maintenance mode ${describeRequester(override)}`, {
       remedy: remedy({ command: 'maintenance off', assumption }),
     });
   }
-  return model.holds
+  return model.overrides
     ? plainCause('the configuration puts the cluster in maintenance mode (maintenance is true)', {
         remedy: remedy({
           instructions: 'remove the maintenance setting from the configuration',
@@ -95,17 +100,17 @@ export function clusterMaintenance({ model }: Survey): Cause {
 }
 
 /** Returns a phrase that follows the name of a node in maintenance mode, and the remedy that ends maintenance mode. */
-export function nodeMaintenance({ model }: Pick<Survey, 'model'>, node: string) {
+export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: string) {
   const assumption = `node ${node} managed`;
-  const hold = model.holds?.find((each) => each.kind === 'maintenance' && each.node === node);
-  if (hold) {
+  const override = model.overrides?.find((each) => each.kind === 'maintenance' && each.node === node);
+  if (override) {
     return {
-      words: `was put in maintenance mode ${askedWords(hold)}`,
+      words: `was put in maintenance mode ${describeRequester(override)}`,
       remedy: remedy({ command: `maintenance off ${node}`, assumption }),
     };
   }
   const words = 'is in maintenance mode';
-  return model.holds
+  return model.overrides
     ? { words, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
     : { words, remedy: remedy({ instructions: `take ${node} out of maintenance mode`, assumption }) };
 }
@@ -114,13 +119,13 @@ export function nodeMaintenance({ model }: Pick<Survey, 'model'>, node: string) 
  * Returns the cause "only the node with up-to-date data may be promoted", or `null` if no such restriction is recorded.
  * `away` gives the reasons why that node is unavailable.
  */
-export function latestData(survey: Survey, resource: string, away: readonly Cause[]): Cause | null {
-  const hold = holdOf(survey, 'promotion', resource);
-  if (!hold) return null;
-  const { node, at } = hold;
-  const lost = `bring ${node} back online. Only if it is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${hold.resource}`;
+export function upToDateDataCause(survey: PlanIndex, resource: string, away: readonly Cause[]): Cause | null {
+  const override = overrideOf(survey, 'promotion', resource);
+  if (!override) return null;
+  const { node, at } = override;
+  const lost = `bring ${node} back online. Only if it is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
   return plainCause(
-    `only ${node} has had up-to-date data for ${hold.resource} since ${writtenMomentWords(at)}; the other nodes are outdated`,
+    `only ${node} has had up-to-date data for ${override.resource} since ${writtenMomentWords(at)}; the other nodes are outdated`,
     { behind: away, remedy: remedy({ instructions: away.length === 0 ? null : lost, command: 'status' }) },
   );
 }

@@ -14,9 +14,9 @@ import type { Remedy } from '../reasons.ts';
 import { momentWords } from '../words.ts';
 import { attributeCauses } from './attribute-sources.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
-import { nodeTrouble } from './nodes.ts';
-import { latestData } from './requests.ts';
-import type { Survey } from './survey.ts';
+import { nodeUnavailableCause } from './nodes.ts';
+import { upToDateDataCause } from './requests.ts';
+import type { PlanIndex } from './survey.ts';
 
 const COMPARISONS: Readonly<Record<AttributeCondition['comparison'], string>> = {
   lt: 'is less than',
@@ -82,17 +82,17 @@ function oneAttributeWords({ kind, parts }: CombinedCondition): string | null {
   return `${name} is ${asked.join(` ${kind} `)}`;
 }
 
-const contextOn = (survey: Survey, node: string): RuleContext => ({
+const contextOn = (survey: PlanIndex, node: string): RuleContext => ({
   nowMs: survey.model.nowMs,
   nodeAttribute: (name) => survey.attribute(node, name),
 });
 
 /** True if the condition matches on the node. Ignores values that a rule takes from resource parameters. */
-export const holdsOn = (survey: Survey, condition: Condition, node: string): boolean =>
+export const holdsOn = (survey: PlanIndex, condition: Condition, node: string): boolean =>
   holds(condition, contextOn(survey, node));
 
 /** Returns the individual comparisons and date expressions that make the condition match on the node. */
-function groundsOf(survey: Survey, condition: Condition, node: string): readonly Condition[] {
+function groundsOf(survey: PlanIndex, condition: Condition, node: string): readonly Condition[] {
   if (condition.kind !== 'and' && condition.kind !== 'or') return [condition];
   return condition.parts.filter((part) => holdsOn(survey, part, node)).flatMap((part) => groundsOf(survey, part, node));
 }
@@ -101,7 +101,7 @@ function groundsOf(survey: Survey, condition: Condition, node: string): readonly
  * Describes the attribute values or the current time that make the condition match, such as
  * `pingd is 0 on alpha and beta`.
  */
-export function groundsWords(survey: Survey, condition: Condition, nodes: readonly string[]): string {
+export function describeMatchingValues(survey: PlanIndex, condition: Condition, nodes: readonly string[]): string {
   const grounds = nodes.flatMap((node) => groundsOf(survey, condition, node));
   const attributes = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   attributes.delete('#uname');
@@ -110,7 +110,7 @@ export function groundsWords(survey: Survey, condition: Condition, nodes: readon
   return listed([...values, ...dated]);
 }
 
-function valueWords(survey: Survey, attribute: string, nodes: readonly string[]): string {
+function valueWords(survey: PlanIndex, attribute: string, nodes: readonly string[]): string {
   const byValue = new Map<string | null, string[]>();
   for (const node of nodes) {
     const value = survey.attribute(node, attribute);
@@ -139,7 +139,7 @@ export const isForPromotion = ({ role }: Pick<LocationConstraint, 'role'>, rule?
 
 /** Explains a rule that bans the resource from a node: its condition, and why the condition matches there. */
 export function forbiddingRule(
-  survey: Survey,
+  survey: PlanIndex,
   constraint: LocationConstraint,
   rule: LocationRule,
   node: string,
@@ -160,7 +160,7 @@ export function forbiddingRule(
     key: `rule ${id} ${where}`,
     nodes: [node],
     say: (nodes) =>
-      [`constraint ${id} ${forbids} ${where}`, groundsWords(survey, rule.condition, nodes)]
+      [`constraint ${id} ${forbids} ${where}`, describeMatchingValues(survey, rule.condition, nodes)]
         .filter((clause) => clause !== '')
         .join('; '),
     remedy: otherValue(survey, rule.condition, grounds, node),
@@ -170,13 +170,13 @@ export function forbiddingRule(
 }
 
 function onlyOn(
-  survey: Survey,
+  survey: PlanIndex,
   { id, resource }: LocationConstraint,
   only: readonly string[],
   promotion: boolean,
 ): Cause {
-  const away = only.flatMap((name) => nodeTrouble(survey, name) ?? []);
-  const claim = promotion ? latestData(survey, resource, away) : null;
+  const away = only.flatMap((name) => nodeUnavailableCause(survey, name) ?? []);
+  const claim = promotion ? upToDateDataCause(survey, resource, away) : null;
   if (claim) return claim;
   const names = listed(only);
   const guard = `replication adds this kind of constraint when other nodes may have outdated data: remove it only if ${names} is permanently lost`;
@@ -189,7 +189,12 @@ function onlyOn(
 /**
  * Finds an attribute value with which the rule would not match on the node, and offers it as a `what-if` assumption.
  */
-function otherValue(survey: Survey, condition: Condition, grounds: readonly Condition[], node: string): Remedy | null {
+function otherValue(
+  survey: PlanIndex,
+  condition: Condition,
+  grounds: readonly Condition[],
+  node: string,
+): Remedy | null {
   for (const ground of grounds) {
     if (ground.kind !== 'attribute' || ground.attribute.startsWith('#')) continue;
     const { attribute } = ground;

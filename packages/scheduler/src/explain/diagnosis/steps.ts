@@ -4,7 +4,7 @@ import type { GraphAction, Schedule } from '../../plan/schedule.ts';
 import { purposeOf } from '../purposes.ts';
 import type { ActionReason } from '../reasons.ts';
 import { actionWords } from '../words.ts';
-import type { Survey } from './survey.ts';
+import type { PlanIndex } from './survey.ts';
 
 /** An index of the transition graph for finding the real (non-pseudo) actions that precede an action. */
 class Steps {
@@ -55,7 +55,7 @@ class Steps {
 /**
  * Returns the fencing actions that the resource waits for, followed by the resource's own actions in dependency order.
  */
-export function stepsOf(survey: Survey, ids: ReadonlySet<string>): readonly ActionReason[] {
+export function stepsOf(survey: PlanIndex, ids: ReadonlySet<string>): readonly ActionReason[] {
   const { plan } = survey;
   const own = plan.graph.actions.filter(
     ({ resource, kind }) => resource !== null && ids.has(resource) && kind !== 'pseudo',
@@ -63,8 +63,8 @@ export function stepsOf(survey: Survey, ids: ReadonlySet<string>): readonly Acti
   if (own.length === 0) return [];
   const steps = new Steps(plan);
   const before = new Map(own.map((action) => [action, steps.all(action.id)]));
-  const awaited = new Set([...before.values()].flatMap((actions) => [...actions]));
-  const fencing = plan.graph.actions.filter((action) => action.kind === 'fence' && awaited.has(action));
+  const prerequisites = new Set([...before.values()].flatMap((actions) => [...actions]));
+  const fencing = plan.graph.actions.filter((action) => action.kind === 'fence' && prerequisites.has(action));
   const inOrder = own.toSorted((left, right) => (before.get(left)?.size ?? 0) - (before.get(right)?.size ?? 0));
   return [...fencing, ...inOrder].map((action) => ({
     action: action.id,
@@ -79,14 +79,14 @@ export function stepsOf(survey: Survey, ids: ReadonlySet<string>): readonly Acti
  * Describes the ordering constraints that apply to the resource, such as `start a, then start b`, including their
  * reverse order.
  */
-export function orderWords(survey: Survey, resource: string): readonly string[] {
+export function orderWords(survey: PlanIndex, resource: string): readonly string[] {
   return survey.model.constraints.orders.flatMap((order) => {
     if ('sets' in order) {
       const all = order.sets.map(({ resources }) => resources.join(' and '));
-      const isNamed = order.sets.some(({ resources }) => resources.some((id) => survey.isMeant(id, resource)));
+      const isNamed = order.sets.some(({ resources }) => resources.some((id) => survey.refersTo(id, resource)));
       return isNamed ? [`constraint ${order.id}: ${all.join(', then ')}`] : [];
     }
-    const isNamed = survey.isMeant(order.first, resource) || survey.isMeant(order.then, resource);
+    const isNamed = survey.refersTo(order.first, resource) || survey.refersTo(order.then, resource);
     return isNamed ? [simpleOrder(order)] : [];
   });
 }

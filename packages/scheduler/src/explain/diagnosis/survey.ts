@@ -23,7 +23,7 @@ export interface Setting {
   readonly owner: string | null;
 }
 
-export class Survey {
+export class PlanIndex {
   readonly model: ClusterModel;
   readonly plan: Schedule;
   readonly questions = new Questions();
@@ -69,7 +69,7 @@ export class Survey {
   }
 
   /** True if `id` names the resource or one of its parents, so that a constraint on `id` applies to the resource. */
-  isMeant(id: string, resource: string): boolean {
+  refersTo(id: string, resource: string): boolean {
     return id === resource || this.lineage(resource).some((each) => each.id === id);
   }
 
@@ -80,7 +80,7 @@ export class Survey {
     return this.model.constraints.colocations.filter(
       (each) =>
         each.id === id &&
-        ('sets' in each || this.isMeant(each.dependent, resource) || this.isMeant(each.primary, resource)),
+        ('sets' in each || this.refersTo(each.dependent, resource) || this.refersTo(each.primary, resource)),
     );
   }
 
@@ -111,7 +111,7 @@ export class Survey {
    * from a CIB.
    */
   nameOf(setting: string): string {
-    return this.model.holds === undefined ? setting : nameInFile(setting);
+    return this.model.overrides === undefined ? setting : nameInFile(setting);
   }
 
   node(name: string): NodeModel | undefined {

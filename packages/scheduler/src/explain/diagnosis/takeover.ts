@@ -8,13 +8,17 @@ import type { Cause } from './cause.ts';
 import { whyChanged } from './changes.ts';
 import { whyNowhere } from './places.ts';
 import { plannedNodes } from './refusals.ts';
-import { Survey } from './survey.ts';
+import { PlanIndex } from './survey.ts';
 
 /**
  * Explains why the resource would not run anywhere if its current nodes went down. Returns `null` if it would fail
  * over.
  */
-export function whyNotTakenOver({ model }: Survey, resource: string, here: readonly string[]): readonly Cause[] | null {
+export function whyNoFailover(
+  { model }: PlanIndex,
+  resource: string,
+  here: readonly string[],
+): readonly Cause[] | null {
   const known = new Set(model.nodes.map(({ name }) => name));
   // Skip guest nodes: the model has no entry for them, so they cannot be marked as down.
   const gone = here.filter((node) => known.has(node));
@@ -22,7 +26,7 @@ export function whyNotTakenOver({ model }: Survey, resource: string, here: reado
     model,
     gone.map((node) => ({ kind: 'node', node, state: 'down' })),
   );
-  const survey = new Survey(assumed, schedule(assumed));
+  const survey = new PlanIndex(assumed, schedule(assumed));
   const members = new Set(survey.members(resource).map((member) => member.resource));
   const waits = survey.plan.summary.some((entry) => entry.blocked && members.has(entry.resource ?? ''));
   if (!waits && plannedNodes(survey, resource).length > 0) return null;

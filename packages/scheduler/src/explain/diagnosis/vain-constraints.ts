@@ -9,11 +9,11 @@ import type { LocationConstraint } from '../../model/constraint.ts';
 import { nodeNames } from '../../simulate/model-names.ts';
 import { configuredTree } from '../facts/fact.ts';
 import { allNodes } from './places.ts';
-import { conditionWords, groundsWords, holdsOn } from './rules.ts';
-import type { Survey } from './survey.ts';
+import { conditionWords, describeMatchingValues, holdsOn } from './rules.ts';
+import type { PlanIndex } from './survey.ts';
 
 /** A constraint that has no effect, with the reason. */
-export interface VainConstraint {
+export interface IneffectiveConstraint {
   readonly constraint: string;
   /** The existing resources that the constraint refers to. */
   readonly resources: readonly string[];
@@ -21,7 +21,7 @@ export interface VainConstraint {
 }
 
 /** Returns all constraints that have no effect, in configuration order within each kind of problem. */
-export function vainConstraints(survey: Survey): readonly VainConstraint[] {
+export function ineffectiveConstraints(survey: PlanIndex): readonly IneffectiveConstraint[] {
   const { locations } = survey.model.constraints;
   const seen = new Set<string>();
   return [
@@ -38,7 +38,7 @@ const guess = (name: string, known: readonly string[]): string => {
   return nearest === null ? '' : ` (did you mean ${nearest}?)`;
 };
 
-function unknownResources({ unknownReferences = [], resources }: ClusterModel): readonly VainConstraint[] {
+function unknownResources({ unknownReferences = [], resources }: ClusterModel): readonly IneffectiveConstraint[] {
   const known = resources.flatMap(configuredTree).map(({ id }) => id);
   return unknownReferences.map(({ constraint, name, others }) => ({
     constraint,
@@ -47,7 +47,7 @@ function unknownResources({ unknownReferences = [], resources }: ClusterModel): 
   }));
 }
 
-function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstraint): VainConstraint | null {
+function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstraint): IneffectiveConstraint | null {
   const known = [...nodeNames(model), ...model.nodes.map((each) => each.id)];
   if (node === undefined || known.includes(node)) return null;
   return {
@@ -58,13 +58,18 @@ function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstr
 }
 
 /** Reports only rules with a positive score. A ban rule normally matches no node while the cluster is healthy. */
-function ruleThatNeverHolds(survey: Survey, { id, resource, rules }: LocationConstraint): VainConstraint | null {
+function ruleThatNeverHolds(
+  survey: PlanIndex,
+  { id, resource, rules }: LocationConstraint,
+): IneffectiveConstraint | null {
   const nodes = allNodes(survey).filter((node) => survey.verdict(node)?.online === true);
   if (!rules || rules.some(({ score, scoreAttribute }) => score <= 0 || scoreAttribute !== undefined)) return null;
   if (nodes.length === 0 || rules.some(({ condition }) => nodes.some((node) => holdsOn(survey, condition, node))))
     return null;
   const asked = rules.map(({ condition }) => conditionWords(condition)).join(' or ');
-  const found = rules.map(({ condition }) => groundsWords(survey, condition, nodes)).filter((words) => words !== '');
+  const found = rules
+    .map(({ condition }) => describeMatchingValues(survey, condition, nodes))
+    .filter((words) => words !== '');
   return {
     constraint: id,
     resources: [resource],
@@ -72,7 +77,7 @@ function ruleThatNeverHolds(survey: Survey, { id, resource, rules }: LocationCon
   };
 }
 
-function rolesThatNeverAre(survey: Survey): readonly VainConstraint[] {
+function rolesThatNeverAre(survey: PlanIndex): readonly IneffectiveConstraint[] {
   const { locations, colocations, orders } = survey.model.constraints;
   const named: readonly (readonly [id: string, resource: string | undefined, role: string | undefined])[] = [
     ...locations.map(({ id, resource, role }) => [id, resource, role] as const),
