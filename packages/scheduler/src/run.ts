@@ -9,7 +9,7 @@ import { orderRemoteActions } from './actions/remote-orders.ts';
 import { assignAll } from './assign/assignment-order.ts';
 import { addColocationConstraints } from './constraints/colocation.ts';
 import { applyCriteria } from './constraints/criteria.ts';
-import { applyFabricFencing } from './constraints/cut-off.ts';
+import { applyFabricFencing } from './constraints/fabric-fencing.ts';
 import { applyHealth } from './constraints/health.ts';
 import { addOrderConstraints, orderAntiColocated } from './constraints/order.ts';
 import { addTicketConstraints } from './constraints/ticket.ts';

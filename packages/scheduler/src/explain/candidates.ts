@@ -6,7 +6,7 @@ import { addScores, INFINITY } from '../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import { isDependentBanned } from './diagnosis/places.ts';
-import type { PlanIndex } from './diagnosis/survey.ts';
+import type { PlanIndex } from './diagnosis/plan-index.ts';
 import type { CandidateReasons, MemberReasons, ScorePart } from './reasons.ts';
 import { contributionWords } from './words.ts';
 

@@ -6,7 +6,7 @@ import { stripInstance } from '../state/names.ts';
 import { attributesSet } from './diagnosis/attribute-sources.ts';
 import { causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
-import { PlanIndex } from './diagnosis/survey.ts';
+import { PlanIndex } from './diagnosis/plan-index.ts';
 import { configuredTree } from './facts/fact.ts';
 import { changeWords, reasonWords } from './words.ts';
 

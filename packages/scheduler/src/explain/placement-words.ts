@@ -10,9 +10,9 @@ import { stripInstance } from '../state/names.ts';
 import type { PresentFailure } from '../status/resource-activity.ts';
 import { type Cause, causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
-import { whyUnmanaged } from './diagnosis/idle.ts';
 import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
-import { PlanIndex } from './diagnosis/survey.ts';
+import { PlanIndex } from './diagnosis/plan-index.ts';
+import { whyUnmanaged } from './diagnosis/unmanaged.ts';
 import { contributionWords, resultWords } from './words.ts';
 
 /**

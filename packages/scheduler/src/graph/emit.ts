@@ -8,7 +8,7 @@ import { flagsOf } from '../ordering/collective.ts';
 import type { ActionKind, GraphAction, GraphEdge, TransitionGraph } from '../plan/schedule.ts';
 import type { Action, Cluster, Node, Relation, Resource } from '../state/cluster.ts';
 import { failureHandling, HANDLING, settingsOf } from '../state/operations.ts';
-import { inFlightPredecessors } from './awaited.ts';
+import { inFlightPredecessors } from './in-flight-predecessors.ts';
 import { breakLoops } from './loops.ts';
 import type { Pair } from './pair.ts';
 import { relayOf } from './relay.ts';

@@ -5,8 +5,9 @@
  * with the last one. For any other cycle, such as a configuration with both "A before B" and "B before A", the ordering
  * that closes the cycle is dropped, or another one if that ordering is `vital`.
  */
+
+import { dropNonVitalEdges } from './forced-sort.ts';
 import type { Pair } from './pair.ts';
-import { dropNonVitalEdges } from './turns.ts';
 
 /** Returns the orderings among `count` actions, without those that must be dropped to break cycles. */
 export function breakLoops(count: number, pairs: readonly Pair[]): readonly Pair[] {

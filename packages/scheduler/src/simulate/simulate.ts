@@ -3,8 +3,8 @@
  * result is plain data and omits resource parameters, which may contain secrets.
  */
 
-import { PlanIndex } from '../explain/diagnosis/survey.ts';
-import { ineffectiveConstraints } from '../explain/diagnosis/vain-constraints.ts';
+import { ineffectiveConstraints } from '../explain/diagnosis/ineffective-constraints.ts';
+import { PlanIndex } from '../explain/diagnosis/plan-index.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { GraphAction, GraphEdge, Schedule, SummaryEntry } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';

@@ -9,8 +9,8 @@ import { configuredPrimitives } from '../../simulate/model-names.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { failuresBehind } from './failures.ts';
 import { nodeUnavailableCause } from './nodes.ts';
+import type { PlanIndex } from './plan-index.ts';
 import { stoppedOnPurpose } from './requests.ts';
-import type { PlanIndex } from './survey.ts';
 
 interface Measure {
   /** Returns the name of the node attribute that the resource sets. */

@@ -9,11 +9,11 @@ import { stripInstance } from '../../state/names.ts';
 import { reasonWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn } from './failures.ts';
-import { describeOutcome } from './fate.ts';
 import { preferringLocation } from './locations.ts';
+import { describeOutcome } from './outcome.ts';
 import { informativeCauses, whyBanned, whyNotPromoted, whyNowhere } from './places.ts';
-import { plannedNodes } from './refusals.ts';
-import type { PlanIndex } from './survey.ts';
+import type { PlanIndex } from './plan-index.ts';
+import { plannedNodes } from './root-causes.ts';
 
 /** Returns the causes of all planned changes to the resource. Empty if there are none, or only an ordinary start. */
 export function whyChanged(survey: PlanIndex, resource: string): readonly Cause[] {

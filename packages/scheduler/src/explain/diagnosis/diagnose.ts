@@ -4,8 +4,8 @@ import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
 import { whyChanged, whyPrefersNode, whyStays } from './changes.ts';
-import { describeOutcome } from './fate.ts';
-import { explainInaction } from './idle.ts';
+import { whyNoFailover } from './failover.ts';
+import { describeOutcome } from './outcome.ts';
 import {
   allNodes,
   hardCauses,
@@ -15,9 +15,9 @@ import {
   whyNowhere,
   whyPromotedNowhere,
 } from './places.ts';
-import { enoughInstances, plannedNodes } from './refusals.ts';
-import type { PlanIndex } from './survey.ts';
-import { whyNoFailover } from './takeover.ts';
+import type { PlanIndex } from './plan-index.ts';
+import { enoughInstances, plannedNodes } from './root-causes.ts';
+import { explainInaction } from './unmanaged.ts';
 
 export interface Diagnosis {
   readonly sentence: string;

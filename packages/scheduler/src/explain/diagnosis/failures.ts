@@ -7,7 +7,7 @@ import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
 import { momentWords, resultWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
-import type { PlanIndex } from './survey.ts';
+import type { PlanIndex } from './plan-index.ts';
 
 export interface NodeFailure {
   /** The configured resource ID, without an instance number. */

@@ -6,8 +6,8 @@ import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Remedy } from '../reasons.ts';
 import { momentWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
+import type { PlanIndex } from './plan-index.ts';
 import { conditionWords, describeMatchingValues, forbiddingRule, holdsOn, isForPromotion } from './rules.ts';
-import type { PlanIndex } from './survey.ts';
 
 /**
  * Returns the location constraints with this ID that apply to the resource. A resource set expands to one constraint

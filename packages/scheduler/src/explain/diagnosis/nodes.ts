@@ -3,8 +3,8 @@
 import { listed } from '@nyx/foundation';
 import type { Remedy } from '../reasons.ts';
 import { type Cause, remedy } from './cause.ts';
+import type { PlanIndex } from './plan-index.ts';
 import { nodeMaintenance } from './requests.ts';
-import type { PlanIndex } from './survey.ts';
 
 interface Unavailability {
   /** A phrase that follows the node name. For several nodes, a leading `is`, `was` or `has` is made plural. */

@@ -10,9 +10,10 @@ import { stripInstance } from '../../state/names.ts';
 import { contributionWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failuresBehind } from './failures.ts';
-import { whyUnmanaged } from './idle.ts';
 import { forbiddingLocation, preferringLocation } from './locations.ts';
 import { nodeUnavailableCause } from './nodes.ts';
+import type { PlanIndex } from './plan-index.ts';
+import { stoppedOnPurpose } from './requests.ts';
 import {
   asScored,
   belowZero,
@@ -23,9 +24,8 @@ import {
   plannedNodes,
   ticketNotHeld,
   unhealthyNodeCause,
-} from './refusals.ts';
-import { stoppedOnPurpose } from './requests.ts';
-import type { PlanIndex } from './survey.ts';
+} from './root-causes.ts';
+import { whyUnmanaged } from './unmanaged.ts';
 
 /** Returns the names of all nodes that could run resources, online or not. */
 export const allNodes = ({ model }: PlanIndex): readonly string[] =>

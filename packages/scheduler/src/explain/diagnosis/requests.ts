@@ -7,7 +7,7 @@ import { stripInstance } from '../../state/names.ts';
 import type { Remedy } from '../reasons.ts';
 import { writtenMomentWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
-import { type PlanIndex, type Setting, settingWords } from './survey.ts';
+import { type PlanIndex, type Setting, settingWords } from './plan-index.ts';
 
 /** Describes who set an override, for example `by root at 2026-01-01 12:00 UTC ("upgrade")`. */
 const describeRequester = ({ by, at, reason }: OverrideModel): string =>

@@ -15,8 +15,8 @@ import { momentWords } from '../words.ts';
 import { attributeCauses } from './attribute-sources.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { nodeUnavailableCause } from './nodes.ts';
+import type { PlanIndex } from './plan-index.ts';
 import { upToDateDataCause } from './requests.ts';
-import type { PlanIndex } from './survey.ts';
 
 const COMPARISONS: Readonly<Record<AttributeCondition['comparison'], string>> = {
   lt: 'is less than',

@@ -4,7 +4,7 @@ import type { GraphAction, Schedule } from '../../plan/schedule.ts';
 import { purposeOf } from '../purposes.ts';
 import type { ActionReason } from '../reasons.ts';
 import { actionWords } from '../words.ts';
-import type { PlanIndex } from './survey.ts';
+import type { PlanIndex } from './plan-index.ts';
 
 /** An index of the transition graph for finding the real (non-pseudo) actions that precede an action. */
 class Steps {

@@ -9,8 +9,8 @@ import type { LocationConstraint } from '../../model/constraint.ts';
 import { nodeNames } from '../../simulate/model-names.ts';
 import { configuredTree } from '../facts/fact.ts';
 import { allNodes } from './places.ts';
+import type { PlanIndex } from './plan-index.ts';
 import { conditionWords, describeMatchingValues, holdsOn } from './rules.ts';
-import type { PlanIndex } from './survey.ts';
 
 /** A constraint that has no effect, with the reason. */
 export interface IneffectiveConstraint {

@@ -2,7 +2,7 @@
 import { listed } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import type { PlanIndex } from './survey.ts';
+import type { PlanIndex } from './plan-index.ts';
 
 /** The nodes on which a resource runs, and the nodes on which it is promoted. */
 interface Places {

@@ -7,8 +7,8 @@ import { inject } from '../../simulate/inject.ts';
 import type { Cause } from './cause.ts';
 import { whyChanged } from './changes.ts';
 import { whyNowhere } from './places.ts';
-import { plannedNodes } from './refusals.ts';
-import { PlanIndex } from './survey.ts';
+import { PlanIndex } from './plan-index.ts';
+import { plannedNodes } from './root-causes.ts';
 
 /**
  * Explains why the resource would not run anywhere if its current nodes went down. Returns `null` if it would fail

@@ -5,7 +5,7 @@ import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.
 import { stripInstance } from '../../state/names.ts';
 import { contributionWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
-import type { PlanIndex } from './survey.ts';
+import type { PlanIndex } from './plan-index.ts';
 
 /**
  * Returns the nodes that the resource is assigned to; if `role` is `Promoted`, only those where it will be promoted.

@@ -6,9 +6,9 @@ import { resourceActivity } from '../../status/resource-activity.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import { failureCause, failureOn, type NodeFailure } from './failures.ts';
 import { nodeUnavailableCause } from './nodes.ts';
-import { ticketNotHeld } from './refusals.ts';
+import type { PlanIndex } from './plan-index.ts';
 import { clusterMaintenance, unmanaged } from './requests.ts';
-import type { PlanIndex } from './survey.ts';
+import { ticketNotHeld } from './root-causes.ts';
 
 /** The explanation for a resource on which the cluster takes no action. */
 export interface Inaction {
