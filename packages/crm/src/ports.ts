@@ -1,23 +1,22 @@
 /**
- * What the resource manager needs of the outside: who runs agents, who runs fence agents, who delivers
- * alerts, where secrets lie, what the networks show.
+ * The interfaces through which the resource manager reaches the outside world: resource agents, fence agents, alert
+ * delivery, secrets and network probes.
  *
- * Decides nothing. The daemon gives the real ones. Every promise of an executor is settled with a value: an
- * agent that fails, hangs, is missing or prints garbage is a result and never an exception. What arrives is checked
- * nevertheless, so that a broken port costs one failed operation and no more.
+ * The daemon supplies the implementations. An executor never rejects: an agent that fails, hangs, is missing or prints
+ * garbage produces a result. Results are validated anyway, so a broken implementation costs only one failed operation.
  */
 
 import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/contract';
 import type { ServiceAddress } from './configuration/cluster-configuration.ts';
 import type { ReplicatedVolume } from './contract/replicated-volume.ts';
 
-/** Runs resource agents on this node: actions of one resource one at a time, different resources side by side. */
+/** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
 export type OperationExecutorPort = Omit<AgentExecutor, 'close'>;
 
-/** Runs fence agents on this node: one attempt a call. */
+/** Runs fence agents on this node, one attempt per call. */
 export type FenceExecutorPort = Omit<FenceExecutor, 'close'>;
 
-/** What an agent advertises of one action. Durations in milliseconds. */
+/** One action from an agent's metadata. Durations are in milliseconds. */
 export interface AdvertisedOperation {
   readonly name: string;
   readonly timeoutMs: number | null;
@@ -27,100 +26,105 @@ export interface AdvertisedOperation {
   readonly role: string | null;
 }
 
-/** What an agent advises for its operations: timeouts and monitors. */
+/** The timeouts and monitors that an agent's metadata recommends. */
 export interface AgentAdvice {
   readonly agent: string;
   readonly operations: readonly AdvertisedOperation[];
 }
 
-/** Reads what agents of this node advertise. `null` where an agent is missing or its metadata cannot be read. */
+/**
+ * Reads the metadata of an agent on this node. Returns `null` if the agent is missing or the metadata is unreadable.
+ */
 export type DescribeAgent = (agent: string) => Promise<AgentAdvice | null>;
 
-/** The value of a secret; throws a `NyxError` where it is missing or readable by others. */
+/** Returns a secret's value. Throws a `NyxError` if the file is missing or readable by other users. */
 export type ResolveSecret = (name: string) => string | Promise<string>;
 
-/** Delivers alerts: one attempt a call. */
+/** Delivers alerts, one attempt per call. */
 export type AlertPort = AlertSender;
 
-/** An address that moves with the service, and the interface that its agent is told to use, where it is told one. */
+/** A floating IP address, and the interface configured for it, if any. */
 export interface FloatingAddress {
   readonly address: string;
   readonly interfaceName: string | null;
 }
 
-/** Whose networks are watched: the addresses that move with the service, and those of the links of this node and of all others. */
+/** The addresses whose networks are monitored: floating IPs, this node's links, and the other nodes' links. */
 export interface WatchedAddresses {
   readonly floating: readonly FloatingAddress[];
   readonly linkAddresses: readonly string[];
   readonly peerAddresses: readonly string[];
 }
 
-/** Why this node's own networks are the broken ones. */
+/** Evidence that a network failure is local to this node. */
 export interface NetworkTrouble {
-  /** In words that go on after the node's name and a colon. */
+  /** A phrase that is printed after the node's name and a colon. */
   readonly reason: string;
-  /** Clients do not reach the service through this node. */
+  /** True if clients cannot reach the service through this node. */
   readonly affectsClients: boolean;
 }
 
-/** This node's copy of a disk that is replicated between hosts. The states are DRBD's own words. */
+/** The local state of a DRBD resource. The state names are DRBD's. */
 export interface ReplicatedCopy {
-  /** What DRBD calls the resource. */
+  /** The DRBD resource name. */
   readonly name: string;
-  /** The state of the data here: `UpToDate`, `Inconsistent` while they are copied, `Diskless`, ... */
+  /** The local disk state, such as `UpToDate`, `Inconsistent` (during a resync) or `Diskless`. */
   readonly disk: string;
-  /** The worst state of the connections to other copies; `Connected` where all is well. */
+  /** The worst state among the peer connections. `Connected` if all are healthy. */
   readonly connection: string;
-  /** While copies are brought together: how far that is. */
+  /** The progress of a resync, or `null` if none is running. */
   readonly donePercent: number | null;
-  /** How much the copies differ, as far as is known here. */
+  /** The amount of out-of-sync data known to this node. */
   readonly differingKib: number;
-  /** It has lost its peer, and neither reads nor writes until it has the claim to the latest data. */
+  /** True if I/O is suspended because the peer was lost and this node has not yet claimed the up-to-date data. */
   readonly frozen?: boolean;
 }
 
-/** Tells of the copies that this node has of replicated disks. */
+/** Reports the state of this node's DRBD resources. */
 export interface ReplicationPort {
-  /** Watches, from now on, the disks that DRBD knows by these names. */
+  /** Sets the DRBD resources to watch. */
   watch(names: readonly string[]): void;
-  /** Calls `listener` with all copies whenever one has changed. Returns the function that ends this. */
+  /** Calls `listener` with all watched resources whenever one changes. Returns a function that unsubscribes. */
   onChange(listener: (copies: readonly ReplicatedCopy[]) => void): () => void;
-  /** The volumes of the watched disks as they are now; none where DRBD does not answer. */
+  /** Queries the current volumes of the watched resources. Returns none if DRBD does not respond. */
   volumes(): Promise<readonly ReplicatedVolume[]>;
-  /** Lets a frozen copy go on. Rejects where DRBD refuses. */
+  /** Resumes I/O on a frozen resource. Rejects if DRBD refuses. */
   thaw(name: string): Promise<void>;
 }
 
-/** Asks services as their clients do. */
+/** Probes services the way their clients access them. */
 export interface ClientPort {
-  /** Asks there from now on, and nowhere else. An address that cannot be asked is left out. */
+  /** Sets the addresses to probe. An address that cannot be probed is skipped. */
   watch(addresses: readonly ServiceAddress[]): void;
-  /** Calls `listener` with each answer that follows on silence, and with how long that was. Returns the function that ends this. */
+  /** Calls `listener` with the outage duration when a service responds again. Returns a function that unsubscribes. */
   onSilence(listener: (service: string, silentMs: number) => void): () => void;
 }
 
 /**
- * What the kernel of a host says to questions that no process has to answer: `answers` proves that the host lives. `silent` says that it used
- * to answer, and does not on any network; `unknown` that it never did, or that this node cannot tell now.
+ * The result of probes that a host's kernel answers without any process.
+ *
+ * - `answers`: the host is alive.
+ * - `silent`: the host used to answer and now does not on any network.
+ * - `unknown`: the host never answered, or this node cannot probe it now.
  */
 export type KernelAnswer = 'answers' | 'silent' | 'unknown';
 
-/** What this node's kernel can tell of its networks and of the hosts there. */
+/** Kernel-level evidence about this node's networks and the hosts on them. */
 export interface NetworkEvidencePort {
-  /** Watches the networks of these addresses from now on, and no others. */
+  /** Sets the addresses whose networks are monitored. */
   watch(addresses: WatchedAddresses): void;
   /**
-   * Looks now whether this node's own networks are the broken ones; `null` where nothing says so. Settles within 200 ms, and never
-   * rejects.
+   * Checks now whether this node's own networks have failed. Returns `null` if there is no sign of that. Resolves
+   * within 200 ms and never rejects.
    */
   impairment(): Promise<NetworkTrouble | null>;
-  /** Calls `listener` whenever what {@link impairment} says has changed. Returns the function that ends this. */
+  /** Calls `listener` whenever the result of {@link impairment} changes. Returns a function that unsubscribes. */
   onImpairment(listener: (trouble: NetworkTrouble | null) => void): () => void;
-  /** Asks the kernel of a peer with these addresses. Settles within half a second, as a rule within 50 ms, and never rejects. */
+  /** Probes a peer's kernel at these addresses. Resolves within 500 ms, typically 50 ms, and never rejects. */
   kernelAnswer(addresses: readonly string[]): Promise<KernelAnswer>;
   /**
-   * How a host answers on any of `addresses`, in words, or `null` where none does within 3 s: evidence that a host
-   * lives, also where its cluster software is gone. Never rejects.
+   * Describes how a host responds on any of `addresses`, or returns `null` if it does not within 3 s. A response proves
+   * that the host is alive even if its cluster daemon is not. Never rejects.
    */
   answersOf(addresses: readonly string[]): Promise<string | null>;
 }

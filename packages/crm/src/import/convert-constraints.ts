@@ -1,4 +1,4 @@
-/** From the constraints of a Pacemaker cluster to those of a configuration. Sets become the pairs that they mean. */
+/** Converts Pacemaker constraints to Nyx constraints. Resource sets are expanded into pairs. */
 import { nodeName, resourceId } from '@nyx/foundation';
 import {
   type ClusterModel,
@@ -26,9 +26,9 @@ import type {
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
 
 export interface ConstraintConversion {
-  /** The converted resource that an id means, and whether its instances have roles; `null` where there is none. */
+  /** Returns the imported name of a resource and whether it is promotable, or `null` if it was not imported. */
   readonly subject: (id: string) => { readonly name: string; readonly hasRoles: boolean } | null;
-  /** Whether one of the two contains the other. */
+  /** True if one of the two resources contains the other. */
   readonly isWithin: (one: string, other: string) => boolean;
   readonly nodeNameOf: (name: string) => string | null;
   readonly decisions: Decisions;
@@ -69,13 +69,15 @@ function decide(conversion: ConstraintConversion, id: string, judgement: Judgeme
   return [];
 }
 
-/** The role that a constraint is limited to; `null` for none, `undefined` where the constraint never holds. */
+/**
+ * Returns the role that a constraint is limited to: `null` for no limit, `undefined` if the constraint can never apply.
+ */
 function roleOf(role: ConstraintRole | undefined, hasRoles: boolean): InstanceRole | null | undefined {
   if (role !== 'Promoted') return null;
   return hasRoles ? 'Promoted' : undefined;
 }
 
-/** The same for colocations, which can mean the unpromoted instances alone. */
+/** Like `roleOf`, for colocations, which can also be limited to unpromoted instances. */
 function boundRole(role: ConstraintRole | undefined, hasRoles: boolean): InstanceRole | null | undefined {
   if (role !== 'Unpromoted') return roleOf(role, hasRoles);
   return hasRoles ? 'Unpromoted' : undefined;
@@ -106,10 +108,10 @@ function convertLocation(
       : located(constraint.role, nodeName(node), constraint.score ?? 0);
   }
   return rules.flatMap((rule) => {
-    // A rule that names the role Started means that very role, which nothing has while it gets its node.
+    // In a rule, `role=Started` matches only that exact role, which no resource has while it is being placed.
     if (rule.role === 'Started') return decide(conversion, id, changed('the rule never holds, because of its role'));
     const condition = writable(rule.condition, conversion.nodeNameOf);
-    // Where an attribute has the score, the number beside it means nothing.
+    // With `score-attribute`, the numeric score is ignored.
     const score = rule.scoreAttribute === undefined ? rule.score : PREFERENCE_SCORE;
     const named = condition && nodeIn(condition);
     if (named !== null) {
@@ -123,7 +125,7 @@ function convertLocation(
   });
 }
 
-/** The node that a condition is about, where it is about the name of one and nothing else. */
+/** Returns the node name if the condition only tests for that one name, otherwise `null`. */
 export function nodeIn(condition: Condition): string | null {
   if (condition.kind === 'and' || condition.kind === 'or') {
     const [only, ...more] = condition.parts;
@@ -133,14 +135,14 @@ export function nodeIn(condition: Condition): string | null {
   return isName && condition.valueSource === undefined ? (condition.value ?? null) : null;
 }
 
-/** The condition as it is read again from its text, or `null` where a document cannot have it. */
+/** Formats the condition and parses it again. Returns `null` if the configuration syntax cannot express it. */
 export function writable(condition: Condition, nodeNameOf: (name: string) => string | null): Condition | null {
   const simple = simplified(condition, nodeNameOf);
   const read = readCondition(conditionText(simple));
   return read.ok ? read.condition : null;
 }
 
-/** Without parts that say nothing; a condition without any part holds everywhere. */
+/** Removes redundant nesting and applies node renames. An empty condition matches every node. */
 function simplified(condition: Condition, nodeNameOf: (name: string) => string | null): Condition {
   if (condition.kind === 'and' || condition.kind === 'or') {
     const parts = condition.parts.map((part) => simplified(part, nodeNameOf));
@@ -191,7 +193,7 @@ function convertColocation(
   });
 }
 
-/** Within a sequential set each member goes with its predecessor; of two sets the first goes with the second. */
+/** In a sequential set, each member is colocated with the previous one. Each set is colocated with the next set. */
 function pairsOfSets({ sets, score }: ColocationSetConstraint): readonly Pair[] {
   return sets.flatMap((set, index) => {
     const next = sets[index + 1];
@@ -279,7 +281,7 @@ function chainsOfSets({ sets, kind }: OrderSetConstraint): readonly Chain[] {
   return [...within, ...between];
 }
 
-/** A document says each thing once: of two scores for the same nodes there is the sum, of two equal orders one. */
+/** Merges duplicates, which validation would reject. Location scores are added; otherwise the first one is kept. */
 function withoutRepetition(constraints: readonly ConstraintConfiguration[]): readonly ConstraintConfiguration[] {
   const known = new Map<string, ConstraintConfiguration>();
   for (const constraint of constraints) {

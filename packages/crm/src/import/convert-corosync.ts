@@ -10,7 +10,7 @@ import { type CorosyncConf, type CorosyncNode, valueAt } from './corosync-conf.t
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
 
 export interface CorosyncConversion {
-  /** Empty where the file was not given. */
+  /** Empty if the file was not supplied. */
   readonly corosync: CorosyncConf;
   readonly members: ClusterModel['nodes'];
   readonly options: ClusterModel['options'];
@@ -34,16 +34,22 @@ const CONSENSUS_PER_TOKEN = 1.2;
 const TOKEN_MIN_MS = 1000;
 const PATIENCE_MAX_MS = 600_000;
 const WATCHDOG_MAX_MS = 255_000;
-/** A watchdog must outlast the suspicion and consensus timeouts by this factor: see docs/internals/membership/watchdog.md. */
+/**
+ * The watchdog timeout must be at least this multiple of the suspicion and consensus timeouts together. See
+ * docs/internals/membership/watchdog.md.
+ */
 const WATCHDOG_PER_RECOVERY = 1.5;
 
 const TIMING_PATHS = ['totem.token', 'totem.token_coefficient', 'totem.consensus'];
 
-/** The entry of the node list for a node of the CIB. */
+/** Returns the `corosync.conf` node list entry for a CIB node. */
 export const listedNode = ({ nodes }: CorosyncConf, node: ClusterModel['nodes'][number]): CorosyncNode | undefined =>
   nodes.find(({ name }) => name === node.name) ?? nodes.find(({ id }) => String(id) === node.id);
 
-/** Records its judgements in `decisions`, under `corosync PATH`, `corosync line N` and `option NAME`. */
+/**
+ * Converts the settings, and records its verdicts in `decisions` under `corosync PATH`, `corosync line N` and
+ * `option NAME`.
+ */
 export function convertCorosync(conversion: CorosyncConversion): MembershipSettings {
   const { corosync } = conversion;
   const mode = valueAt(corosync, 'totem.link_mode') ?? valueAt(corosync, 'totem.rrp_mode');
@@ -57,8 +63,9 @@ export function convertCorosync(conversion: CorosyncConversion): MembershipSetti
 }
 
 /**
- * Corosync keeps a silent node in the membership for the token timeout, and Pacemaker fences it after the consensus timeout on top. A longer
- * `fencing-grace-period` alone would not do: a node that loses quorum stops its resources and stops feeding its watchdog.
+ * Corosync keeps an unreachable node in the membership for the token timeout, and Pacemaker fences it after the
+ * consensus timeout has also passed. A longer `fencing-grace-period` alone would not be equivalent, because a node that
+ * loses quorum stops its resources and stops feeding its watchdog.
  */
 function convertTiming({
   corosync,
@@ -136,7 +143,7 @@ const setsWatchdogTimeout = ({ name, attributes, children }: XmlElement): boolea
     ? WATCHDOG_TIMEOUT_OPTIONS.includes(attributes.name ?? '') && /[1-9]/.test(attributes.value ?? '')
     : children.some(setsWatchdogTimeout);
 
-/** Nyx feeds the watchdog that sbd or Corosync has fed so far. */
+/** Configures Nyx to feed the watchdog that sbd or Corosync fed before. */
 function convertWatchdog(
   conversion: CorosyncConversion,
   { values: { suspicionTimeoutMs = 0, consensusTimeoutMs = 0 } }: MembershipSettings['timing'],
@@ -163,7 +170,7 @@ function convertWatchdog(
   return { device: device === 'off' ? WATCHDOG_DEVICE : device, timeoutMs, selfFencing };
 }
 
-/** The wait before a lost node counts as fenced, in whole seconds, as docs/internals/membership/watchdog.md derives it. */
+/** Returns the wait in seconds before a lost node counts as fenced. See docs/internals/membership/watchdog.md. */
 const selfFencingWaitSeconds = (timeoutMs: number, suspicionTimeoutMs: number): number =>
   Math.round((2 * suspicionTimeoutMs + 6 * timeoutMs + Math.max(1000, timeoutMs / 10)) / 1000);
 

@@ -20,7 +20,7 @@ type Node = ClusterModel['nodes'][number];
 
 interface FencingConversion extends ResourceConversion {
   readonly model: ClusterModel;
-  /** The nodes that can be targets: no remote nodes. */
+  /** The nodes that can be fenced. Remote nodes are excluded. */
   readonly members: readonly Node[];
 }
 
@@ -29,7 +29,7 @@ const TIMEOUT_MAX_MS = 3_600_000;
 /** The values of `pcmk_host_argument` for which Nyx passes the target in an equivalent way. */
 const HOST_ARGUMENTS: readonly string[] = ['plug', 'port', 'nodename', 'key', 'uuid', 'none'];
 
-/** The fence devices among what a resource consists of: itself, or what is within a clone or a group, as people once did. */
+/** Returns the fence devices in a resource. Older configurations often put them in a clone or a group. */
 export function fenceDevicesIn(resource: ResourceModel): readonly PrimitiveModel[] {
   switch (resource.kind) {
     case 'primitive':
@@ -43,7 +43,7 @@ export function fenceDevicesIn(resource: ResourceModel): readonly PrimitiveModel
   }
 }
 
-/** The resources without their fence devices, and without those that consist of nothing else. */
+/** Removes the fence devices from the resources, and any group or clone that becomes empty. */
 export const withoutFenceDevices = (resources: readonly ResourceModel[]): readonly ResourceModel[] =>
   resources.flatMap((resource): readonly ResourceModel[] => {
     if (fenceDevicesIn(resource).length === 0) return [resource];
@@ -54,7 +54,7 @@ export const withoutFenceDevices = (resources: readonly ResourceModel[]): readon
     return members.length === 0 ? [] : [resource.kind === 'clone' ? { ...resource, child: left } : left];
   });
 
-/** The devices that Nyx can use, in the order in which it tries them. Every other device gets a decision that says why it is left out. */
+/** Returns the usable devices in the order that Nyx tries them. For every other device, the reason is recorded. */
 export function convertFencing(conversion: FencingConversion): ClusterConfiguration['fencing'] {
   const { model, decisions, nameOf } = conversion;
   const originals = model.resources.flatMap(fenceDevicesIn);
@@ -72,7 +72,7 @@ export function convertFencing(conversion: FencingConversion): ClusterConfigurat
   return { enabled: true, devices };
 }
 
-/** Devices in the order of their levels; those of one level are needed together. */
+/** Sorts devices by fencing level. The first device of a level lists the others under `with`. */
 function inLevels(devices: readonly FenceDevice[], levels: readonly FencingLevel[]): readonly FenceDevice[] {
   const levelOf = ({ id }: FenceDevice): number =>
     Math.min(...levels.flatMap((each) => (each.devices.includes(id) ? [each.level] : [])), Number.MAX_SAFE_INTEGER);
@@ -85,7 +85,7 @@ function inLevels(devices: readonly FenceDevice[], levels: readonly FencingLevel
     .sort((left, right) => levelOf(left) - levelOf(right));
 }
 
-/** The model keeps one text for a level's `target`, `target-pattern` or `target-value`. */
+/** Returns the nodes that a level applies to. The model merges `target`, `target-pattern` and `target-value`. */
 function nodesOfLevel({ target }: FencingLevel, members: readonly Node[]): readonly Node[] {
   const named = members.filter(({ name }) => name === target);
   if (named.length > 0) return named;
@@ -100,8 +100,9 @@ function nodesOfLevel({ target }: FencingLevel, members: readonly Node[]): reado
 }
 
 /**
- * Pacemaker has levels for each node, and Nyx has one `with` list for each device. Blocks where that would count a node as fenced after fewer
- * devices than Pacemaker requires, such as one of two power supplies, or would leave the node without a level.
+ * Pacemaker has fencing levels per node, while Nyx has one `with` list per device. The import is blocked if Nyx would
+ * treat a node as fenced after fewer devices than Pacemaker requires (one of two power supplies, for example), or if a
+ * node would have no level left.
  */
 function checkLevels(
   { members, nodeNameOf, decisions }: FencingConversion,
@@ -195,10 +196,11 @@ const nodesNamed = ({ members }: FencingConversion, names: readonly string[]): r
   members.filter((node) => names.some((name) => name.toLowerCase() === node.name.toLowerCase()));
 
 /**
- * The nodes that the device fences. Returns none, and blocks, where the CIB does not determine them.
+ * Returns the device's targets. If the CIB does not determine them, returns none and blocks the import.
  *
- * Without a host list Pacemaker offers a device for every node. That is right for a shared device. For a device that controls one machine, the
- * fixed plug, the topology and the bans must agree on one node: a node is banned from its own BMC so that it does not fence itself.
+ * Without a host list, Pacemaker offers a device for every node, which is correct for a shared device. For a device
+ * that controls one machine, the fixed plug, the topology and the bans must all point to one node. (A node is usually
+ * banned from its own BMC so that it does not fence itself.)
  */
 function targetsOf(conversion: FencingConversion, device: PrimitiveModel, converted: FenceDevice): readonly Node[] {
   const { model, members, decisions, nodeNameOf } = conversion;

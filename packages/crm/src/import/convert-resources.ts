@@ -1,4 +1,4 @@
-/** From the resources of a Pacemaker cluster to those of a configuration. */
+/** Converts Pacemaker resources to Nyx resources. */
 import { basename } from 'node:path';
 import { resourceId } from '@nyx/foundation';
 import {
@@ -34,7 +34,7 @@ export interface ResourceConversion {
   readonly nameOf: (id: string) => string;
   readonly nodeNameOf: (name: string) => string;
   readonly decisions: Decisions;
-  /** A parameter as the document has it: those that nobody may read become secrets. */
+  /** Converts a parameter value. Passwords and similar values become secret references. */
   readonly parameter: (resource: string, name: string, value: string) => ConfiguredParameters[string];
 }
 
@@ -53,7 +53,7 @@ export function flagOf(text: string | undefined, fallback: boolean): boolean {
   return ['false', 'off', 'no', 'n', '0'].includes(word) ? false : fallback;
 }
 
-/** The resource, or `null` where Nyx cannot run it; then why is among the decisions. */
+/** Converts a resource. If Nyx cannot run it, records the reason in `decisions` and returns `null`. */
 export function convertResource(conversion: ResourceConversion, model: ResourceModel): ResourceConfiguration | null {
   switch (model.kind) {
     case 'primitive':
@@ -101,7 +101,7 @@ function convertClone(conversion: ResourceConversion, model: CloneModel): CloneC
           perNode: Math.min(perNode, count('promoted-node-max', 1, 1)),
         }
       : null,
-    // What the copied resource says itself holds before what the clone says.
+    // The meta attributes of the wrapped resource take precedence over those of the clone.
     meta: { ...convertMeta(meta), ...convertWhen(conversion, model.id, model.conditionalMeta), ...copied.meta },
   };
 }
@@ -150,7 +150,7 @@ function convertPrimitive(
       Object.entries(values).map(([name, value]) => [name, conversion.parameter(model.id, name, value)]),
     );
   const parametersOn: Record<string, ConfiguredParameters> = {};
-  // Of several that hold, the first has the say there, and the last here.
+  // In Pacemaker the first matching block wins, and in Nyx the last, so reverse the order.
   for (const block of (model.conditionalParameters ?? []).toReversed()) {
     const condition = writable(block.condition, conversion.nodeNameOf);
     if (condition === null) {
@@ -184,14 +184,14 @@ const agentName = (agent: ResourceAgent): string => {
   return [agentClass, provider, type].filter((part) => part !== undefined).join(':');
 };
 
-/** The agent by its name alone, where Pacemaker was given the path of a program. */
+/** If the agent type is a path, as Pacemaker allows, reduces it to the file name. */
 export const inItsPlace = (agent: ResourceAgent): ResourceAgent =>
   agent.type.startsWith('/') ? { ...agent, type: basename(agent.type) } : agent;
 
 const elsewhere = ({ class: agentClass, provider = '', type }: ResourceAgent): string =>
   `Nyx looks for agents in one place: link ${type} into ${agentClass === 'ocf' ? `/usr/lib/ocf/resource.d/${provider}` : '/etc/init.d'}`;
 
-/** What has no roles runs wherever it may run at all. */
+/** For a resource that is not promotable, the target role `Unpromoted` is the same as `Started`. */
 const withoutRoles = (meta: WrittenMeta): WrittenMeta =>
   meta.targetRole === 'Unpromoted' ? { ...meta, targetRole: 'Started' } : meta;
 
@@ -267,14 +267,17 @@ function timeoutOf(operation: OperationModel | undefined): number | null {
 const onFailOf = ({ onFail }: Partial<OperationModel> = {}): OperationSettings['onFail'] =>
   onFail === 'restart-container' ? 'restart' : (onFail ?? null);
 
-/** In which role a monitor runs; `null` for one that never does. Where there are roles, one without a word means what is not promoted. */
+/**
+ * Returns the role that a monitor applies to, or `null` if it never runs. On a promotable clone, a monitor without a
+ * role applies to the unpromoted instances.
+ */
 function monitorRole({ role = 'Started' }: OperationModel, hasRoles: boolean): MonitorSettings['role'] | null {
   if (role === 'Stopped') return role;
   if (!hasRoles) return role === 'Promoted' ? null : 'Started';
   return role === 'Promoted' ? 'Promoted' : 'Unpromoted';
 }
 
-/** Settings that hold at some times alone. `id`: the element that they belong to. */
+/** Converts time-dependent meta attributes. `id` is the CIB element that they belong to. */
 export function convertWhen(
   { decisions, nodeNameOf }: Pick<ResourceConversion, 'decisions' | 'nodeNameOf'>,
   id: string,
@@ -297,7 +300,7 @@ const MULTIPLE_ACTIVE: Readonly<Record<string, ResourceMeta['multipleActive']>> 
 };
 const REQUIREMENTS = ['nothing', 'quorum', 'fencing', 'unfencing'] as const;
 
-/** Meta attributes as settings of a resource. What only a clone or a group has is not among them. */
+/** Converts the common meta attributes. Options specific to clones and groups are handled elsewhere. */
 export function convertMeta(meta: MetaAttributes): WrittenMeta {
   const written: { -readonly [Name in keyof ResourceMeta]?: ResourceMeta[Name] } = {};
   const score = (name: string): number | null => (meta[name] === undefined ? null : parseScore(meta[name]));

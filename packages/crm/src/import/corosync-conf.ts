@@ -1,17 +1,17 @@
-/** Parses `corosync.conf` (corosync.conf(5)) and keeps every section and key. What they mean is decided in `convert-corosync.ts`. */
+/** Parses `corosync.conf` (see corosync.conf(5)) into sections and keys. `convert-corosync.ts` interprets them. */
 
 /** A section, a key with its value, or a line that is neither. */
 export interface CorosyncEntry {
   readonly kind: 'section' | 'key' | 'malformed';
-  /** The names of the enclosing sections and its own, such as `quorum.device.model`. */
+  /** The dotted path, including the enclosing sections, such as `quorum.device.model`. */
   readonly path: string;
-  /** Empty except for a key. */
+  /** The value of a key. Empty for other entries. */
   readonly value: string;
   readonly line: number;
 }
 
 export interface CorosyncNode {
-  /** The line at which its section begins. */
+  /** The line on which the node's section begins. */
   readonly line: number;
   readonly name: string;
   readonly id: number | null;
@@ -21,7 +21,7 @@ export interface CorosyncNode {
 }
 
 export interface CorosyncConf {
-  /** In the order of the file. */
+  /** All entries in file order. */
   readonly entries: readonly CorosyncEntry[];
   readonly nodes: readonly CorosyncNode[];
 }
@@ -51,7 +51,7 @@ export function readCorosyncConf(text: string): CorosyncConf {
   };
 }
 
-/** The value of the key at `path`. Where the key is repeated, the last value applies. */
+/** Returns the value of the key at `path`. If the key is repeated, the last value applies. */
 export const valueAt = ({ entries }: CorosyncConf, path: string): string | undefined =>
   entries.findLast((entry) => entry.kind === 'key' && entry.path === path)?.value;
 

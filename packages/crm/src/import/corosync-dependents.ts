@@ -7,13 +7,13 @@ const LOCK_MANAGER_AGENT =
   /^(controld|dlm([-_]controld)?|(lvm2-)?(lvmlockd|lvmlocks|lvmlocking|clvmd?|cmirrord)|lvm2-cluster-activation|o2cb|ocfs2|gfs2?|evmsd|evmsscc)$/i;
 const COROSYNC_SERVICE = /^(sbd|cman|pacemaker|corosync(-qdevice|-notifyd)?)$/i;
 
-/** Parameters with which a general agent uses the lock manager. */
+/** Parameter values that make a general-purpose agent depend on the lock manager. */
 const LOCK_MANAGER_PARAMETERS: readonly (readonly [name: string, value: RegExp])[] = [
   ['fstype', /^(gfs2?|ocfs2)$/i],
   ['vg_access_mode', /^(lvmlockd|clvmd)$/i],
 ];
 
-/** Why the resource cannot run without Corosync, or `null`. The class and provider of its agent do not matter. */
+/** Returns why the resource needs Corosync, or `null` if it does not. The agent's class and provider are ignored. */
 export function corosyncDependency({ agent, parameters, conditionalParameters = [] }: PrimitiveModel): string | null {
   const type = basename(agent.type).replace(/(@.*)?\.service$|\.pcmk$/, '');
   if (COROSYNC_SERVICE.test(type)) return `${type} runs only with Corosync, which Nyx replaces. Remove the resource`;

@@ -1,6 +1,7 @@
 /**
- * What becomes of each section and key of `corosync.conf`, as listed in corosync.conf(5) and votequorum(5). An unknown key blocks the import,
- * because it could protect the cluster. Keys whose fate depends on the rest of the cluster are decided in `convert-corosync.ts`.
+ * The import verdict for each section and key listed in corosync.conf(5) and votequorum(5). An unknown key blocks the
+ * import, because it might be a safety setting. `convert-corosync.ts` handles the keys whose verdict depends on the
+ * rest of the cluster.
  */
 import type { CorosyncEntry } from './corosync-conf.ts';
 import { blocking, changed, type Judgement, TAKEN } from './findings.ts';
@@ -15,7 +16,7 @@ const whenEnabled =
   (value) =>
     value === '0' ? TAKEN : blocking(reason);
 
-/** A value that the import cannot read must not be replaced with a default. */
+/** An unparsable value blocks the import, so that it is not silently replaced with a default. */
 const oneOf =
   (allowed: RegExp): Judge =>
   (value) =>
@@ -79,7 +80,7 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ['compatibility', OWN_PROCESS],
 ]);
 
-/** Sections that are judged together with everything in them. */
+/** Sections whose verdict also covers all of their content. */
 const WHOLE: ReadonlyMap<string, Judgement> = new Map([
   [
     'quorum.device',
@@ -97,7 +98,7 @@ const WHOLE: ReadonlyMap<string, Judgement> = new Map([
 
 const UNKNOWN = blocking('the import does not know this setting. Remove it from corosync.conf if it is not needed');
 
-/** The judgement of an entry by itself. */
+/** Returns the verdict for an entry without considering the rest of the cluster. */
 export function judgeCorosyncEntry({ kind, path, value }: CorosyncEntry): Judgement {
   if (kind === 'malformed')
     return blocking('the line cannot be parsed, or its section is not closed. Correct corosync.conf');

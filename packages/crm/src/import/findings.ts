@@ -1,15 +1,15 @@
-/** What becomes of the parts of a Pacemaker cluster's configuration. */
+/** The possible outcomes of importing one part of a Pacemaker configuration. */
 
 /**
- * - `taken`: Nyx has the same.
- * - `changed`: it is said otherwise, is not needed, or has no effect; the reason tells which.
- * - `blocking`: Nyx cannot do it, and the cluster would be another one without it.
+ * - `taken`: imported unchanged.
+ * - `changed`: expressed differently, unnecessary or without effect; the reason says which.
+ * - `blocking`: not supported by Nyx, and the cluster would behave differently without it.
  */
 export type Fate = 'taken' | 'changed' | 'blocking';
 
 export interface Judgement {
   readonly verdict: Fate;
-  /** Why, as a whole clause; empty for what is taken over as it is. */
+  /** The explanation, as a complete clause. Empty if the item is imported unchanged. */
   readonly reason: string;
 }
 
@@ -18,8 +18,8 @@ export const changed = (reason: string): Judgement => ({ verdict: 'changed', rea
 export const blocking = (reason: string): Judgement => ({ verdict: 'blocking', reason });
 
 /**
- * Judgements that the conversion has made, by what they are about: the id of an element, `option NAME`, `corosync PATH` or `corosync line N`.
- * A blocking judgement is final, so that a later remark about the same element cannot hide it.
+ * The verdicts reached during conversion, keyed by element ID, `option NAME`, `corosync PATH` or `corosync line N`. A
+ * blocking verdict is final, so that a later verdict for the same element cannot hide it.
  */
 export class Decisions extends Map<string, Judgement> {
   override set(subject: string, judgement: Judgement): this {

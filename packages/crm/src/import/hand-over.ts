@@ -1,6 +1,6 @@
 /**
- * Whether what runs can be handed over between Pacemaker and Nyx without a service noticing: both must see the same, and whoever is to manage must
- * have nothing to change about it.
+ * Checks whether running resources can be handed over between Pacemaker and Nyx without interruption. Both must see the
+ * same state, and the new manager must not want to stop or move anything.
  */
 import { type ClusterModel, readCib, type SummaryEntry, schedule } from '@nyx/scheduler';
 import { managesSomething, readConfiguration } from '../configuration/index.ts';
@@ -11,18 +11,18 @@ import { readCorosyncConf } from './corosync-conf.ts';
 import { bothModels, importCluster } from './import-cluster.ts';
 
 export interface HandOverInput {
-  /** Who is to manage from now on. */
+  /** The cluster manager that takes over. */
   readonly to: 'Nyx' | 'Pacemaker';
-  /** Pacemaker's document with its status. */
+  /** The CIB, including its status section. */
   readonly cib: string;
-  /** The configuration with which Nyx manages. */
+  /** The Nyx configuration in its managing (not observing) form. */
   readonly document: string;
-  /** What Nyx sees. */
+  /** The cluster status according to Nyx. */
   readonly status: Pick<StatusView, 'nodes' | 'resources'>;
   readonly nowMs: number;
 }
 
-/** What speaks against it, a sentence each; nothing where it can be done. Throws `NYX_SCHEDULER_INVALID_CIB`. */
+/** Returns one sentence per obstacle, or none if the handover is safe. Throws `NYX_SCHEDULER_INVALID_CIB`. */
 export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
   const written = readCib(cib, { nowMs });
   const read = readConfiguration(document, 'the configuration in force');
@@ -39,13 +39,13 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
     to === 'Nyx'
       ? asFound(after, converted.nameOf)
       : { ...written, options: { ...written.options, maintenanceMode: false } };
-  // To start what is down disturbs nobody.
+  // Starting a stopped resource interrupts no service.
   return schedule(model).summary.flatMap((entry) => (entry.verb === 'Start' ? [] : [`${to} would ${deedOf(entry)}`]));
 }
 
 /**
- * What blocks the import of the running cluster, one sentence for each reason. Nyx must not adopt a cluster with any of these: the
- * configuration that it runs with would lack them. Throws `NYX_SCHEDULER_INVALID_CIB`.
+ * Returns one sentence for each reason that blocks the import of the running cluster. Nyx must not adopt such a
+ * cluster, because its own configuration would lack those settings. Throws `NYX_SCHEDULER_INVALID_CIB`.
  */
 export function importObstacles(cib: string, corosync: string, nowMs: number): readonly string[] {
   const { findings } = importCluster({ cib, corosync, beside: true, nowMs }).account;
@@ -55,7 +55,7 @@ export function importObstacles(cib: string, corosync: string, nowMs: number): r
   );
 }
 
-/** Whether Pacemaker starts and stops nothing, by its document. */
+/** True if the CIB has `maintenance-mode` enabled. */
 export const isInMaintenance = (cib: string, nowMs: number): boolean => readCib(cib, { nowMs }).options.maintenanceMode;
 
 function nodeDifferences(
@@ -100,7 +100,10 @@ function placeDifferences(
 
 const placed = (nodes: string): string => (nodes === 'nowhere' ? nodes : `on ${nodes}`);
 
-/** The cluster as Nyx finds it, under its own names: without failures, and what runs counts as started with what the configuration says. */
+/**
+ * Returns the state that Nyx would see after probing: Nyx's resource names, no failures, and no parameter digests, so
+ * that running resources count as up to date.
+ */
 function asFound(model: ClusterModel, nameOf: (id: string) => string): ClusterModel {
   const history = model.history.map(({ operations, resource, ...each }) => {
     const own = withoutInstance(resource);

@@ -1,6 +1,6 @@
 /**
- * Makes a configuration of Nyx out of that of a Pacemaker cluster: the document with comments, an account of everything that was there, and where
- * both would put resources after each failure.
+ * Imports a Pacemaker cluster. The result has the Nyx configuration with comments, a report on every original setting,
+ * and a comparison of resource placement after simulated node failures.
  */
 import { type ClusterModel, parseXml, readCib, withSharedNames } from '@nyx/scheduler';
 import {
@@ -23,32 +23,32 @@ import { inItsPlace } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 
 export interface ImportInput {
-  /** The document in Pacemaker's format. */
+  /** The CIB as XML. */
   readonly cib: string;
-  /** The text of corosync.conf, which has the addresses; `null` where it is not at hand. */
+  /** The content of corosync.conf, which has the node addresses, or `null` if it is not available. */
   readonly corosync: string | null;
-  /** Whether Nyx shall look on at first, beside the Pacemaker that goes on managing everything. */
+  /** True if Nyx should first run as an observer while Pacemaker keeps managing the resources. */
   readonly beside: boolean;
   readonly nowMs: number;
 }
 
 export interface ImportedCluster {
-  /** Nothing blocks, `corosync.conf` was given, and the document passes `config check --document-only`. */
+  /** True if nothing blocks the import, `corosync.conf` was supplied, and the result passes validation. */
   readonly isComplete: boolean;
-  /** The text of a nyx.yaml. */
+  /** The content of the generated nyx.yaml. */
   readonly document: string;
-  /** What is still wrong with it, which only a person can correct, such as unknown addresses. */
+  /** The validation errors that the operator must fix by hand, such as unknown addresses. */
   readonly mistakes: readonly ConfigurationError[];
   /** No corosync.conf was given, so addresses, quorum and timing are unknown. */
   readonly lacksCorosync: boolean;
-  /** The values of secrets that it names, by name: each belongs into /etc/nyx/secrets on every node. */
+  /** Secret values by name. Each must be stored in /etc/nyx/secrets on every node. */
   readonly secrets: ReadonlyMap<string, string>;
   readonly account: Account;
-  /** `null` where the document has mistakes. */
+  /** The placement comparison, or `null` if the generated configuration is invalid. */
   readonly failures: FailureComparison | null;
 }
 
-/** Throws `NYX_SCHEDULER_INVALID_CIB` where the document cannot be read. */
+/** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
 export function importCluster({ cib, corosync, beside, nowMs }: ImportInput): ImportedCluster {
   const model = readCib(cib, { nowMs });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
@@ -93,7 +93,7 @@ const BESIDE_COMMENTS: readonly DocumentComment[] = [
   { path: ['defaults'], text: 'Pacemaker manages everything, and Nyx looks on, until: nyxctl adopt' },
 ];
 
-/** The cluster as Pacemaker knows it, and as Nyx would: with the same nodes, the same names and the same past. */
+/** Returns scheduler models of the original and the imported cluster, with the same nodes, names and history. */
 export function bothModels(
   written: ClusterModel,
   { secrets }: Pick<ConvertedCluster, 'secrets'>,
@@ -126,7 +126,7 @@ export function bothModels(
 
 const UNWATCHED = 'Pacemaker does not watch it. Without `monitor: []` Nyx does, as its agent advises.';
 
-/** Where the document has a resource and its members. */
+/** Returns the paths of a resource and its group members in the generated file. */
 function placesIn(resource: ClusterConfiguration['resources'][number]): readonly (readonly [string, Path])[] {
   const content = resource.kind === 'clone' ? resource.copied : resource;
   const members = content.kind === 'group' ? content.members : [];

@@ -1,4 +1,4 @@
-/** From Pacemaker to Nyx. */
+/** Migration from Pacemaker to Nyx: configuration import and handover checks. */
 export type { Account, Finding } from './account.ts';
 export { withManagement } from './beside.ts';
 export type { FailureComparison, FailureDifference } from './compare-failures.ts';

@@ -1,8 +1,8 @@
-/** Names of a Pacemaker cluster as Nyx can have them. */
+/** Converts Pacemaker resource and node names to valid Nyx names. */
 import { isIdentifier, isNodeName } from '@nyx/foundation';
 import type { ResourceModel } from '@nyx/scheduler';
 
-/** Gives each id a name that a document may have, its own where that is one. */
+/** Maps each ID to a unique valid name. An ID that is already valid is kept. */
 export function usableNames(
   ids: readonly string[],
   kind: 'resource' | 'node',
@@ -34,7 +34,7 @@ function asNodeName(id: string): string {
   return /[A-Za-z]/.test(cleaned) ? cleaned : `node-${cleaned}`;
 }
 
-/** The ids of a resource and of all that it contains. */
+/** Returns the IDs of a resource and of all resources that it contains. */
 export function idsWithin(resource: ResourceModel): readonly string[] {
   switch (resource.kind) {
     case 'primitive':

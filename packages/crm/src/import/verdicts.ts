@@ -1,6 +1,6 @@
 /**
- * What becomes of each element and attribute of a Pacemaker configuration. What is in no table blocks the import: nothing is passed over because
- * nobody thought of it.
+ * The import verdict for each CIB element and attribute. An element or attribute that is not listed here blocks the
+ * import, so that nothing is dropped by oversight.
  */
 import { NO_ATTRIBUTES } from './convert-alerts.ts';
 import { blocking, changed, type Judgement, TAKEN } from './findings.ts';
@@ -17,13 +17,13 @@ const WATCHDOG_UNUSED = changed('watchdog fencing is disabled, so the option is 
 const BY_AGENTS = changed('agents and people may have written it; agents write theirs again');
 
 const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
-/** Taken over where it has the value that Nyx has; else `other`. */
+/** Accepts a boolean option if it matches Nyx's fixed behavior. Otherwise the verdict is `other`. */
 const only =
   (expected: boolean, other: Judgement): Judge =>
   (value) =>
     isTrue(value) === expected ? TAKEN : other;
 
-/** By element: its attributes. `id` is allowed everywhere. */
+/** The verdicts for each element's attributes. `id` is allowed on every element. */
 const ELEMENTS: Readonly<Record<string, Table>> = {
   configuration: {},
   crm_config: {},
@@ -139,7 +139,7 @@ function dateFields(): Table {
   return Object.fromEntries(names.split(' ').map((name) => [name, TAKEN]));
 }
 
-/** Elements that are judged with all that is in them. */
+/** Elements whose verdict also covers all of their content. */
 const WHOLE: Readonly<Record<string, Judgement>> = {
   acls: changed('who may do what is said by tokens: nyxctl token'),
   bundle: blocking('Nyx cannot run bundles yet'),
@@ -147,7 +147,7 @@ const WHOLE: Readonly<Record<string, Judgement>> = {
   lifetime: WRITTEN_OUT,
 };
 
-/** Cluster options by their names, older ones too. */
+/** The verdicts for cluster options, including their older names. */
 const OPTIONS: Table = {
   'stonith-enabled': TAKEN,
   'fencing-enabled': TAKEN,
@@ -255,14 +255,14 @@ const ALERT_META: Table = {
   'timestamp-format': changed('Nyx writes the time of an event like 18:00:01.250, and in seconds since 1970 beside it'),
 };
 
-/** In which kind of set a name with a value stands. */
+/** The kind of attribute set that contains a name-value pair. */
 export type PairPlace = 'option' | 'meta' | 'parameter' | 'timed-meta' | 'operation' | 'node' | 'alert';
 
 const BY_CONSTRAINT = blocking(
   'what holds at the import holds for good; have a constraint say when it runs, as `{ locate: web, avoid: hours 8-17, score: must }`',
 );
 const BY_PERSON = blocking('what holds at the import holds for good; say when it is otherwise: nyxctl maintenance on');
-/** Settings that no time changes in Nyx. */
+/** Meta attributes that cannot vary with time in Nyx. */
 const FIXED: Readonly<Record<string, Judgement>> = {
   'target-role': BY_CONSTRAINT,
   target_role: BY_CONSTRAINT,
@@ -272,18 +272,21 @@ const FIXED: Readonly<Record<string, Judgement>> = {
 };
 export const isFixedByImport = (name: string): boolean => Object.hasOwn(FIXED, name);
 
-/** Where a rule about the time is not taken over: the values that hold now are. */
+/** The verdict for a time-based rule that cannot be imported. Only the values in effect now are kept. */
 const FIXED_BY_IMPORT = blocking(
   'Nyx has no such settings that change with the time: what holds at the import holds for good',
 );
 
-/** Whether a rule with these elements says more than when resources have which settings. */
+/**
+ * True for a time-based rule that Nyx cannot express: one that selects agents or operations, or that applies to cluster
+ * options, operations or nodes.
+ */
 function isFixedRule(place: PairPlace, kinds: readonly string[]): boolean {
   const isAboutAgents = kinds.includes('rsc_expression') || kinds.includes('op_expression');
   return kinds.includes('date_expression') && (isAboutAgents || ['option', 'operation', 'node'].includes(place));
 }
 
-/** `kinds` gives the names of the element and of all within it. */
+/** Returns the verdict for an element. `kinds` lists the tag names of the element and its descendants. */
 export function judgeElement(
   name: string,
   place: PairPlace,
@@ -304,7 +307,7 @@ export function judgeAttribute(element: string, name: string, value: string): Ju
   return typeof judge === 'function' ? judge(value) : judge;
 }
 
-/** What becomes of a name with a value, such as an option of the cluster. */
+/** Returns the verdict for a name-value pair, such as a cluster option. */
 export function judgePair(place: PairPlace, name: string, value: string): Judgement {
   const apply = (judge: Judge | undefined, otherwise: Judgement): Judgement =>
     typeof judge === 'function' ? judge(value) : (judge ?? otherwise);

@@ -1,4 +1,4 @@
-/** Takes a new node into the running cluster, and gives it what it needs to begin. */
+/** Adds a joining node to the running cluster and returns the files that it needs to start. */
 import { readFile } from 'node:fs/promises';
 import { type Log, NyxError } from '@nyx/foundation';
 import type { Advisor } from '../advice/index.ts';
@@ -15,16 +15,18 @@ export interface HostOfNewcomers {
   readonly advisor: Pick<Advisor, 'ask'>;
   readonly resolveSecret: ResolveSecret;
   readonly log: Log;
-  /** What is in force now; `null` where this node does not know it. */
+  /** The current configuration, or `null` if this node does not have it yet. */
   configuration(): ClusterConfiguration | null;
-  /** The documents that were in force, the latest first. */
+  /** The configuration history, newest first. */
   editions(): readonly KeptDocument[];
   state(): Readonly<ClusterState>;
-  /** Settles once this node goes by what is in force. */
+  /** Resolves once this node's local file and ring reflect the current configuration. */
   followed(): Promise<void>;
 }
 
-/** A node goes by its own file. Where a person has changed that, it would not know the newcomer. */
+/**
+ * Rejects the join if a node's local file was edited. That file is not updated, so its ring would miss the new node.
+ */
 function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterState>): void {
   const present = nodes.filter(counts).map(({ name }) => name);
   const changed = files.find(({ node, digest }) => present.includes(node) && digest !== documentDigest);
@@ -47,14 +49,14 @@ async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promi
     try {
       found[name] = await host.resolveSecret(name);
     } catch (error) {
-      // Its check names what it lacks; a secret that is missing here too is no reason to stay outside.
+      // Let the node join anyway. Its own configuration check will report the missing secret.
       host.log.log('warn', 'a new node is not given a secret', { name, reason: String(error) });
     }
   }
   return found;
 }
 
-/** See `ClusterMembers.admit`. */
+/** Implements `ClusterMembers.admit`. */
 export async function admitNode(host: HostOfNewcomers, newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
   const { name } = newcomer;
   refuseKnown(newcomer, host.state());

@@ -1,4 +1,4 @@
-/** Gives the programs that agents call what they ask of this manager. What they answer is decided under `agent-programs/`. */
+/** Connects the Pacemaker-compatible commands in `agent-programs/` to this manager. */
 import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { withPresentSettings } from '@nyx/scheduler';
 import { answerProgram } from '../agent-programs/answer-program.ts';
@@ -29,13 +29,13 @@ export interface AgentProgramsParts {
   readonly epochMs: () => number;
 }
 
-/** How long a call waits for a node that is about to know the cluster (again): less than agents wait for the call. */
+/** How long a call waits for the node to have cluster state. This is shorter than agents wait for the call. */
 const PATIENCE_MS = 5000;
 const LOOK_EVERY_MS = 50;
-/** How long a node may take to be isolated: every device that can do it, and its second try. */
+/** How long to wait for a node to be fenced. It allows for trying every device, with one retry. */
 const ISOLATION_MS = 120_000;
 
-/** How long a program insists that goes on until the members may decide. */
+/** How long a command is retried while this partition may not make changes. */
 const UNDECIDED_MS = 600_000;
 const UNDECIDED_LOOK_MS = 500;
 const UNDECIDED: readonly NyxErrorCode[] = [
@@ -67,12 +67,12 @@ export class AgentPrograms {
     };
   }
 
-  /** Answers within seconds, but for an isolation. Never rejects. */
+  /** Runs a command. It finishes within seconds unless it waits for fencing. Never rejects. */
   answer(call: ProgramCall): Promise<ProgramAnswer> {
     return answerProgram(call, this.#cluster);
   }
 
-  /** Takes what has become of writes. */
+  /** Delivers the results of attribute writes to the waiting calls. */
   take(written: readonly Written[]): void {
     for (const each of written) {
       this.#writes.get(each.writeId)?.(each);
@@ -90,7 +90,7 @@ export class AgentPrograms {
     throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not know the cluster yet');
   }
 
-  /** While members come together nothing is written for a moment. Writing the same twice does no harm. */
+  /** Writes attributes, and retries while a membership change briefly blocks writes. Writes are idempotent. */
   async #write(changes: readonly AttributeChange[]): Promise<void> {
     for (let waitedMs = 0; ; waitedMs += LOOK_EVERY_MS) {
       const written = await this.#writeOnce(changes);
@@ -106,7 +106,7 @@ export class AgentPrograms {
     }
   }
 
-  /** What became of a write, or null where nobody says so in time. */
+  /** Returns the result of one write attempt, or null if it times out. */
   async #writeOnce(changes: readonly AttributeChange[]): Promise<Written | null> {
     this.#writeCount += 1;
     const writeId = `write-${this.#writeCount}`;

@@ -1,6 +1,6 @@
 /**
- * Carries out what the core asks of agents on this node, and tells it how that ended. Resolves secrets at the last
- * moment. Whatever a port does, the core gets an answer for each piece of work.
+ * Runs the resource and fence agent actions that the manager core requests on this node, and reports the results back.
+ * Secrets are resolved just before use. The core gets a result for each request, even if an executor throws.
  */
 import type { FenceRequest, OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
 import type { Log } from '@nyx/foundation';
@@ -24,9 +24,9 @@ export interface AgentRunnerPorts {
   readonly network: Pick<NetworkEvidencePort, 'kernelAnswer'>;
 }
 
-/** What the ring can say of nodes. */
+/** Liveness information from the ring. */
 export interface RingEars {
-  /** Milliseconds since the ring last heard the node, or `null` where it does not say so in time. */
+  /** Milliseconds since the ring last heard from the node, or `null` if the ring does not answer in time. */
   readonly heardMsAgo: (name: string) => Promise<number | null>;
 }
 
@@ -38,7 +38,7 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 const migrationMeta = ({ migration }: OperationInFlight): Readonly<Record<string, string>> =>
   migration === null ? {} : { migrate_source: migration.source, migrate_target: migration.target };
 
-/** What the agent is told of the other instances. */
+/** Returns the clone notification data to pass to the agent. */
 function notifyOf({ notify }: OperationInFlight): Pick<OperationRequest, 'notify'> {
   if (notify === null) return {};
   return { notify: { ...notify.lists, ...(notify.event === null ? {} : { event: notify.event }) } };
@@ -49,14 +49,14 @@ export class AgentRunner {
   readonly #node: { readonly name: string; readonly id: number };
   readonly #feed: (input: InputBody) => void;
   readonly #log: Log;
-  /** By run: the operation by which a device is isolating a target at present. */
+  /** The ID of the fence agent operation in progress, by fencing run. */
   readonly #fencing = new Map<number, string>();
-  /** What each device is being asked at present. */
+  /** The health check in progress for each device, as the JSON of its request. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
-  /** The operations of the `check-power` that is out. Emptied where it has to give way. */
+  /** The operation IDs of the `check-power` in progress. Cleared when urgent work preempts it. */
   readonly #powerCheck = new Set<string>();
-  /** How many isolations, and questions about silent nodes, are under way. */
+  /** The number of fencing actions and power queries for unreachable nodes that are in progress. */
   #urgentCount = 0;
 
   constructor(
@@ -192,8 +192,8 @@ export class AgentRunner {
   }
 
   /**
-   * The target is isolated once every device has switched it off, and unfenced once every one has let it in. Nobody waits for them to
-   * switch it on again where that is wanted.
+   * Fences or unfences the target. This succeeds once every device has succeeded. For a reboot, the result is reported
+   * after power-off, without waiting for power-on.
    */
   async #fence({ run, target, action, devices, ownAccess = [] }: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
     let durationMs = 0;
@@ -209,12 +209,15 @@ export class AgentRunner {
       if (reason !== '') break;
     }
     this.#feed({ type: 'fence-ended', run, target, succeeded: reason === '', reason, durationMs });
-    // Once it is off the target can do no harm, so a failure to switch it on again is no failure to isolate it.
+    // The target is safely off, so a failure to power it on again is not a fencing failure.
     if (reason !== '' || action !== 'reboot') return;
     for (const use of devices) if (!use.unfence) await this.#useDevice(use, target, 'on', run);
   }
 
-  /** Settles with the first level all of whose devices say that the target has no power. What a device does not say is no word that it has none. */
+  /**
+   * Queries the target's power state. Reports the first fencing level whose devices all say "off". A missing or failed
+   * reply never counts as "off".
+   */
   async #askPower({ question, target, addresses, levels }: Extract<AgentWork, { type: 'ask-power' }>): Promise<void> {
     const isOff = async (use: DeviceUse): Promise<boolean> => {
       this.#checkCount += 1;
@@ -225,7 +228,7 @@ export class AgentRunner {
       });
       return result.succeeded && result.power === 'off';
     };
-    // Asked beside the devices, so that it costs no time. Where it answers, they speak of another host, or of an earlier moment.
+    // Probe the kernel in parallel. If it answers, an "off" reply is stale or refers to a different host.
     const kernel = this.#ports.network.kernelAnswer(addresses);
     const answers = levels.map(async ({ device, uses }) => {
       const areOff = await Promise.all(uses.map(isOff));
@@ -236,7 +239,9 @@ export class AgentRunner {
     this.#feed({ type: 'power-known', question, target, offBy, aliveMsAgo });
   }
 
-  /** Many devices answer one request at a time, so what a takeover waits for does not stand behind a `check-power`. */
+  /**
+   * Runs failover-critical work and cancels a routine `check-power`, because many devices serve one request at a time.
+   */
   async #urgently(work: () => Promise<void>): Promise<void> {
     this.#endPowerCheck();
     this.#urgentCount += 1;
@@ -252,7 +257,9 @@ export class AgentRunner {
     this.#powerCheck.clear();
   }
 
-  /** An agent that tells of something else than power, as of a port, never says *off* here. */
+  /**
+   * Runs a routine power status check. An agent that reports something else, such as a port state, never yields "off".
+   */
   async #checkPower({ target, uses }: Extract<AgentWork, { type: 'check-power' }>): Promise<void> {
     const wordOf = async (use: DeviceUse): Promise<'on' | 'off' | null> => {
       this.#checkCount += 1;
@@ -295,7 +302,10 @@ export class AgentRunner {
     };
   }
 
-  /** Why this node may isolate nobody, or an empty reason. A device that cannot tell is none: the next one may be there for just that. */
+  /**
+   * Checks that this node is not fabric-fenced itself, because then it must not fence others. Returns an empty reason
+   * if it may proceed, also if the device does not answer, since the next device may be the fallback for that case.
+   */
   async #askOwnAccess(use: DeviceUse, run: number): Promise<{ readonly reason: string; readonly durationMs: number }> {
     const { name } = this.#node;
     const operationId = `access-${run}-${use.device}`;
@@ -310,7 +320,7 @@ export class AgentRunner {
     return { reason: isCutOff ? `${name} is cut off itself, as ${use.device} says` : '', durationMs };
   }
 
-  /** Why the device has not done it, or an empty reason. Never rejects. */
+  /** Runs one fence agent action. Returns the failure reason, which is empty on success. Never rejects. */
   async #useDevice(
     use: DeviceUse,
     target: string,
@@ -337,8 +347,8 @@ export class AgentRunner {
   }
 
   /**
-   * A check that comes due while the one before still runs is left out: a slow device is not a broken one. Where it asks something
-   * else, because the configuration has changed, it runs, and the one before is not reported.
+   * Checks a device's health. If the same check is still running, the new one is skipped, because a slow device is not
+   * broken. If the device's configuration has changed, the new check runs and the old result is discarded.
    */
   async #checkDevice(work: Extract<AgentWork, { type: 'check-device' }>): Promise<void> {
     const { device } = work;
@@ -376,7 +386,7 @@ export class AgentRunner {
     }
   }
 
-  /** What a fence agent said, with the node that it ran on: what is missing there may be present elsewhere. */
+  /** Appends this node's name to a fence agent's error, because the problem may not exist on other nodes. */
   #saidHere(reason: string): string {
     return `${clip(reason)} (on ${this.#node.name})`;
   }
@@ -402,7 +412,7 @@ const clip = (text: string): string =>
 const durationOf = (durationMs: unknown): number =>
   typeof durationMs === 'number' && Number.isFinite(durationMs) && durationMs >= 0 ? durationMs : 0;
 
-/** A result as the core takes it. One that makes no sense is a failed operation with its reason. */
+/** Converts an executor result for the core. A malformed result becomes a failed operation. */
 function endingOf(result: OperationResult): Ending {
   const { status, exitCode, exitReason, durationMs, implementation } = result;
   if (!STATUSES.includes(status) || !Number.isInteger(exitCode) || exitCode < 0 || typeof exitReason !== 'string') {

@@ -1,4 +1,7 @@
-/** Delivers what this node owes to receivers of alerts. Nothing ever waits for it, and nothing is lost with it: what is owed is replicated. */
+/**
+ * Delivers this node's pending alerts in the background. The pending alerts are replicated, so they survive the loss of
+ * this node.
+ */
 import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
@@ -9,11 +12,11 @@ import type { AlertPort, ResolveSecret } from '../ports.ts';
 export interface AlertsOptions {
   readonly sender: AlertPort;
   readonly resolveSecret: ResolveSecret;
-  /** The receivers as they are in force; `null` while that is not known. */
+  /** The alerts in the current configuration, or `null` while this node does not have it. */
   readonly configured: () => readonly AlertConfiguration[] | null;
-  /** Called once an alert has reached its receiver. */
+  /** Called when an alert has been delivered. */
   readonly onDelivered: (alert: string, seq: number) => void;
-  /** Called with what could not be delivered, in words, and with `null` once all has been. */
+  /** Called with a description of the delivery failures, and with `null` once they are resolved. */
   readonly onTrouble: (reason: string | null) => void;
   readonly wallClock: WallClock;
   readonly log: Log;
@@ -30,14 +33,14 @@ export class Alerts {
     this.#options = options;
   }
 
-  /** All that is to be delivered from now on: what is not among it is left alone. */
+  /** Replaces the set of pending alerts. Alerts that are not in the list are no longer attempted. */
   owe(alerts: readonly AlertEffect[]): void {
     this.#queue.owe(alerts);
-    // Whoever calls is in the middle of something, and is told of what comes of it later.
+    // Defer the delivery, so that its callbacks do not re-enter the caller.
     this.#arm(0);
   }
 
-  /** Sends nothing more. */
+  /** Stops sending alerts. */
   close(): void {
     this.#isClosed = true;
     if (this.#timer) clearTimeout(this.#timer);
@@ -88,7 +91,7 @@ export class Alerts {
   }
 }
 
-/** Where the messages go that tell `receiver`, one for each recipient of an alert agent. */
+/** Resolves the delivery addresses of a recipient. An alert agent gets one address for each entry in `recipients`. */
 async function addressesOf(
   receiver: AlertConfiguration['receiver'],
   resolveSecret: ResolveSecret,
@@ -105,7 +108,7 @@ async function addressesOf(
   return recipients.map((recipient) => ({ to, program, user, parameters, recipient }));
 }
 
-/** One attempt to tell a receiver. Resolves with why it has failed, or with `null`; never rejects. */
+/** Makes one delivery attempt. Resolves with the failure reason, or `null` on success. Never rejects. */
 export async function deliverAlert(
   { sender, resolveSecret }: Pick<AlertsOptions, 'sender' | 'resolveSecret'>,
   { receiver, timeoutMs }: AlertConfiguration,

@@ -1,15 +1,15 @@
 /**
- * The form of the manager's messages on the wire. What comes in is checked here, once, and is a domain value from
- * there on; what cannot be read or does not match its schema is an error value, never an exception.
+ * Encodes and decodes manager messages. Incoming messages are validated here once, so later code can trust them. A
+ * malformed message is returned as an error value and never throws.
  */
 import { bytes, double, message, string, uint32 } from '@nyx/foundation/protobuf';
 import { Compile, type Validator } from 'typebox/compile';
 import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../controller/messages.ts';
 
-/** The version of the form of messages that this program writes; it reads no other. */
+/** The message format version that this release writes, and the only one that it reads. */
 export const MESSAGE_FORMAT = 1;
 
-/** The message of `proto/manager.proto`; what its fields are for stands there. */
+/** The frame defined in `proto/manager.proto`, where its fields are documented. */
 export const ManagerFrame = message({ format: [1, uint32], kind: [2, string], epochMs: [3, double], body: [4, bytes] });
 
 const encoder = new TextEncoder();
@@ -34,7 +34,7 @@ function validatorOf(kind: MessageType): Validator {
   return made;
 }
 
-/** Each schema is compiled when the first message of its kind is read, or here: one a call. False once all are. */
+/** Precompiles one message schema, which otherwise happens on first use. Returns false once all are compiled. */
 export function compileNextSchema(): boolean {
   const kinds = Object.keys(MESSAGE_SCHEMAS) as MessageType[];
   const next = kinds.find((kind) => !validators.has(kind));
@@ -44,7 +44,7 @@ export function compileNextSchema(): boolean {
 
 const isKind = (kind: string): kind is MessageType => Object.hasOwn(MESSAGE_SCHEMAS, kind);
 
-/** Reads a message. Never throws. */
+/** Decodes and validates a message. Never throws. */
 export function decodeMessage(payload: Uint8Array): Decoded {
   try {
     const frame = ManagerFrame.decode(payload);

@@ -1,6 +1,6 @@
 /**
- * Writes what the core owes to the disk, one after the other, and answers each token. A failing disk is reported, and tried
- * again with the next write; nothing else waits for it.
+ * Performs the core's disk writes one at a time, and acknowledges each state write by its token. A failed write is
+ * reported, and the next write tries the disk again. Writes never block the manager.
  */
 import type { Log } from '@nyx/foundation';
 import type { InputBody, Write } from '../controller/effects.ts';
@@ -20,7 +20,7 @@ export class DiskWriter {
   }
 
   write(write: Write): void {
-    // Of states that wait, only the last one matters, unless somebody waits for an answer.
+    // A newer state replaces a queued one, unless the core is waiting for that one to be acknowledged.
     const last = this.#waiting.at(-1);
     if (write.type === 'state' && last?.type === 'state' && last.token === null) this.#waiting.pop();
     this.#waiting.push(write);
@@ -36,7 +36,7 @@ export class DiskWriter {
     const token = write.type === 'state' ? write.token : null;
     try {
       await this.#put(write);
-      // A short entry of the journal may find room where the state does not: only the state tells that a disk is well.
+      // Only a state write proves that the disk works. A small journal entry may still fit on a nearly full disk.
       if (write.type === 'state') this.#feed({ type: 'persisted', token: token ?? '' });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
@@ -59,7 +59,7 @@ export class DiskWriter {
     }
   }
 
-  /** Resolves when everything handed over so far is written. */
+  /** Resolves when all queued writes have finished. */
   async settled(): Promise<void> {
     await this.#running;
   }

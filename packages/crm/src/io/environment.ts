@@ -1,6 +1,4 @@
-/**
- * The pure functions that the core is built with: the digest, and how a document is read.
- */
+/** The pure functions that the manager core depends on: hashing, parsing a configuration, and scheduling. */
 import { createHash } from 'node:crypto';
 import { type Schedule, schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, RENAMED_KEYS, readConfiguration } from '../configuration/index.ts';
@@ -9,13 +7,13 @@ import type { DocumentReading, Environment } from '../controller/replica/context
 export const sha256 = (text: string): string => createHash('sha256').update(text, 'utf8').digest('hex');
 
 const NO_SETTINGS = JSON.stringify({ timeoutMs: null, onFail: null });
-/** Keys that configurations have not always had, and their JSON where a document says nothing of them. */
+/** Fields that were added in later releases, each with the JSON of its default value. */
 const LATER_KEYS: ReadonlyMap<string, string> = new Map([
   ['migrateTo', NO_SETTINGS],
   ['migrateFrom', NO_SETTINGS],
 ]);
 
-/** Digests are kept on disk and compared between versions, so a later key counts only where it is used. */
+/** Omits a newer field that has its default value, because digests are stored and compared across releases. */
 const unlessUnused = (key: string, value: unknown): unknown =>
   LATER_KEYS.has(key) && LATER_KEYS.get(key) === JSON.stringify(value) ? undefined : value;
 
@@ -26,7 +24,7 @@ const withDigestFields = (configuration: ClusterConfiguration): object =>
     return { ...result, [section]: Object.fromEntries(entries) };
   }, configuration);
 
-/** Reads a document without looking at this host: every member must come to the same answer. */
+/** Parses a configuration without host-specific checks, so that every node gets the same result. */
 export function readDocument(document: string, origin: string): DocumentReading {
   const result = readConfiguration(document, origin);
   if (result.ok) {
@@ -46,12 +44,12 @@ export function readDocument(document: string, origin: string): DocumentReading 
   };
 }
 
-/** How many plans are remembered: that of the state, and those of changes that were asked for and are not in force yet. */
+/** The plan cache size: enough for the current state and a few proposed changes. */
 const PLANS_MAX = 4;
 
 /**
- * The scheduler, remembering its latest plans. Much that happens changes nothing that is planned from, and status, command and controller
- * ask for the same plan. A plan holds until the moment that it names itself.
+ * Wraps the scheduler with a cache. Many events do not change the scheduler's input, and status, commands and the
+ * controller all request the same plan. A cached plan is valid until its `recheckAtMs`.
  */
 function rememberingSchedule(plan: Environment['schedule']): Environment['schedule'] {
   const known = new Map<string, Schedule>();
@@ -69,7 +67,7 @@ function rememberingSchedule(plan: Environment['schedule']): Environment['schedu
   };
 }
 
-/** Reading and planning are repeated for each node and each change: the latest documents and plans are remembered. */
+/** Returns an environment that caches recently parsed configurations and plans, which are requested repeatedly. */
 export function rememberingEnvironment(plan: Environment['schedule'] = schedule): Environment {
   const known = new Map<string, DocumentReading>();
   return {

@@ -1,18 +1,18 @@
-/** Has what a takeover needs compiled before it is needed, and again from time to time: see `controller/planning/warm-up.ts`. */
+/** Keeps the failover code JIT-compiled by running it periodically, so that a real failover is not slowed down. */
 import { compileNextSchema } from './codec.ts';
 
-/** By then a manager that has just begun knows the cluster, and has found out what runs. */
+/** The initial delay, by which a new manager has the cluster state and has probed its resources. */
 const FIRST_MS = 10_000;
 const EVERY_MS = 300_000;
-/** Between two steps: what happens meanwhile waits for one of them at most. */
+/** The pause between warm-up steps, so that real events wait for at most one step. */
 const PAUSE_MS = 100;
 
-/** Calls `planForNothing` from time to time. Returns what ends that. */
+/** Compiles the message schemas, then calls `planForNothing` periodically. Returns a function that stops this. */
 export function keepWarm(planForNothing: () => void): () => void {
   let timer: NodeJS.Timeout | null = null;
   const after = (delayMs: number): void => {
     timer = setTimeout(step, delayMs);
-    // A manager that could not begin ends all the same.
+    // Do not keep the process alive if the manager fails to start.
     timer.unref();
   };
   const step = (): void => {

@@ -1,9 +1,9 @@
 /**
- * Keeps this node's claims to the latest data of replicated disks true (decision 0050).
+ * Maintains this node's promotion claims, which record that it has the only up-to-date DRBD data (decision 0050).
  *
- * DRBD freezes a promoted copy that loses its peer, and calls `drbd-fence-peer` once. Here is done what must not hang on one call: a copy whose
- * handler has failed is claimed and thawed, and a claim ends once the peer has all data. Only the node that claims releases, so that no release that
- * was decided before a claim can come after it.
+ * DRBD freezes I/O on a primary that loses its peer, and calls `drbd-fence-peer` only once. A periodic review covers
+ * the rest: it claims and resumes a volume whose handler failed, and releases a claim once the peer has resynchronized.
+ * Only the claiming node releases, so a stale release can never overtake a newer claim.
  */
 import type { Log } from '@nyx/foundation';
 import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
@@ -28,13 +28,13 @@ export class LatestData {
   readonly #parts: LatestDataParts;
   readonly #stopListening: () => void;
   #copies: readonly ReplicatedCopy[] = [];
-  /** The disks that were frozen at the last review too: their handlers have had their turn. */
+  /** The DRBD resources that were frozen at the previous review. Their handlers have had time to run. */
   #frozenBefore: readonly string[] = [];
   #timer: NodeJS.Timeout | undefined;
-  /** Settles when the review that is under way is over. */
+  /** The review in progress, if any. */
   #review: Promise<void> | null = null;
   #handlers = 0;
-  /** Why the last review of a resource has failed: the same reason is logged once. */
+  /** The last review error of each resource, so that a repeated error is logged only once. */
   readonly #failures = new Map<string, string>();
 
   constructor(parts: LatestDataParts) {
@@ -45,7 +45,7 @@ export class LatestData {
     });
   }
 
-  /** Runs the work of one of DRBD's handlers after the review that is under way, and before the next. */
+  /** Runs the work of a DRBD handler, making sure that it does not overlap with a review. */
   async forHandler<T>(work: () => Promise<T>): Promise<T> {
     this.#handlers += 1;
     try {
@@ -84,12 +84,12 @@ export class LatestData {
       (hold) => hold.kind === 'promotion' && hold.resource === resource && hold.node === self,
     );
     const isStuck = copy?.frozen === true && this.#frozenBefore.includes(name);
-    // DRBD calls no handler for a peer that has lost its disk and stays connected.
+    // DRBD does not call a handler if the peer loses its disk but stays connected.
     const isDiskLost = Object.values(core.state.copies)
       .flat()
       .some((each) => each.name === name && hasLostDisk(each));
     if (!isStuck && !(copy?.connection === 'Connected' && (isClaimed || isDiskLost))) return;
-    // What DRBD has told may be older than a claim.
+    // Query DRBD again, because its last event may be older than the claim.
     const volumes = (await replication.volumes()).filter((volume) => volume.resource === name);
     const peers = volumes.flatMap(({ copies }) =>
       copies.length === 0 ? ['DUnknown'] : copies.map(({ disk }) => disk),

@@ -1,8 +1,8 @@
 /**
- * The shell of the resource manager: builds the core, joins it to the ring, the disk, the agents and the people who ask.
+ * The I/O shell of the resource manager: connects the core to the ring, the disk, the agents and API callers.
  *
- * Decides nothing about the cluster. Inputs are taken one at a time, in the order in which they happened; effects are carried out in
- * the order that the core's contract states.
+ * It makes no cluster decisions. Inputs are fed to the core one at a time, in order, and effects are carried out in the
+ * order that the core's contract specifies.
  */
 
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ import { Timers } from './timers.ts';
 import { UserNews } from './user-news.ts';
 
 export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
-  /** Connected. The manager neither connects nor closes it. */
+  /** A connected ring client. The caller is responsible for closing it. */
   readonly ring: RingClient;
   readonly alerts: AlertPort;
   readonly network: NetworkEvidencePort;
@@ -62,37 +62,37 @@ export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
   readonly clients: ClientPort;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
-  /** How long agents of a dead predecessor may take to end. */
+  /** How long to wait for agent processes left over from a crashed manager. */
   readonly sweepMs?: number;
-  /** The scheduler; `schedule` of its package unless given. */
+  /** Overrides the scheduler. */
   readonly schedule?: (model: ClusterModel) => Schedule;
-  /** The program of the thread that reads documents and plans for callers; it calls `serveAdvice`. */
+  /** The entry module of the query worker thread. It must call `serveQueries`. */
   readonly advisorProgram: URL;
-  /** What this host's agents of these names ask for. Without it documents are not compared with agents. */
+  /** Loads the metadata of this host's agents. If absent, validation skips the agent checks. */
   readonly agentsOf?: (names: readonly string[]) => Promise<KnownAgents>;
 }
 
-/** How a manager came to its end. */
+/** Why a manager stopped. */
 export interface ManagerEnd {
-  /** `left`: what could be stopped here was, and the ring was asked to leave. `restart`: it must begin anew. */
+  /** `left`: graceful shutdown after stopping the local resources. `restart`: the manager must be restarted. */
   readonly kind: 'left' | 'ring-lost' | 'restart' | 'stopped';
   readonly reason: string;
 }
 
 export interface RunningManager extends ClusterService {
-  /** Settles when the manager can do no more; whoever started it then ends the process. */
+  /** Resolves when the manager has stopped. The caller should then exit the process. */
   readonly ended: Promise<ManagerEnd>;
-  /** Answers a program that an agent calls: `docs/reference/agent-programs.md`. Never rejects. */
+  /** Runs a Pacemaker-compatible command for an agent (`docs/reference/agent-programs.md`). Never rejects. */
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
-  /** Has the result of a test count as a check of the device, on every member. */
+  /** Records the result of a manual fence device test as a health check, on all members. */
   noteDeviceTest(test: DeviceTest): void;
-  /** Ends the manager at once. What runs on this node stays. */
+  /** Stops the manager immediately. Resources on this node keep running. */
   stop(): Promise<void>;
 }
 
 const SWEEP_MS = 30_000;
 
-/** Starts the manager. Throws a `NyxError` for a configuration file or a state directory that cannot be used. */
+/** Starts the manager. Throws a `NyxError` if the configuration file or the state directory is unusable. */
 export async function startManager(options: ManagerOptions): Promise<RunningManager> {
   const manager = new Manager(options, await readOrigin(options));
   await manager.begin();
@@ -225,7 +225,7 @@ class Manager implements RunningManager {
       if (timer.type === 'arm') this.#timers.arm(timer.id, timer.delayMs);
       else this.#timers.cancel(timer.id);
     }
-    // Before anything is started: the watchdog must know that there is something to protect.
+    // Do this before starting any resource, so that the watchdog protects the node in time.
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
@@ -249,7 +249,7 @@ class Manager implements RunningManager {
     for (const listener of this.#eventListeners) listener(entry);
   }
 
-  /** Plans once the messages that wait to be sent and the events that wait in the loop have been taken: a burst of results costs one plan. */
+  /** Schedules one scheduler run after pending messages and events, so that a burst of results causes only one run. */
   async #queuePlan(): Promise<void> {
     if (this.#planQueued) return;
     this.#planQueued = true;
@@ -417,7 +417,7 @@ class Manager implements RunningManager {
   }
 
   recovery(): Promise<Recovery> {
-    // Everybody who asks meanwhile is told the same: who may only read cannot have the network searched without end.
+    // Concurrent callers share one search, so that a read-only user cannot flood the network with probes.
     this.#search ??= withAnswers(this.#core.recovery(), this.#options.network).finally(() => {
       this.#search = null;
     });
@@ -479,7 +479,7 @@ class Manager implements RunningManager {
     else waiting.reject(new NyxError(reply.refusal.code, reply.refusal.message, reply.refusal));
   }
 
-  /** Waits on the journal, because everything that could settle a command is written there. */
+  /** Waits for a command's outcome by watching the event log, which records everything that can complete a command. */
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
     const waiting = Promise.withResolvers<CommandOutcome>();
     const now = (): CommandOutcome => this.#core.outcomeOf(acceptance.seq);

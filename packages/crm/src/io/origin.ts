@@ -1,4 +1,4 @@
-/** What a manager begins with: its own file, the state of its disk, and the name of its host's boot. */
+/** Loads what the manager needs at startup: the local configuration file, the stored state and the boot ID. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Log, NyxError, type Random } from '@nyx/foundation';
@@ -8,9 +8,9 @@ import { readDocument } from './environment.ts';
 import { StateStore } from './state-store.ts';
 
 export interface OriginOptions {
-  /** `/var/lib/nyx`: what must outlive a power cut. */
+  /** The directory for data that must survive a power loss (`/var/lib/nyx`). */
   readonly stateDirectory: string;
-  /** `/run/nyx`: what must not outlive a boot. */
+  /** The directory for data that must not survive a reboot (`/run/nyx`). */
   readonly runDirectory: string;
   readonly configurationFile: { readonly path: string; readonly text: string };
   readonly hostName: string;
@@ -21,13 +21,13 @@ export interface OriginOptions {
 export interface Origin {
   readonly file: { readonly path: string; readonly digest: string; readonly document: string };
   readonly settings: LocalSettings;
-  /** Open; whoever asked for the origin closes it. */
+  /** The open state store. The caller must close it. */
   readonly store: StateStore;
   readonly recovered: ClusterState | null;
   readonly boot: string;
 }
 
-/** Throws a `NyxError` for a configuration file or a state directory that cannot be used. */
+/** Loads the startup data. Throws a `NyxError` if the configuration file or the state directory is unusable. */
 export async function readOrigin(options: OriginOptions): Promise<Origin> {
   const { configurationFile, hostName, log } = options;
   const { path, text } = configurationFile;
@@ -51,8 +51,9 @@ export async function readOrigin(options: OriginOptions): Promise<Origin> {
 const textOf = async (path: string): Promise<string> => (await readFile(path, 'utf8').catch(() => '')).trim();
 
 /**
- * The same for all managers until the host boots. The kernel's own name would not do: a container begins anew without it. A name that cannot be
- * kept makes the next manager believe in a boot, which errs on the side of caution.
+ * Returns an ID that stays the same until the host reboots. The kernel's boot ID is not enough, because it does not
+ * change when a container restarts. If the ID cannot be saved, the next manager assumes a reboot, which is the safe
+ * choice.
  */
 async function nameOfBoot({ runDirectory, random, log }: OriginOptions): Promise<string> {
   const path = join(runDirectory, 'boot');

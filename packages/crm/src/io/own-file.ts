@@ -1,8 +1,9 @@
 /**
- * This node's own configuration file. It counts as what it says now and not as what it said when the manager started, and it says what is
- * in force as long as nobody writes anything else there.
+ * Watches this node's local configuration file, and keeps it in sync with the current configuration unless an operator
+ * has edited it.
  *
- * People write it at any time, also with mistakes and half-way: whoever reads it for this never does so in the thread that decides.
+ * The file may be invalid or half written at any time, so it is parsed in the query worker and never on the main
+ * thread.
  */
 import { type StatsListener, unwatchFile, watchFile } from 'node:fs';
 import { readFile, realpath, stat } from 'node:fs/promises';
@@ -11,28 +12,28 @@ import { replaceFile } from '@nyx/foundation/files';
 import { takenFrom, withVersion } from '../configuration/index.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 
-/** The file is looked at so often, by its times and size alone. */
+/** How often the file's timestamps and size are polled. */
 const LOOK_EVERY_MS = 2000;
-/** A question about it that could not be answered is asked again after this long. */
+/** The delay before a failed comparison is retried. */
 const RETRY_MS = 60_000;
 const PERMISSION_BITS = 0o777;
 
 export interface OwnFileOptions {
   readonly path: string;
-  /** What the manager started with. */
+  /** The file's content when the manager started. */
   readonly text: string;
-  /** The digest of what a document says; empty where it is no configuration. */
+  /** Returns the digest of a configuration, or an empty string if it is invalid. */
   readonly digestOf: (document: string) => Promise<string>;
-  /** Whether this node may go from the one document to the other at once. */
+  /** True if this node can switch between the two configurations without a restart or a manual reload. */
   readonly mayFollow: (before: string, after: string) => Promise<boolean>;
-  /** Called with the digest of what the file says now, empty where it is gone or no configuration. */
+  /** Called with the file's new digest, which is empty if the file is missing or invalid. */
   readonly onDigest: (digest: string) => void;
   readonly log: Log;
 }
 
 export class OwnFile {
   readonly #options: OwnFileOptions;
-  /** What was told last: null where there is no file, undefined where that is not known. */
+  /** The content that was last reported: null if the file is missing, undefined if the report must be retried. */
   #text: string | null | undefined;
   #retry: NodeJS.Timeout | undefined;
   #isClosed = false;
@@ -42,7 +43,7 @@ export class OwnFile {
     this.#options = options;
     this.#text = options.text;
     watchFile(options.path, { interval: LOOK_EVERY_MS, persistent: false }, this.#look);
-    // It may have been written since it was read for the start.
+    // The file may have changed since it was read at startup.
     void this.#read();
   }
 
@@ -54,7 +55,7 @@ export class OwnFile {
     this.#text = text;
     try {
       const digest = text === null ? '' : await digestOf(text);
-      // Else it was written again meanwhile, and is read for that.
+      // If the file changed again in the meantime, the newer read reports it.
       if (text === this.#text) onDigest(digest);
     } catch (error) {
       if (this.#isClosed || text !== this.#text) return;
@@ -67,8 +68,10 @@ export class OwnFile {
   }
 
   /**
-   * Puts the first of `editions`, which is in force, into a file that says what was in force before. One that a person has changed `stays`,
-   * and so does one whose node could not go by the other at once: a warning says what to do. Rejects where it cannot be written.
+   * Writes the current configuration (the first history entry) to the file if the file holds an earlier version.
+   *
+   * Returns `stays` without writing if an operator has edited the file, or if the change needs a restart or a manual
+   * reload. A status warning then explains what to do. Rejects if the write fails.
    */
   async follow([inForce, ...earlier]: readonly KeptDocument[]): Promise<'in force already' | 'followed' | 'stays'> {
     const { path, mayFollow, log } = this.#options;
@@ -80,10 +83,10 @@ export class OwnFile {
     if (!isEdition && !(await this.#saysTheSame(document, earlier[0]))) return 'stays';
     if (!(await mayFollow(document, inForce.document))) return 'stays';
     const next = { document: inForce.document, version: inForce.edition.version };
-    // People may keep it elsewhere and have a link here.
+    // The path may be a symbolic link. Replace its target, not the link.
     const target = await realpath(path);
     const mode = (await stat(target)).mode & PERMISSION_BITS;
-    // It has comments of its own, which somebody may want back.
+    // The file differs only in comments or layout. Keep a backup, because the operator may want those back.
     if (!isEdition) await replaceFile(`${target}.before`, text, mode);
     await replaceFile(target, version === null ? next.document : withVersion(next), mode);
     log.log('info', 'the configuration file of this node says what is in force', { path, version: next.version });
@@ -91,7 +94,7 @@ export class OwnFile {
     return 'followed';
   }
 
-  /** Whether nothing but comments and layout differ. */
+  /** True if the two configurations differ at most in comments and layout. */
   async #saysTheSame(document: string, edition: KeptDocument | undefined): Promise<boolean> {
     if (edition === undefined || document === edition.document) return edition !== undefined;
     const { digestOf } = this.#options;

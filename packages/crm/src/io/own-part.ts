@@ -1,8 +1,9 @@
 /**
- * Has what belongs to this node alone go by the configuration in force: its file, the nodes of its ring, the networks and disks that it watches.
+ * Applies the current configuration to this node: its local file, its ring's node list, and the networks and disks that
+ * it watches.
  *
- * A file that a person has changed since is left alone, and so is a ring whose nodes would lose each other if all of them took other
- * links at the same time.
+ * A file that an operator has edited is not overwritten. The ring is not reloaded if changing the links on all nodes at
+ * once would disconnect them.
  */
 import { isNyxError, type Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
@@ -34,7 +35,7 @@ export class OwnPart {
     this.#options = options;
   }
 
-  /** Tells which configuration is in force; `editions` gives its document and the earlier ones, the latest first. */
+  /** Applies a new current configuration. `editions` returns the configuration history, newest first. */
   goBy(configuration: ClusterConfiguration | null, editions: () => readonly KeptDocument[]): void {
     const before = this.#configuration;
     if (configuration === null || configuration === before) return;
@@ -49,7 +50,7 @@ export class OwnPart {
     this.#configuration = null;
   }
 
-  /** A disk that was full, or a host that was too busy, must not leave the file behind until the next change. */
+  /** Updates the file and the ring, and retries after a failure such as a full disk or an overloaded host. */
   #insist(
     before: ClusterConfiguration | null,
     configuration: ClusterConfiguration,
@@ -66,7 +67,7 @@ export class OwnPart {
     });
   }
 
-  /** Settles once this node goes by what was in force at the call. Rejects with why it does not. */
+  /** Resolves once the latest configuration has been applied locally. Rejects with the error if that failed. */
   followed(): Promise<void> {
     return this.#followed;
   }
@@ -89,7 +90,7 @@ export class OwnPart {
     const { file, ring } = this.#options;
     const outcome = await file.follow(editions);
     if (outcome === 'stays') return;
-    // A person may have written the file before it was in force.
+    // Reload even if the file was already up to date: the operator may have edited it before applying it.
     const isDue =
       before === null
         ? !(await this.#ringKnows(configuration))
@@ -97,7 +98,7 @@ export class OwnPart {
     if (outcome === 'followed' || isDue) await ring.reloadFiles();
   }
 
-  /** A manager that has just begun cannot tell what its predecessor had the ring take. */
+  /** True if the ring has exactly these nodes. A new manager cannot know whether the previous one reloaded the ring. */
   async #ringKnows({ nodes }: ClusterConfiguration): Promise<boolean> {
     const { configuration, absent } = (await this.#options.ring.status()).membership;
     const known = new Set<string>([...configuration.members, ...absent].map(({ name }) => name));

@@ -1,8 +1,10 @@
 /**
- * The unix socket on which the programs that agents call reach this manager. Its other end is `packages/daemon/programs/call-manager`.
+ * The Unix socket through which agents' Pacemaker-compatible commands reach the manager. The client is
+ * `packages/daemon/programs/call-manager`.
  *
- * One call a connection, in texts with their length (32 bits, big-endian) before them. The call: one text that holds the version of this form,
- * the resource of the calling agent, the program's name and its arguments. The answer: the exit code (32 bits), standard output, standard error.
+ * Each connection carries one call. Strings have a 32-bit big-endian length prefix. The request is one string that
+ * contains these strings: format version, the calling agent's resource, command name, arguments. The response is the
+ * exit code (32 bits), stdout and stderr.
  */
 import { mkdir, rm } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
@@ -11,17 +13,17 @@ import type { Log } from '@nyx/foundation';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 
 const FORMAT = '1';
-/** The longest value that an argument can have in Linux is a sixteenth of this. */
+/** The maximum request size: 16 times Linux's limit for a single argument. */
 const CALL_BYTES_MAX = 2 ** 21;
-/** A caller has its call ready when it connects. */
+/** How long to wait for the request. A client sends it right after connecting. */
 const CALL_PATIENCE_MS = 5000;
 
 export interface ProgramSocket {
-  /** Ends what is under way and removes the socket: callers try again, until there is another. */
+  /** Aborts the calls in progress and removes the socket. Clients retry until a new manager listens. */
   close(): Promise<void>;
 }
 
-/** Listens at `path`, where only this user may connect from its first moment on. What a dead manager left there is removed. */
+/** Listens on `path`, replacing any stale socket. The socket is accessible only to this user from the start. */
 export async function listenForPrograms(
   path: string,
   answer: (call: ProgramCall) => Promise<ProgramAnswer>,
@@ -33,7 +35,7 @@ export async function listenForPrograms(
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
-    // A caller that was killed wants no answer.
+    // The client may have been killed. Just drop the connection.
     socket.on('error', () => socket.destroy());
     void serve(socket, answer, log);
   });
@@ -50,7 +52,7 @@ export async function listenForPrograms(
 const listening = (server: Server, path: string): Promise<void> =>
   new Promise((resolve, reject) => {
     server.once('error', reject);
-    // The file is made within `listen`, before it returns, so nothing else is made under this mask.
+    // `listen` creates the socket file synchronously, so the temporary umask affects nothing else.
     const before = process.umask(0o177);
     try {
       server.listen(path, () => resolve());

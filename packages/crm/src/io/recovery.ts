@@ -1,6 +1,6 @@
 /**
- * Looks on the network for absent nodes before anybody says that they are off. A host whose cluster software is gone, or whose heartbeat
- * networks are, still answers by its kernel: such a one may run the service.
+ * Probes absent nodes before an operator confirms that they are powered off. A host whose cluster daemon or heartbeat
+ * links have failed still answers from its kernel, and may still be running resources.
  */
 import { NyxError } from '@nyx/foundation';
 import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
@@ -8,7 +8,7 @@ import type { NetworkEvidencePort } from '../ports.ts';
 
 type Network = Pick<NetworkEvidencePort, 'answersOf'>;
 
-/** The same with how each absent node answers now; what the ring hears of one needs no further look. */
+/** Adds each absent node's probe result to the recovery status. A node that the ring still hears is not probed. */
 export async function withAnswers(recovery: Recovery, network: Network): Promise<Recovery> {
   const look = async (node: UnconfirmedNode): Promise<UnconfirmedNode> => ({
     ...node,
@@ -18,8 +18,8 @@ export async function withAnswers(recovery: Recovery, network: Network): Promise
 }
 
 /**
- * Throws unless each node that is said to be off was looked for and showed itself nowhere: `NYX_CLUSTER_PEER_ANSWERS`, or
- * `NYX_CLUSTER_NOTHING_TO_RECOVER` for one that nothing waited for when the search began.
+ * Verifies that the nodes declared as powered off did not respond. Throws `NYX_CLUSTER_PEER_ANSWERS` if one did, or
+ * `NYX_CLUSTER_NOTHING_TO_RECOVER` if the cluster was not waiting for one of them when the probe began.
  */
 export function refuseUnlessSilent({ absent, blockedBy }: Recovery, off: readonly string[]): void {
   const other = off.find((name) => !absent.some((node) => node.name === name));

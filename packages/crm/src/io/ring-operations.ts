@@ -1,8 +1,8 @@
-/** What is asked of the ring through its manager, over the manager's own connection. */
+/** Ring commands that API callers send through the manager's own ring connection. */
 import type { RingClient } from '@nyx/membership/client';
 import type { RingOperations } from '../contract/ring-operations.ts';
 
-/** Passes on to the ring behind `ring`. */
+/** Returns operations that forward to `ring`. */
 export function ringOperations(ring: RingClient): RingOperations {
   return {
     status: () => ring.status(),

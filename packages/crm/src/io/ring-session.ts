@@ -1,7 +1,7 @@
 /**
- * The manager's side of the ring: the group's events in their order, the membership, the links.
+ * The manager's connection to the ring: ordered group messages, membership changes and link status.
  *
- * Decides nothing. Messages that cannot be read are dropped and logged here.
+ * It makes no decisions. Messages that cannot be decoded are logged and dropped here.
  */
 
 import type { Log, NyxErrorCode } from '@nyx/foundation';
@@ -12,15 +12,15 @@ import type { MessageBody } from '../controller/messages.ts';
 import { decodeMessage, encodeManagerMessage } from './codec.ts';
 
 export const MANAGER_GROUP = 'nyx.manager';
-/** How long a cluster listens for former nodes is counted in these looks: `controller/sync/former-nodes.ts`. */
+/** The link status polling interval. The controller counts these polls to time its wait for removed nodes. */
 const LINK_POLL_MS = 400;
-/** How long a new membership may wait for the figures of the one before. */
+/** How long a membership change may wait for the ring to report when the lost nodes were last heard. */
 const SILENCE_QUERY_MS = 100;
-/** How long the loss of a node may wait for what must be known by then. */
+/** How long the report of a lost node may wait for the `beforeLoss` callback. */
 const BEFORE_LOSS_MS = 300;
-/** What a busy host adds to that: it is late to read an answer, or to set its timer. */
+/** Extra margin for failure detection on a busy host, which may read replies or set timers late. */
 const SKEW_MARGIN_MS = 100;
-/** The word that a node is off is worth nothing without knowing when it was heard last. */
+/** The timeout for asking when a node was last heard. An "off" reply cannot be trusted without that time. */
 const HEARD_QUERY_MS = 1000;
 
 export class RingSession {
@@ -43,7 +43,7 @@ export class RingSession {
     nameOf: (id: number) => string,
     epochMs: () => number,
     log: Log,
-    /** Awaited before the loss of a node is told: what must be known by then. */
+    /** Runs before a lost node is reported, to collect information that the core needs by then. */
     beforeLoss: () => Promise<void>,
   ) {
     this.#ring = ring;
@@ -54,7 +54,9 @@ export class RingSession {
     this.#beforeLoss = beforeLoss;
   }
 
-  /** Joins the group once the ring has shown its membership. `ended` settles when the ring is gone. */
+  /**
+   * Waits for the first membership, then joins the manager group. `ended` resolves when the ring connection is lost.
+   */
   async begin(): Promise<{ readonly ended: Promise<Error> }> {
     const first = Promise.withResolvers<void>();
     const membership = this.#followMembership(first.resolve);
@@ -85,7 +87,7 @@ export class RingSession {
     try {
       for await (const silence of this.#ring.silences()) this.#feed({ type: 'silence', ...silence });
     } catch {
-      // The membership ends with the same connection, and tells why.
+      // The membership stream uses the same connection and reports the error.
     }
   }
 
@@ -110,7 +112,7 @@ export class RingSession {
     this.#feed({ type: 'group', configuration, silentMs });
   }
 
-  /** How long ago each lost node was last heard on any link. */
+  /** Returns the milliseconds since each lost node was last heard on any link. */
   async #silence(lost: readonly string[]): Promise<Record<string, number>> {
     if (lost.length === 0) return {};
     const [status] = await Promise.all([
@@ -138,7 +140,7 @@ export class RingSession {
     });
   }
 
-  /** Multicasts in the order of the calls. What the ring does not take any more is lost with it. */
+  /** Multicasts a message, in call order. If the ring connection has failed, the message is logged and dropped. */
   send(body: MessageBody): void {
     const group = this.#group;
     if (!group) return;
@@ -150,7 +152,7 @@ export class RingSession {
       });
   }
 
-  /** Resolves once the ring has taken, or refused, what was given to `send` until now. */
+  /** Resolves once the ring has accepted or rejected all messages passed to `send` so far. */
   async sent(): Promise<void> {
     await this.#sending;
   }
@@ -158,9 +160,9 @@ export class RingSession {
   async #pollLinks(): Promise<void> {
     const status = await within(this.#ring.status(), LINK_POLL_MS);
     if (status) {
-      // Both sides of a cut count from the last answer, of which each had one in every interval.
+      // Each side of a partition times out from its last heartbeat, so they can differ by one interval.
       const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
-      // A ring of an earlier version, which runs on after an upgrade, tells of no estranged peers.
+      // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
       const { links, refusedPeers, conflictingPeers: estrangedPeers } = status;
       this.#feed({ type: 'links', links, refusedPeers, estrangedPeers, detectionSkewMs });
     }
@@ -178,7 +180,7 @@ export class RingSession {
     }
   }
 
-  /** This start of a node is dead: the ring need not wait until it has been silent for long enough. */
+  /** Reports that this incarnation of a node is dead, so that the ring evicts it without waiting for the timeout. */
   async giveUp(id: number, incarnation: number): Promise<void> {
     try {
       await this.#ring.giveUp(
@@ -195,7 +197,7 @@ export class RingSession {
     return status ? heardMsAgo(status, name) : null;
   }
 
-  /** This node may go on without having met all others since its boot. */
+  /** Cancels `wait-for-all`, so that this node can have quorum without having seen all nodes since it booted. */
   async endWaitForAll(): Promise<void> {
     try {
       await this.#ring.endWaitForAll('the manager knows that nobody else can have gone on');
@@ -204,11 +206,11 @@ export class RingSession {
     }
   }
 
-  /** Tells the ring, where it has changed, whether this node may run something that must run once. */
+  /** Reports to the ring, on each change, whether this node may be running a resource that must not run twice. */
   tellOccupied(occupied: boolean): void {
     if (occupied === this.#toldOccupied) return;
     this.#toldOccupied = occupied;
-    // A ring that is gone is told by its successor's manager.
+    // Ignore the error. If the ring has exited, the next manager reports this to the new ring.
     this.#ring.tellOccupied(occupied).catch(() => {});
   }
 

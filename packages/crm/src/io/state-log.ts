@@ -1,9 +1,9 @@
 /**
- * The form of the state log: which bytes go where, and what a log that was cut off anywhere still says.
+ * The format of the state log, and its recovery after a crash at any byte.
  *
- * Touches no disk: the state directory (`state-store.ts`) does, and so do the disks of the simulator. A log begins with a magic word
- * and the format version. A record is the length of its text (4 bytes), the CRC-32 of the text (4 bytes), both big-endian, and the text: JSON
- * in UTF-8, `{"kind":"state"|"journal", ...}`.
+ * This module does no I/O; `state-store.ts` and the simulator's disks do. A log starts with a magic string and the
+ * format version. Each record has a 4-byte length, a 4-byte CRC-32 (both big-endian) and a UTF-8 JSON body:
+ * `{"kind":"state"|"journal", ...}`.
  */
 import { crc32 } from 'node:zlib';
 import { NyxError } from '@nyx/foundation';
@@ -14,7 +14,7 @@ const MAGIC = 'nyxstate';
 export const STATE_FORMAT = 1;
 const HEADER_BYTES = MAGIC.length + 1;
 const RECORD_HEADER_BYTES = 8;
-/** A log longer than this is written anew with what counts of it. */
+/** The log is compacted once it exceeds this size. */
 const COMPACT_ABOVE_BYTES = 8 * 1024 * 1024;
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -22,7 +22,7 @@ type StoredRecord =
   | { readonly kind: 'state'; readonly state: ClusterState }
   | { readonly kind: 'journal'; readonly entries: readonly JournalEntry[] };
 
-/** Bytes to be written into the log, and where. */
+/** Bytes to write to the log, and their offset. */
 export interface LogWrite {
   readonly bytes: Buffer;
   readonly atByte: number;
@@ -30,9 +30,9 @@ export interface LogWrite {
 
 export interface Recovered {
   readonly state: ClusterState | null;
-  /** Bytes at the end that were no whole record: a write that a crash cut off. */
+  /** The size of an incomplete record at the end of the log, left by a crash during a write. */
   readonly tornBytes: number;
-  /** Bytes between whole records that were none: what they said is lost if nothing later says it again. */
+  /** The size of corrupt data between valid records. Its content is lost unless a later record supersedes it. */
   readonly damagedBytes: number;
 }
 
@@ -40,22 +40,22 @@ export class StateLog {
   #sizeBytes = HEADER_BYTES;
   #latest: string | null = null;
   #journal: JournalEntry[] = [];
-  /** Entries that no flushed record has: the next one has them too, whatever it is. */
+  /** Journal entries that have not been flushed yet. The next write of any kind includes them. */
   #unflushed: JournalEntry[] = [];
 
-  /** Where the next record begins: behind the last whole one. */
+  /** The offset of the next record, which is the end of the last complete one. */
   get sizeBytes(): number {
     return this.#sizeBytes;
   }
 
-  /** What an empty log begins with. */
+  /** Returns the header that starts every log. */
   static header(): Buffer {
     return Buffer.concat([Buffer.from(MAGIC, 'latin1'), Buffer.from([STATE_FORMAT])]);
   }
 
   /**
-   * Reads a log; `null` where there is none yet, not even a whole header. Writes go on behind its last whole record. Throws
-   * `NYX_CLUSTER_STATE_UNREADABLE` for what this version cannot read; `name` is what to call it then.
+   * Parses a log, and positions further writes after its last complete record. Returns `null` if there is no complete
+   * header. Throws `NYX_CLUSTER_STATE_UNREADABLE` for an unknown format; `name` is the file name for that message.
    */
   recover(bytes: Buffer, name: string): Recovered | null {
     if (bytes.length < HEADER_BYTES) return null;
@@ -77,23 +77,23 @@ export class StateLog {
     }
     if (!state) return null;
     const { lastSeq } = state;
-    // Entries beyond the last state belong to messages whose effect is not on this disk.
+    // Drop journal entries newer than the last stored state, because their effects were not persisted.
     return { ...emptyState(), ...state, journal: this.#journal.filter((entry) => entry.seq <= lastSeq) };
   }
 
   #keepEntries(entries: readonly JournalEntry[]): void {
     const first = entries[0]?.seq ?? 0;
-    // A history that was taken over from another member replaces what this disk had of the same numbers.
+    // Entries adopted from another member replace the local entries with the same sequence numbers.
     this.#journal = [...this.#journal.filter((entry) => entry.seq < first), ...entries].slice(-JOURNAL_MAX);
   }
 
-  /** The record of a state, as JSON. */
+  /** Returns the write that appends a state. `text` is the state as JSON. */
   state(text: string): LogWrite {
     this.#latest = `{"kind":"state","state":${text}}`;
     return this.#append(this.#latest);
   }
 
-  /** The record of new entries of the journal. */
+  /** Returns the write that appends new journal entries. */
   journal(entries: readonly JournalEntry[]): LogWrite {
     this.#keepEntries(entries);
     const first = entries[0]?.seq ?? 0;
@@ -109,22 +109,22 @@ export class StateLog {
   }
 
   /**
-   * What was written is on the disk, all of it: the next record follows it. Until then the next one overwrites what there is of it, and says
-   * what it said.
+   * Marks a write as fully flushed, so that the next record follows it. Until then, the next write starts at the same
+   * offset and repeats the unflushed journal entries.
    */
   flushed({ bytes, atByte }: LogWrite): void {
     this.#sizeBytes = atByte + bytes.length;
     this.#unflushed = [];
   }
 
-  /** A whole new log with what counts of this one, once it has grown too long; else `null`. */
+  /** Returns a compacted log with the journal and the latest state if this log is too large, otherwise `null`. */
   rewritten(): Buffer | null {
     if (this.#sizeBytes <= COMPACT_ABOVE_BYTES || this.#latest === null) return null;
     const journal = encodeRecord(JSON.stringify({ kind: 'journal', entries: this.#journal }));
     return Buffer.concat([StateLog.header(), journal, encodeRecord(this.#latest)]);
   }
 
-  /** The log that {@link rewritten} gave is in the place of the old one. */
+  /** Records that the result of {@link rewritten} has replaced the old log. */
   replaced(bytes: Buffer): void {
     this.#sizeBytes = bytes.length;
     this.#unflushed = [];
@@ -139,10 +139,10 @@ function encodeRecord(text: string): Buffer {
   return Buffer.concat([header, body]);
 }
 
-/** How every record's text begins. */
+/** The prefix of every record body. Used to find the next record after corrupt data. */
 const RECORD_START = Buffer.from('{"kind":"', 'latin1');
 
-/** The record that begins at a byte, or `null` where none does. */
+/** Reads the record at offset `at`. Returns `null` if there is no valid record. */
 function readRecord(bytes: Buffer, at: number): { readonly record: StoredRecord; readonly end: number } | null {
   if (at + RECORD_HEADER_BYTES > bytes.length) return null;
   const length = bytes.readUInt32BE(at);
@@ -154,7 +154,7 @@ function readRecord(bytes: Buffer, at: number): { readonly record: StoredRecord;
 }
 
 /**
- * All whole records, and where the last one ends. One that is damaged hides none behind it: the next one is found by how records begin.
+ * Returns all valid records and the end of the last one. After a corrupt record, it searches for the next valid one.
  */
 function readRecords(bytes: Buffer): {
   readonly records: readonly StoredRecord[];

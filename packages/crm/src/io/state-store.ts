@@ -1,6 +1,7 @@
 /**
- * The state directory: an append-only log (its form: `state-log.ts`), written anew when it has grown. What was acknowledged is
- * never lost: a record counts once all of it is flushed, and a torn end is cut off.
+ * Stores the cluster state in an append-only log (format: `state-log.ts`) and compacts the log when it grows. An
+ * acknowledged write is never lost: a record counts only once it is fully flushed, and an incomplete last record is
+ * truncated.
  */
 import { type FileHandle, mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -20,8 +21,8 @@ export class StateStore {
   }
 
   /**
-   * Opens the directory, made where it is missing. Throws `NYX_CLUSTER_STATE_UNREADABLE` for what this version cannot read. A disk that cannot
-   * be written to keeps nobody from starting: each write says so, until one succeeds.
+   * Opens the state directory, which is created on the first write. Throws `NYX_CLUSTER_STATE_UNREADABLE` if this
+   * release cannot read the log. An unwritable disk does not prevent startup; each write fails until the disk recovers.
    */
   static async open(directory: string): Promise<{ store: StateStore; recovered: Recovered }> {
     const store = new StateStore(directory);
@@ -39,12 +40,12 @@ export class StateStore {
     return recovered ?? { state: null, tornBytes: bytes.length, damagedBytes: 0 };
   }
 
-  /** The log, open for writing; made where there is none yet. */
+  /** Opens the log for writing, and creates it if necessary. */
   async #writable(): Promise<FileHandle> {
     if (this.#file) return this.#file;
     if (this.#hasLog) {
       this.#file = await open(this.#path, 'r+');
-      // What a crash left of a record must not be taken for one later.
+      // Truncate a partial record left by a crash, so that it is never mistaken for a valid one.
       await this.#file.truncate(this.#log.sizeBytes);
       return this.#file;
     }
@@ -63,7 +64,7 @@ export class StateStore {
     return file;
   }
 
-  /** Resolves once the state is flushed to the disk. Calls must not overlap. */
+  /** Resolves once the state is flushed to disk. Calls must not overlap. */
   async writeState(text: string): Promise<void> {
     await this.#append(this.#log.state(text));
   }
@@ -81,7 +82,7 @@ export class StateStore {
     this.#log.flushed(write);
   }
 
-  /** Writes a new file and puts it in the place of the old one. */
+  /** Atomically replaces the log with a new file. */
   async #replaceBy(bytes: Buffer): Promise<void> {
     const temporary = `${this.#path}.new`;
     const file = await open(temporary, 'w', 0o600);
@@ -98,7 +99,7 @@ export class StateStore {
     this.#log.replaced(bytes);
   }
 
-  /** Keeps a second history of the configuration. Returns the path of its document. */
+  /** Saves a diverged configuration history. Returns the path of the saved configuration file. */
   async writeDiverged(name: string, text: string, document: string): Promise<string> {
     const directory = join(this.#directory, 'diverged');
     await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -114,7 +115,7 @@ export class StateStore {
   }
 }
 
-/** A disk that is nearly full takes a part of a write and says so; only asked for the rest it says why. */
+/** Writes all bytes. A nearly full disk returns a short write, and reports the error only on the next write. */
 async function writeAll(file: FileHandle, { bytes, atByte }: LogWrite): Promise<void> {
   for (let done = 0; done < bytes.length; ) {
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, atByte + done);

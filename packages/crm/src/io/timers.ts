@@ -1,4 +1,4 @@
-/** Named timers: arming one again replaces it. */
+/** Named timers. Arming a timer again replaces the earlier one. */
 export class Timers {
   readonly #armed = new Map<string, NodeJS.Timeout>();
   readonly #fire: (id: string) => void;
@@ -9,7 +9,7 @@ export class Timers {
 
   arm(id: string, delayMs: number): void {
     this.cancel(id);
-    // A stall makes several timers due at once; what else waits in the event loop is handled before they are.
+    // After a stall, handle pending I/O before overdue timers, because that I/O may cancel them.
     const timer = setTimeout(
       () =>
         setImmediate(() => {

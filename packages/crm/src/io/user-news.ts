@@ -1,4 +1,4 @@
-/** Tells whoever lets people in of the users that the cluster has. */
+/** Exposes the cluster's users to the authentication code, and notifies it of changes. */
 import type { UserCredentials, UserDirectory } from '../contract/users.ts';
 
 export class UserNews implements UserDirectory {
@@ -18,7 +18,7 @@ export class UserNews implements UserDirectory {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Takes the users in force. A change gives another list, so the same one is no news. */
+  /** Updates the user list. The list is immutable, so an identical reference means that nothing has changed. */
   take(users: readonly UserCredentials[]): void {
     if (users === this.#users) return;
     this.#users = users;

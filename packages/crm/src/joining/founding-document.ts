@@ -1,4 +1,4 @@
-/** The first configuration of a cluster, of one node: as short as it can be, and explained in place. */
+/** The initial configuration of a new single-node cluster: minimal, with explanatory comments. */
 import type { FitAddress } from './host-interfaces.ts';
 
 export interface Founder {

@@ -1,28 +1,28 @@
 /**
- * Which of a host's networks are fit for links to other nodes, and why the others are not.
+ * Selects the network interfaces of a host that are suitable for cluster links, and explains why the others are not.
  *
- * Links must fail one by one, so each takes a network of its own. What only looks like a network, because it ends within the host or
- * goes over another one, adds nothing to it.
+ * Links must fail independently, so each one needs its own network. Host-internal networks and tunnels add no
+ * redundancy.
  */
 import { isInNetwork, parseAddress } from '../configuration/ip-address.ts';
 
-/** An interface as the kernel tells of it. */
+/** A network interface as the kernel reports it. */
 export interface HostInterface {
   readonly name: string;
-  /** What the kernel makes of it itself, such as `bridge`, `veth` or `wireguard`; `null` of a network card. */
+  /** The type of a virtual interface, such as `bridge`, `veth` or `wireguard`. `null` for a physical one. */
   readonly kind: string | null;
   readonly isLoopback: boolean;
-  /** Whether it is up and has a carrier. */
+  /** True if the interface is up and has a carrier. */
   readonly isConnected: boolean;
-  /** The bridge or bond that it is a part of, or `null`. */
+  /** The bridge or bond that the interface belongs to, or `null`. */
   readonly partOf: string | null;
   readonly addresses: readonly {
     readonly address: string;
     readonly prefix: number;
-    /** Valid beyond this network, and not given up for another one after a while. */
+    /** True if the address has global scope and is not temporary. */
     readonly isLasting: boolean;
   }[];
-  /** Whether the way to everywhere else leads through it. */
+  /** True if the default route uses this interface. */
   readonly isWayOut: boolean;
 }
 
@@ -33,14 +33,14 @@ export interface FitAddress {
 }
 
 export interface FitNetworks {
-  /** The direct connections first: the way out is the busiest, and the last resort. */
+  /** The suitable interfaces. The one with the default route comes last, because it is usually the busiest. */
   readonly fit: readonly FitAddress[];
-  /** Each other interface, with what is wrong with it in words that follow its name. */
+  /** The other interfaces. Each reason is a phrase that follows the interface name. */
   readonly unfit: readonly { readonly interfaceName: string; readonly reason: string }[];
 }
 
 const LINKS_MAX = 8;
-/** Ends within this host: containers and virtual machines have their end of it. */
+/** Interface types that end inside this host, such as those of containers and virtual machines. */
 const WITHIN_HOST: ReadonlySet<string> = new Set(['veth', 'tun', 'tap', 'vnet', 'dummy', 'ifb', 'netdevsim']);
 const OVER_ANOTHER: ReadonlySet<string> = new Set([
   ...[
@@ -61,7 +61,7 @@ const OVER_ANOTHER: ReadonlySet<string> = new Set([
   ],
 ]);
 
-/** Predictable names of wireless cards begin so. */
+/** Recognizes wireless interfaces by the prefix of their predictable names. */
 const isWireless = (name: string): boolean => /^(wl|ww)/.test(name);
 
 function fault(each: HostInterface, all: readonly HostInterface[]): string | null {
@@ -76,7 +76,7 @@ function fault(each: HostInterface, all: readonly HostInterface[]): string | nul
   return isWithinHost ? 'ends within this host' : null;
 }
 
-/** IPv4 before IPv6: what a host is reached by as a rule. */
+/** Returns the interface's permanent address, preferring IPv4. */
 function addressOf(each: HostInterface): FitAddress | null {
   const lasting = each.addresses.filter(({ address, isLasting }) => isLasting && parseAddress(address)?.usable);
   const chosen = lasting.find(({ address }) => parseAddress(address)?.family === 'IPv4') ?? lasting[0];

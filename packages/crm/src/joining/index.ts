@@ -1,4 +1,4 @@
-/** How clusters begin and grow: pure functions, also for programs that have no cluster yet. */
+/** Pure functions for creating a cluster and adding nodes. They can be used before a cluster exists. */
 export { type Founder, foundingDocument } from './founding-document.ts';
 export { type FitAddress, type FitNetworks, fitNetworks, type HostInterface } from './host-interfaces.ts';
 export { roomFor, withNewcomer } from './newcomer.ts';

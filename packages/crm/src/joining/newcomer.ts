@@ -1,8 +1,8 @@
 /**
- * Makes a place for a new node in a configuration: its id, its links, and what only a smaller cluster may say.
+ * Adds a joining node to a configuration: assigns its ID and link addresses, and removes `two-node` if necessary.
  *
- * A link joins all nodes, so the newcomer takes its address in the network of each. Where there was one node alone, nothing hangs on
- * its links yet: those stay that both can use.
+ * Every link connects all nodes, so the new node needs an address in each link's network. A single-node cluster does
+ * not depend on its links yet, so only those that both nodes can use are kept.
  */
 import { isNodeName, NODE_ID_MAX, NyxError } from '@nyx/foundation';
 import { type DocumentEdit, editDocument, readValue } from '../configuration/edit-document.ts';
@@ -22,7 +22,7 @@ const nodesIn = (document: string): Readonly<Record<string, WrittenNode>> => {
 };
 const linksOf = ({ links }: WrittenNode): readonly string[] => (Array.isArray(links) ? links.map(String) : []);
 
-/** Room for a node: what only two nodes may say goes, where there are other than two from then on. */
+/** Returns the edits that add an empty entry for a node, and remove `two-node` unless the result has two nodes. */
 export function roomFor(document: string, node: string): readonly DocumentEdit[] {
   const root = readValue(document);
   const isPair = new Set([...Object.keys(nodesIn(document)), node]).size === 2;
@@ -33,7 +33,7 @@ export function roomFor(document: string, node: string): readonly DocumentEdit[]
   ];
 }
 
-/** An id that no document of the cluster has ever given to a node, as far as they are kept. */
+/** Returns a node ID that appears nowhere in the retained configuration history. */
 function freshId(documents: readonly string[]): number {
   const used = documents.flatMap((document) => Object.values(nodesIn(document)).map(({ id }) => Number(id)));
   const next = Math.max(0, ...used) + 1;
@@ -41,7 +41,7 @@ function freshId(documents: readonly string[]): number {
   return [...used.keys(), used.length].map((index) => index + 1).find((id) => !used.includes(id)) ?? next;
 }
 
-/** The newcomer's address in the network of link `link`, which it shares with all `others`. */
+/** Returns the joining node's address whose subnet contains all other nodes' addresses on this link, or `null`. */
 function addressOn(link: number, others: readonly (readonly string[])[], { addresses }: JoiningNode): string | null {
   const found = addresses.find((text) => {
     const [address = '', bits = ''] = text.split('/');
@@ -57,7 +57,7 @@ const refuse = (message: string, remedy?: string): NyxError =>
 const listText = (addresses: readonly string[]): string =>
   `[${addresses.map((address) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}]`;
 
-/** The links of the newcomer, and the numbers of those that stay. */
+/** Returns the joining node's link addresses, and the indices of the existing links to keep. */
 function commonLinks(
   others: readonly (readonly [name: string, links: readonly string[]])[],
   newcomer: JoiningNode,
@@ -89,8 +89,9 @@ function commonLinks(
 }
 
 /**
- * The document with the newcomer among its nodes. `documents`: the one in force, then the earlier ones. A newcomer that is among them
- * already has not been there yet, and is given its place anew. Throws `NYX_CLUSTER_NO_COMMON_NETWORK`.
+ * Returns the configuration with the joining node added. `documents` is the configuration history, newest first. If the
+ * node is already listed (it has never been online), it keeps its ID and its addresses are updated. Throws
+ * `NYX_CLUSTER_NO_COMMON_NETWORK`.
  */
 export function withNewcomer(documents: readonly string[], newcomer: JoiningNode): string {
   const [document = ''] = documents;

@@ -1,2 +1,2 @@
-/** Planning without a cluster: what the scheduler is told of a configuration that is in force nowhere yet. */
+/** Offline planning: builds the scheduler's input from a configuration file, without a running cluster. */
 export { assumedModel } from '../controller/planning/assumed-model.ts';

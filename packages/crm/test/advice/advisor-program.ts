@@ -1,4 +1,4 @@
-/** An advisor on a host where looking at some files takes long, never ends, hangs or takes all memory. */
+/** A query worker for tests, in which inspecting certain files is slow, loops forever, blocks or exhausts memory. */
 import { serveAdvice } from '../../src/advice/index.ts';
 
 const ENDLESS_FILE = '/endless';

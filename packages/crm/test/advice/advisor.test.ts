@@ -1,4 +1,4 @@
-/** The thread that answers callers: limits end a question and nothing else, and callers take turns. */
+/** The query worker: an exceeded limit fails only that query, and callers are served fairly. */
 import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -99,7 +99,7 @@ describe('the advisor', () => {
 
   it('ends its thread when nobody asks, and starts another for the next question', async () => {
     const advisor = advisorWith({ idleMs: 1 });
-    // Those of earlier tests may be on their way out, so it is not their number that tells.
+    // Threads from earlier tests may still be exiting, so track this thread instead of counting them.
     const started = once(process, 'worker');
     const answer = check(advisor, 'a');
     const [thread] = await started;

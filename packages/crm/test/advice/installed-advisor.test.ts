@@ -1,4 +1,4 @@
-/** The installed programs are bundles: the manager's names the advisor's, which is there and answers. */
+/** In an installation, the manager's bundle refers to the query worker's bundle, which must exist and work. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
