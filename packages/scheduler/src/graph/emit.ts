@@ -194,7 +194,7 @@ function describe(cluster: Cluster, action: Action, id: string): GraphAction {
     meta: isOperation ? { ...resource.meta, ...settings?.meta } : {},
     digests: carriesDigest ? digestsFor(cluster, resource, node, action.task, action.intervalMs) : null,
     inFlight: action.inFlight,
-    inFlight: action.inFlight && has(action, ACTION.optional),
+    inFlightOnly: action.inFlight && has(action, ACTION.optional),
     failureIgnored: kind === 'notify',
     priority: action.priority,
     reason: action.reason,

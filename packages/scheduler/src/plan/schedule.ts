@@ -145,7 +145,7 @@ export interface GraphAction {
    * True if the plan does not require the action. It is in the graph only because it is in flight and other actions
    * must wait for it.
    */
-  readonly inFlight: boolean;
+  readonly inFlightOnly: boolean;
   /** If true, the transition continues after a failure of this action as if it had succeeded. */
   readonly failureIgnored: boolean;
   readonly priority: number;

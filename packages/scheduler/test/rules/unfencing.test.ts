@@ -110,7 +110,7 @@ describe('a device that cuts nodes off and leaves them running', () => {
   const disk: ClusterModel['fenceDevices'][number] = { id: 'disk', agent: 'fence_scsi', provides: 'unfencing' };
   const reason = 'reservation conflict';
   const nodes = [
-    { ...member('nyx-primary', '1'), unfencedAt: 1, cutOff: reason },
+    { ...member('nyx-primary', '1'), unfencedAt: 1, fabricFencedReason: reason },
     { ...member('nyx-secondary', '2'), unfencedAt: 1 },
   ];
   const placesOf = (model: ClusterModel): readonly (string | null)[] => [

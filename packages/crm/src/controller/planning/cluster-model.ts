@@ -170,7 +170,7 @@ function accessModel(
   state: ClusterState,
   configuration: ClusterConfiguration,
   name: string,
-): Pick<NodeModel, 'unfencedAt' | 'cutOff'> {
+): Pick<NodeModel, 'unfencedAt' | 'fabricFencedReason'> {
   if (!configuration.fencing.devices.some(({ unfence }) => unfence)) return {};
   if (definitionOf(configuration, name) === '') return { unfencedAt: 1 };
   const { phase, unfencedMs = null } = accessRecord(state, name) ?? {};

@@ -125,7 +125,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
   const followUps: FollowUp[] = [];
   for (const { action, after } of waitingSteps(plan)) {
     const awaited = after.flatMap((id) => ids.get(id) ?? []);
-    const isBegun = action.inFlight || action.inFlight || ids.has(action.id);
+    const isBegun = action.inFlight || action.inFlightOnly || ids.has(action.id);
     // What is done to a resource is done with what it was started with, which is on record once it has begun to start.
     if (isBegun || awaited.length < after.length || !isStep(action) || starts.has(placeOf(action))) continue;
     const known = state.followUps.find(({ operation }) => isOf(operation, action))?.operation.operationId;
@@ -144,7 +144,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
  */
 const underWay = ({ operations }: ClusterState, { graph }: Schedule): readonly Begun[] =>
   graph.actions
-    .filter(({ kind, inFlight, inFlight }) => inFlight && !(inFlight && (kind === 'stop' || kind === 'demote')))
+    .filter(({ kind, inFlight, inFlightOnly }) => inFlight && !(inFlightOnly && (kind === 'stop' || kind === 'demote')))
     .flatMap((action) => {
       const operation = operations.find((each) => isOf(each, action));
       return operation ? [{ action, operation }] : [];

@@ -22,7 +22,7 @@ export function readyActions(
     (action) =>
       !isMarker(action) &&
       !action.inFlight &&
-      !action.inFlight &&
+      !action.inFlightOnly &&
       (!waits.has(action.id) || (!waitsForWork.has(action.id) && needsNoFencing(action))),
   );
 }
