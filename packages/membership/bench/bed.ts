@@ -1,8 +1,8 @@
 /**
- * The bed of the benchmark: each node in a network namespace of its own, joined by two bridges in one more.
+ * Test bed for the benchmark: one network namespace per node, connected by two bridges in another namespace.
  *
- * A node dies as machines do: its ports at the bridges go down first, so that nothing of its end is heard, and then
- * its processes are killed. Everything is removed again, also what a killed run left.
+ * To simulate a host failure, a node's bridge ports go down before its processes are killed, so peers see no sign of
+ * the exit. All namespaces are removed afterwards, including those left by an aborted run.
  */
 import { execFileSync } from 'node:child_process';
 
@@ -12,7 +12,7 @@ const LINKS = 2;
 const ip = (...words: string[]): string =>
   execFileSync('ip', words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 
-/** Runs several commands of `ip` in one process, in the namespace of the bridges. */
+/** Runs a batch of `ip` commands in the bridge namespace. */
 const onSwitch = (lines: readonly string[]): void => {
   execFileSync('ip', ['-n', SWITCH, '-batch', '-'], { input: `${lines.join('\n')}\n` });
 };
@@ -30,7 +30,7 @@ export class BenchBed {
     for (let index = 0; index < nodeCount; index += 1) this.#plug(index);
   }
 
-  /** Removes every namespace of a benchmark, this one's or an earlier one's. */
+  /** Removes all benchmark namespaces, including those of earlier runs. */
   static removeAll(): void {
     for (const line of ip('netns', 'list').split('\n')) {
       const [name = ''] = line.split(' ');
@@ -46,19 +46,19 @@ export class BenchBed {
     return `10.123.${link}.${index + 1}`;
   }
 
-  /** By node, then by link. */
+  /** Addresses, indexed by node and then by link. */
   get addresses(): readonly (readonly string[])[] {
     return Array.from({ length: this.nodeCount }, (_, index) =>
       Array.from({ length: LINKS }, (_unused, link) => this.address(index, link)),
     );
   }
 
-  /** Takes a node's ports down in one act. */
+  /** Takes all of a node's bridge ports down at once. */
   cut(index: number): void {
     onSwitch(this.#ports(index).map((port) => `link set ${port} down`));
   }
 
-  /** Takes a node's ports up again. */
+  /** Brings a node's bridge ports back up. */
   heal(index: number): void {
     onSwitch(this.#ports(index).map((port) => `link set ${port} up`));
   }

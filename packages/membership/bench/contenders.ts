@@ -1,6 +1,4 @@
-/**
- * The two that are compared: a ring of Nyx and one of Corosync, each started, killed and asked in the same way.
- */
+/** The two systems under test, Nyx and Corosync, behind one interface for starting, killing and querying nodes. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,26 +12,26 @@ import type { RingNodeArguments } from './ring-node.ts';
 
 const here = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-/** What a watching client writes at each change of the members. */
+/** The line that a watching client prints on each membership change. */
 export interface MembersLine {
   readonly members?: readonly number[];
-  /** Civil time. */
+  /** Wall-clock time. */
   readonly atMs?: number;
   readonly up?: string;
 }
 
 export interface Contender {
-  /** Starts a node; settles once it serves clients. */
+  /** Starts a node and resolves once it accepts clients. */
   start(index: number): Promise<void>;
-  /** The process of the node's ring, for its cost. */
+  /** Returns the PID of the node's ring process, for measuring its resource usage. */
   pid(index: number): number;
-  /** Watches the members as node `index` sees them. */
+  /** Watches the membership as seen by node `index`. */
   watch(index: number): LineProcess<MembersLine>;
-  /** Starts a client of the group on node `index`; see group-client.ts for the words. */
+  /** Starts a group client on node `index`. See group-client.ts for the arguments. */
   client<Line>(index: number, ...words: string[]): LineProcess<Line>;
-  /** Kills everything of a node. */
+  /** Kills all processes of a node. */
   kill(index: number): void;
-  /** Kills everything and removes what was written. */
+  /** Kills all processes and removes the temporary files. */
   close(): void;
 }
 
@@ -67,7 +65,7 @@ abstract class NodesInNamespaces {
 
 export interface NyxOptions {
   readonly timing: TimingProfile;
-  /** As nyxd runs it where the host allows. */
+  /** Use real-time scheduling, as nyxd does if the host allows it. */
   readonly isRealtime: boolean;
 }
 
@@ -120,7 +118,7 @@ export class CorosyncContender extends NodesInNamespaces implements Contender {
   async start(index: number): Promise<void> {
     const own = join(this.directory, `node-${index}`);
     mkdirSync(own, { recursive: true });
-    // Each node has its own shared memory and state, as on a machine of its own.
+    // Give each node private shared memory and state directories, as on a separate machine.
     const mounts = ['/dev/shm', '/var/lib/corosync', '/run'].map((path) => `mount -t tmpfs tmpfs ${path}`);
     const script = `${mounts.join(' && ')} && exec corosync -f -c ${join(this.directory, 'corosync.conf')}`;
     const command = ['ip', 'netns', 'exec', this.bed.namespace(index), 'unshare', '-m', '--propagation', 'private'];

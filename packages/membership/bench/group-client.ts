@@ -1,19 +1,19 @@
 /**
- * A client of a ring in a process of its own, for the benchmark. Arguments: socket, mode, and for `send` the
- * message length and the duration in milliseconds.
+ * Benchmark client for the ring. Arguments: the socket, the mode, and for `send` the message size and the duration in
+ * milliseconds.
  *
- * - `watch`: writes the members of the ring at each change, with the time.
- * - `health`: writes the suspicion timeout in force, every second.
- * - `receive`: reads what the group delivers; answers one-byte messages, for the round trip.
- * - `send`: sends as fast as the ring takes messages, and writes how many a second came back to it in order.
- * - `round-trip`: sends one-byte messages one after the other, and writes the time to the answer of the receiver.
+ * - `watch`: prints the ring's members and the time on each change.
+ * - `health`: prints the effective suspicion timeout every second.
+ * - `receive`: consumes group messages and replies to one-byte messages.
+ * - `send`: sends as fast as possible and prints the delivered messages per second.
+ * - `round-trip`: sends one-byte messages one at a time and prints the time until the receiver's reply.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { connectRing, type GroupHandle } from '../src/client/index.ts';
 
 const [, , socketPath = '', mode = '', lengthText = '64', durationText = '3000'] = process.argv;
 const GROUP = 'bench';
-/** Messages that may be on their way; enough to keep the ring busy, few enough to bound memory. */
+/** Limit on bytes in flight: enough to keep the ring busy while bounding memory. */
 const WINDOW_BYTES = 2 * 1024 * 1024;
 
 const client = await connectRing({ socketPath });

@@ -1,4 +1,4 @@
-/** A program that writes one JSON value a line, as the benchmark starts them. */
+/** A child process of the benchmark that prints one JSON value per line. */
 import { type ChildProcess, spawn } from 'node:child_process';
 
 export class LineProcess<Line> {
@@ -34,16 +34,16 @@ export class LineProcess<Line> {
     return this.#process.pid ?? 0;
   }
 
-  /** Kills the program and whatever it has started. */
+  /** Kills the program and its process group. */
   kill(): void {
     try {
       process.kill(-this.pid, 'SIGKILL');
     } catch {
-      // It has ended already.
+      // The process has already exited.
     }
   }
 
-  /** Settles with the first line that `accepts`, of those that were written and those to come. */
+  /** Resolves to the first past or future output line that matches `accepts`. */
   async line(accepts: (line: Line) => boolean, deadlineMs: number): Promise<Line> {
     const startMs = performance.now();
     for (;;) {

@@ -1,4 +1,4 @@
-/** What the benchmark measures, one function each. All times are in the unit that the name ends with. */
+/** The benchmark's measurements, one function each. The suffix of a name gives its time unit. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -17,13 +17,16 @@ export function median(values: readonly number[]): number | null {
   return middle === undefined ? null : Math.round(middle * 10) / 10;
 }
 
-/** Starts all nodes, with a watching client on each: Corosync's shows the members of a group only. Gives the watchers. */
+/**
+ * Starts all nodes and returns one watching client per node. Each node needs one, because Corosync's client sees only
+ * group members.
+ */
 async function startAll(bed: BenchBed, contender: Contender): Promise<LineProcess<MembersLine>[]> {
   for (let index = 0; index < bed.nodeCount; index += 1) await contender.start(index);
   return Array.from({ length: bed.nodeCount }, (_, index) => contender.watch(index));
 }
 
-/** Starts all nodes and waits until the first one sees them all. Gives the watcher there. */
+/** Starts all nodes, waits until the first node sees them all, and returns that node's watcher. */
 async function formed(bed: BenchBed, contender: Contender): Promise<LineProcess<MembersLine>> {
   const [watcher] = await startAll(bed, contender);
   if (!watcher) throw new Error('a bed has at least one node');
@@ -34,13 +37,16 @@ async function formed(bed: BenchBed, contender: Contender): Promise<LineProcess<
 const hasAll = (count: number, sinceMs: number) => (line: MembersLine) =>
   line.members?.length === count && (line.atMs ?? 0) >= sinceMs;
 
-/** Waits until a watcher has last written `count` members. */
+/** Waits until the watcher's latest output shows `count` members. */
 async function settled(watcher: LineProcess<MembersLine>, count: number): Promise<void> {
   const isSettled = (): boolean => watcher.lines.findLast((line) => line.members)?.members?.length === count;
   await watcher.line(isSettled, FORMING_DEADLINE_MS);
 }
 
-/** For each death of the last node, the time from it to the new configuration at a client of the first one. */
+/**
+ * Kills the last node repeatedly. Returns the time from each kill until a client on the first node sees the new
+ * membership.
+ */
 export async function detectionMs(bed: BenchBed, contender: Contender, deaths: number): Promise<readonly number[]> {
   const watchers = await startAll(bed, contender);
   const victim = bed.nodeCount - 1;
@@ -48,7 +54,7 @@ export async function detectionMs(bed: BenchBed, contender: Contender, deaths: n
   for (let death = 0; death < deaths; death += 1) {
     const [watcher] = watchers as [LineProcess<MembersLine>];
     await settled(watcher, bed.nodeCount);
-    // The deaths fall on moments that have nothing to do with the ring's own timers.
+    // Use a random delay, so that failures are not correlated with the ring's timers.
     await delay(300 + Math.random() * 700);
     const diedAtMs = Date.now();
     bed.cut(victim);
@@ -68,13 +74,13 @@ export async function detectionMs(bed: BenchBed, contender: Contender, deaths: n
   return took;
 }
 
-/** What ends the load that is running, should the benchmark end before it. */
+/** Cleanup functions that stop the load generators if the benchmark exits early. */
 const endings = new Set<() => void>();
 process.once('exit', () => {
   for (const end of endings) end();
 });
 
-/** Gives `end` as a function to be called once, here or when the process exits. */
+/** Wraps `end` so that it runs exactly once: when the result is called, or else at process exit. */
 function untilEnded(end: () => void): () => void {
   const endOnce = (): void => {
     if (endings.delete(endOnce)) end();
@@ -83,7 +89,7 @@ function untilEnded(end: () => void): () => void {
   return endOnce;
 }
 
-/** Keeps every processor busy with programs of ordinary priority. Gives the function that ends them. */
+/** Saturates all CPUs with normal-priority processes. Returns a function that stops them. */
 export function saturate(): () => void {
   const programs: ChildProcess[] = Array.from({ length: availableParallelism() * 2 }, () =>
     spawn(process.execPath, ['-e', 'for (;;) Math.sqrt(2);'], { stdio: 'ignore' }),
@@ -93,29 +99,29 @@ export function saturate(): () => void {
   });
 }
 
-/** Every 5 s `$1` stands still for 200 ms. */
+/** Shell loop that stops process `$1` for 200 ms every 5 s. */
 const HICCUPS = 'while sleep 4.8; do kill -STOP "$1"; sleep 0.2; kill -CONT "$1"; done';
 
 /**
- * Stops a process for 200 ms every 5 s. Gives the function that ends it. What lets the process go on must get a processor in
- * time, or the stops become longer than what is measured: so it runs in realtime, above the rings.
+ * Stops a process for 200 ms every 5 s, and returns a function that ends this. The loop runs at a higher real-time
+ * priority than the rings, or a late SIGCONT would lengthen the stalls.
  */
 function hiccups(pid: number, isRealtimeAllowed: boolean): () => void {
   const [program, ...priority] = isRealtimeAllowed ? ['chrt', '-r', '10', 'sh'] : ['sh'];
   const words = [...priority, '-c', HICCUPS, 'hiccups', String(pid)];
   const loop = spawn(program as string, words, { stdio: 'ignore', detached: true });
   return untilEnded(() => {
-    // The loop and the sleep that it waits for.
+    // Kill the process group, which includes the loop's `sleep`.
     if (loop.pid !== undefined) process.kill(-loop.pid, 'SIGKILL');
     try {
       process.kill(pid, 'SIGCONT');
     } catch {
-      // The ring has ended first.
+      // The ring process has already exited.
     }
   });
 }
 
-/** How often the members changed on a saturated host within `minutes`, and how wide the suspicion became. */
+/** Counts membership changes on a saturated host during `minutes`, and records the highest suspicion timeout. */
 export async function falseAlarms(
   bed: BenchBed,
   contender: Contender,
@@ -134,7 +140,7 @@ export async function falseAlarms(
   return { changes: watcher.lines.length - before, widestSuspicionMs: widest };
 }
 
-/** Agreed messages a second from client to client, by length. */
+/** Measures client-to-client throughput in agreed messages per second, for each message size. */
 export async function throughput(
   bed: BenchBed,
   contender: Contender,
@@ -162,7 +168,7 @@ export interface RoundTrip {
   readonly p99: number;
 }
 
-/** Round trip of one small message from a client to one on another node and back, back to back, in microseconds. */
+/** Measures the round-trip time of small messages between clients on two nodes, in microseconds. */
 export async function roundTripUs(bed: BenchBed, contender: Contender, count: number): Promise<RoundTrip> {
   await formed(bed, contender);
   await contender.client<MembersLine>(1, 'receive').line(({ up }) => up !== undefined, FORMING_DEADLINE_MS);
@@ -181,7 +187,7 @@ const pssMiB = (pid: number): number => {
   return Math.round(Number(kibibytes) / 102.4) / 10;
 };
 
-/** What a ring costs that has nothing to do, per minute, and its memory. */
+/** Measures an idle ring's CPU time per minute and its memory usage. */
 export async function idleCost(
   bed: BenchBed,
   contender: Contender,

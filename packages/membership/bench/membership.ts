@@ -1,10 +1,17 @@
 /**
- * Measures the ring beside Corosync's, in the same bed and in turn. The last line of stdout is one JSON object.
+ * Benchmarks the ring against Corosync, one after the other on the same test bed. The last line of stdout is a JSON
+ * object.
  *
- * Options: `--deaths N` for each ring and profile (20), `--minutes M` of load (10), `--seconds S` of idleness (60),
- * `--duration MS` of each throughput (4000), `--only PART,PART`. `--quick` measures everything with less of each (3 deaths,
- * 1 minute, 20 seconds, 1500 ms): ten minutes instead of two hours. It needs root, for the namespaces; as root on Debian it
- * installs Corosync and what its client needs. Where Corosync cannot be had, its figures are null and the exit status is 2.
+ * Options, with defaults:
+ * - `--deaths N`: node failures per ring and profile (20)
+ * - `--minutes M`: duration of the load test (10)
+ * - `--seconds S`: duration of the idle test (60)
+ * - `--duration MS`: duration of each throughput test (4000)
+ * - `--only PART,PART`: run only these parts
+ * - `--quick`: use 3 failures, 1 minute, 20 seconds and 1500 ms, which takes ten minutes instead of two hours
+ *
+ * Requires root for the namespaces. On Debian it installs Corosync and its client's build dependencies. If Corosync is
+ * unavailable, its results are null and the exit status is 2.
  */
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
@@ -48,7 +55,7 @@ if (process.getuid?.() !== 0) {
 
 const say = (words: string): void => console.error(words);
 
-/** Installs Corosync without letting it start. */
+/** Returns true if Corosync is available, installing it first if necessary without starting it. */
 function haveCorosync(): boolean {
   if (values['without-corosync']) return false;
   try {
@@ -87,7 +94,7 @@ const nyx =
     new NyxContender(bed, { timing, isRealtime });
 const corosync: Make | null = haveCorosync() ? (bed) => new CorosyncContender(bed) : null;
 
-/** What must be removed when the benchmark is told to end. */
+/** The running system under test, to be cleaned up on a signal. */
 let running: Contender | null = null;
 for (const signal of ['SIGINT', 'SIGTERM'] as const) {
   process.on(signal, () => {
@@ -97,7 +104,9 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) {
   });
 }
 
-/** Measures in a fresh bed, and removes it; `null` where there is no such contender or the part was not asked for. */
+/**
+ * Runs one measurement on a fresh test bed. Returns `null` if the system is unavailable or the part was not selected.
+ */
 async function measured<Result>(
   name: string,
   part: (typeof PARTS)[number],

@@ -1,6 +1,6 @@
 /**
- * The benchmark's programs as they would be installed: in bundles, which need neither TypeScript nor a tree of
- * modules in memory, and the ring with the engine's options of `deploy/install`.
+ * Builds the benchmark's programs as they would be installed: as bundles, so that TypeScript and module loading use no
+ * memory, and with the V8 options from `deploy/install`.
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,13 +8,13 @@ import { buildSync } from 'esbuild';
 
 const source = (name: string): string => fileURLToPath(new URL(`${name}.ts`, import.meta.url));
 
-/** What `deploy/install` gives nyxd's engine; it says why. */
+/** nyxd's V8 options, which `deploy/install` explains. */
 const RING_ENGINE_OPTIONS = ['--single-threaded-gc', '--max-semi-space-size=2', '--heap-growing-percent=300'];
 
 export interface Programs {
-  /** The words before the arguments of a ring. */
+  /** The command that starts a ring, without its arguments. */
   readonly ring: readonly string[];
-  /** The words before the arguments of a client. */
+  /** The command that starts a client, without its arguments. */
   readonly client: readonly string[];
 }
 

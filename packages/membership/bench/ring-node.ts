@@ -1,14 +1,14 @@
 /**
- * One ring in a process of its own, for the benchmark: the options come as JSON in the first argument.
- * It writes `up` once it serves clients.
+ * Runs one ring node for the benchmark. The first argument contains the options as JSON. Prints `up` once it accepts
+ * clients.
  */
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { startRing, TIMING_PROFILES, type TimingProfile } from '../src/index.ts';
 
-/** What the first argument holds. */
+/** The options in the first argument. */
 export interface RingNodeArguments {
   readonly index: number;
-  /** By node, then by link. */
+  /** Addresses, indexed by node and then by link. */
   readonly addresses: readonly (readonly string[])[];
   readonly directory: string;
   readonly timing: TimingProfile;

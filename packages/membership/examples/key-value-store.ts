@@ -1,11 +1,10 @@
 /**
- * A replicated key-value store on a process group: every process that runs it holds the same map.
+ * A replicated key-value store built on a process group.
  *
- * Start it on several nodes with the ring's socket as argument. It reads lines: `set KEY VALUE`,
- * `get KEY`, `dump`. All processes see all changes in one order, so they need no locks. A process that joins is
- * brought up to date by a snapshot of the first member that was there before; changes that are ordered
- * between its joining and the snapshot wait until it has come. Where two partitions merge, the same rule
- * makes the first member's map the map of all.
+ * Run it on several nodes with the ring's socket as its argument, and type `set KEY VALUE`, `get KEY` or `dump`. All
+ * processes apply changes in the same order, so they need no locks. A joining process gets a snapshot from the first
+ * existing member, and changes are buffered until that snapshot arrives. When two partitions merge, the first member's
+ * map wins.
  */
 import { createInterface } from 'node:readline';
 import { connectRing, type GroupMember } from '@nyx/membership/client';
@@ -17,9 +16,9 @@ type Message =
 const ring = await connectRing({ socketPath: process.argv[2] ?? '/run/nyx/ring.sock' });
 const group = await ring.join('example-key-value-store');
 const entries = new Map<string, string>();
-/** Changes ordered before the snapshot that is awaited; `null` where none is. */
+/** Changes buffered while a snapshot is pending, or `null` if none is pending. */
 let waiting: [string, string][] | null = null;
-/** Members that joined empty-handed since the last snapshot. */
+/** Members that joined without state since the last snapshot. */
 const newcomers = new Set<string>();
 
 const nameOf = ({ node, incarnation, client }: GroupMember): string => `${node}/${incarnation}/${client}`;

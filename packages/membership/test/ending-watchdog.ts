@@ -1,10 +1,10 @@
-/** A watchdog for tests that acts like a real one: armed by opening it, it fires unless it is fed. */
+/** A fake watchdog for tests. Opening arms it, and it fires unless it is fed. */
 import { performance } from 'node:perf_hooks';
 import type { WatchdogDevice } from '../src/index.ts';
 
 const WATCHDOG_MS = 1200;
 
-/** A device that does what a real one does to a host: it ends everything when it was not fed. */
+/** A watchdog device that calls `onFired` where a real one would reset the host. */
 export class EndingWatchdog implements WatchdogDevice {
   readonly path = 'a test';
   onFired: () => void = () => {};

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
 const FUZZ = fileURLToPath(new URL('../tools/fuzz.ts', import.meta.url));
-/** For a machine that has much else to do: the frames are many, and none of them waits for time to pass. */
+/** A generous timeout, because the test is CPU-bound and may run on a busy machine. */
 const DEADLINE_MS = 600_000;
 
 describe('a member at fault, and programs at fault', () => {

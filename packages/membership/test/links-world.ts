@@ -1,6 +1,6 @@
 /**
- * Several nodes' links in one process and in virtual time: each datagram takes one millisecond, unless a
- * test loses, delays or keeps it. Ciphers are the real ones.
+ * Runs the link layers of several nodes in one process, in virtual time and with real ciphers. Each datagram takes one
+ * millisecond unless a test intercepts it.
  */
 import { type Incarnation, incarnation, type NodeId, nodeId, nodeName, type Random } from '@nyx/foundation';
 import type { PeerSilence } from '../src/contract.ts';
@@ -13,7 +13,7 @@ import { TIMING_PROFILES } from '../src/io/timing-profiles.ts';
 export const KEY = new Uint8Array(32).fill(7);
 const TIMING = TIMING_PROFILES.default;
 
-/** A random source whose output depends on its seed alone. */
+/** Returns a deterministic random source. */
 export function seededRandom(seed: number): Random {
   let state = (seed * 2_654_435_761 + 1) >>> 0;
   const next = (): number => {
@@ -26,7 +26,7 @@ export function seededRandom(seed: number): Random {
   };
 }
 
-/** A datagram on its way from one node to another. */
+/** A datagram in flight between two nodes. */
 export interface Travelling {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -49,7 +49,7 @@ export interface WorldNode {
   readonly silences: PeerSilence[];
   readonly traces: LinksTrace[];
   timerAtMs: number;
-  /** Until then this node's loop does not run. */
+  /** The node's event loop is stalled until this time. */
   stalledUntilMs: number;
   readonly inbox: {
     readonly atMs: number;
@@ -64,7 +64,7 @@ export class LinksWorld {
   readonly nodes: readonly WorldNode[];
   /** Decides whether a datagram arrives. */
   passes: (datagram: Travelling) => boolean = () => true;
-  /** Sees every datagram that is sent, lost or not. */
+  /** Called for every datagram sent, including dropped ones. */
   onSent: (datagram: Travelling) => void = () => {};
   readonly #setups: readonly NodeSetup[];
   #starts = 0;
@@ -90,7 +90,7 @@ export class LinksWorld {
     return node;
   }
 
-  /** Starts a node's process afresh: it remembers nothing. */
+  /** Restarts a node's process with no state. */
   restart(index: number): void {
     const node = this.at(index);
     const { core, started } = this.#build(
@@ -110,21 +110,21 @@ export class LinksWorld {
     this.#perform(node, node.core.step({ type: 'send', frames, nowMs: this.nowMs }));
   }
 
-  /** Tells a node that the present start of another one is dead. */
+  /** Declares the current incarnation of `peer` dead on node `index`. */
   giveUp(index: number, peer: number): void {
     const node = this.at(index);
     const { node: dead, incarnation: started } = this.at(peer);
     this.#perform(node, node.core.giveUp(dead.id, started, this.nowMs));
   }
 
-  /** Gives a node's links new shared keys. */
+  /** Replaces a node's cluster keys. */
   replaceKeys(index: number, keys: readonly Uint8Array[]): void {
     const node = this.at(index);
     const keyring = createNodeKeyring(this.#setups[index]?.cluster ?? 'nyx', keys);
     this.#perform(node, node.core.replaceKeyring(keyring, this.nowMs));
   }
 
-  /** Gives a node another idea of everybody's addresses: those on the links of these numbers. */
+  /** Reconfigures one node to use the given networks as its links. */
   changeLinks(index: number, links: readonly number[]): void {
     const node = this.at(index);
     const nodes = this.nodes.map((each) => ({
@@ -135,13 +135,13 @@ export class LinksWorld {
     this.#perform(node, node.core.reconfigure(nodes, { links: links.join() }, this.nowMs));
   }
 
-  /** Lets a datagram arrive now, whoever made it. */
+  /** Delivers an arbitrary datagram to a node immediately. */
   inject(index: number, link: number, sourceAddress: string, bytes: Uint8Array): void {
     const node = this.at(index);
     this.#perform(node, node.core.step({ type: 'datagram', link, sourceAddress, bytes, nowMs: this.nowMs }));
   }
 
-  /** Runs the world for `durationMs` in steps of a millisecond. */
+  /** Advances virtual time by `durationMs`, one millisecond at a time. */
   run(durationMs: number): void {
     const endMs = this.nowMs + durationMs;
     while (this.nowMs < endMs) {
@@ -150,7 +150,7 @@ export class LinksWorld {
     }
   }
 
-  /** Runs until `isReached`; gives the time it took. */
+  /** Runs until `isReached` is true and returns the elapsed time. */
   runUntil(isReached: () => boolean, deadlineMs: number): number {
     const startMs = this.nowMs;
     while (!isReached()) {
@@ -160,7 +160,7 @@ export class LinksWorld {
     return this.nowMs - startMs;
   }
 
-  /** The state of each link of a node, peer by peer. */
+  /** Returns the states of a node's links, ordered by peer. */
   states(index: number): readonly string[] {
     return this.at(index)
       .core.view(this.nowMs)

@@ -33,7 +33,7 @@ function installed(): string {
   return folder;
 }
 
-/** A running copy of the example. */
+/** A running instance of the example program. */
 class Store {
   readonly lines: string[] = [];
   readonly #process: ChildProcessWithoutNullStreams;
@@ -59,7 +59,7 @@ class Store {
     this.#process.kill('SIGKILL');
   }
 
-  /** Asks for the whole map until it is `expected`. */
+  /** Polls with `dump` until the map equals `expected`. */
   async shows(expected: Readonly<Record<string, string>>): Promise<void> {
     await reached(
       () => {

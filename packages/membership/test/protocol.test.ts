@@ -1,4 +1,4 @@
-/** The tables of the protocols say what their `.proto` files say. */
+/** Checks that the protocol field tables match their `.proto` files. */
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { expectAsInFile } from '../../foundation/test/proto-file.ts';

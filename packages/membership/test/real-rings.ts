@@ -1,6 +1,4 @@
-/**
- * Real rings in this process: real sockets on loopback addresses, real files, real unix sockets.
- */
+/** Runs real rings in the test process, with UDP on loopback addresses, files and Unix sockets. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +7,7 @@ import { connectRing, type RingClient } from '../src/client/index.ts';
 import { type RingOptions, type RunningRing, startRing, TIMING_PROFILES } from '../src/index.ts';
 import { loopbackAddress } from './loopback-address.ts';
 
-/** A log that keeps its lines. */
+/** A logger that records its lines. */
 export class KeptLog implements Log {
   readonly lines: string[] = [];
   log(level: string, message: string): void {
@@ -27,7 +25,7 @@ export interface RingUnderTest {
   readonly client: () => Promise<RingClient>;
 }
 
-/** Timing that bears a machine on which many tests run at once. */
+/** Timing that tolerates a machine running many tests at once. */
 export const PATIENT = {
   ...TIMING_PROFILES.default,
   suspicionTimeoutMs: 1500,
@@ -35,7 +33,7 @@ export const PATIENT = {
   consensusTimeoutMs: 3600,
 };
 
-/** A bed of rings that share a node list; everything is removed by `close`. */
+/** A test bed of rings that share a node list. `close` removes everything. */
 export class RingBed {
   readonly directory = mkdtempSync(join(tmpdir(), 'nyx-rings-'));
   readonly rings: RingUnderTest[] = [];
@@ -46,7 +44,7 @@ export class RingBed {
     this.#nodeCount = nodeCount;
   }
 
-  /** Starts the ring of node `index`, with options of its own. */
+  /** Starts the ring of node `index`, with optional overrides. */
   async start(index: number, changes: Partial<RingOptions> = {}): Promise<RingUnderTest> {
     const log = new KeptLog();
     const options: RingOptions = {
@@ -96,7 +94,7 @@ export class RingBed {
 
 const POLL_MS = 5;
 
-/** Waits until `isReached`, looking again and again; fails after `deadlineMs` with what `describe` gives. */
+/** Polls until `isReached` is true. After `deadlineMs`, throws with the output of `describe`. */
 export async function reached(isReached: () => boolean, describe: () => unknown, deadlineMs = 30_000): Promise<void> {
   const startMs = performance.now();
   while (!isReached()) {
@@ -107,6 +105,6 @@ export async function reached(isReached: () => boolean, describe: () => unknown,
   }
 }
 
-/** The names of the members that a ring sees. */
+/** Returns the names of a ring's current members. */
 export const membersOf = ({ ring }: RingUnderTest): readonly string[] =>
   ring.status().membership.configuration.members.map((member) => member.name);

@@ -30,7 +30,7 @@ async function formed(rings: readonly RingUnderTest[]): Promise<void> {
   );
 }
 
-/** Keeps what a group delivers, as texts. */
+/** Records a group's events, and its messages as strings. */
 function keep(group: GroupHandle): {
   readonly events: GroupEvent[];
   readonly messages: string[];
@@ -90,7 +90,7 @@ describe('rings over UDP', () => {
       () => absentStates(first).includes('node-2 left'),
       () => first.ring.status(),
     );
-    // A client hears of it a moment after its ring.
+    // A client sees the change slightly later than its ring does.
     const gone = () => kept[0]?.events.flatMap((event) => (event.type === 'configuration' ? event.left : [])) ?? [];
     await reached(() => gone().length >= 2, gone);
     expect(gone().map(({ node, reason }) => `${node} ${reason}`)).toEqual(['3 node-down', '2 node-left']);
@@ -202,7 +202,7 @@ describe('rings over UDP', () => {
       ...node,
       addresses: [loopbackAddress(index, 1), loopbackAddress(index, 2), loopbackAddress(index, 3)],
     }));
-    // Link 0 becomes what link 1 was, which both sides must do before it is up again; links 1 and 2 are new.
+    // Both links get new addresses, so neither comes up until both nodes have been reconfigured.
     for (const { ring } of rings)
       await ring.changeNodes(
         nodes.map((node) => ({ ...node, addresses: node.addresses.slice(1) })),
@@ -422,7 +422,7 @@ describe('the clients of a ring', () => {
     for (let count = 0; count < CLOSINGS; count += 1) {
       const closing = await one.client();
       const group = await closing.join('g');
-      // Each is answered, so the ring writes between reading them and reading the farewell.
+      // The ring acknowledges these messages, so it writes to the socket before it reads the disconnect message.
       for (let message = 0; message < count; message += 1) group.multicast(new Uint8Array(2 ** 14)).catch(() => {});
       closing.close();
       await closing.closed;

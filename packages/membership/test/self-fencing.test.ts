@@ -1,4 +1,4 @@
-/** Self-fencing with real rings: a watchdog that ends its ring when it is not fed, and what the others conclude. */
+/** Tests self-fencing on real rings, with a fake watchdog that stops its ring when it is not fed. */
 import { performance } from 'node:perf_hooks';
 import { afterEach, describe, expect, it } from 'vitest';
 import { resetWithinMs } from '../src/core/guard/guard-terms.ts';
@@ -13,7 +13,7 @@ interface Guarded extends RingUnderTest {
 }
 
 class GuardedBed extends RingBed {
-  /** The nodes whose datagrams are lost, both ways. */
+  /** The partitioned nodes, whose datagrams are dropped in both directions. */
   readonly cut = new Set<number>();
   readonly guarded: Guarded[] = [];
 

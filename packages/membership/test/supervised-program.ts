@@ -1,6 +1,6 @@
 /**
- * A program under supervision, for tests: `supervised-program.ts SOCKET CHECK [while-quorate]`. It counts its
- * instances in its saved state, says each on stdout, and falls silent or ends as a line on its input says.
+ * A supervised program for tests: `supervised-program.ts SOCKET CHECK OUTPUT [while-quorate]`. It counts its instances
+ * in its stored state and logs each to OUTPUT. SIGUSR1 makes it stop responding.
  */
 import { appendFileSync } from 'node:fs';
 import { connectRing } from '../src/client/index.ts';
@@ -11,7 +11,7 @@ const ring = await connectRing({ socketPath });
 let isHealthy = true;
 const supervised = await ring.supervise({
   name: 'counter',
-  // Longer than a busy machine keeps a process waiting: the tests count its restarts.
+  // Longer than any scheduling delay on a busy machine, because the tests count restarts.
   intervalMs: 2000,
   recovery: 'restart',
   whileQuorate: rest.includes('while-quorate'),

@@ -1,4 +1,4 @@
-/** Supervision with real processes: what a silent, a dying and a stopped program makes the ring do. */
+/** Tests supervision of real processes that stop responding, crash or hang. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

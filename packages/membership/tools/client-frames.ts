@@ -1,12 +1,11 @@
 /**
- * Lets programs at fault loose on the socket of a running ring, and looks whether it bears them.
+ * Fuzzes the client socket of a real single-node ring that runs in this process.
  *
- * The ring is a real one on a real socket, the only one of its cluster that is there, in this process. Conversations of frames changed by their
- * structure and by their bytes, garbage, halves of frames, lengths out of bounds, frames that come byte by byte, floods of whoever never
- * reads, and members that fall asleep come one after the other and side by side. After each round every one of them is gone, the ring
- * remembers none of them, and an honest client has had all its messages back in order.
+ * Faulty clients run concurrently and send mutated frames, garbage, partial frames, excessive lengths, single bytes and
+ * floods, or stop reading. After each round the ring must have dropped all state for them, and a correct client must
+ * have received all of its messages in order.
  *
- * No frame names a process that exists: the ring would end it, as it is asked to.
+ * No frame may name an existing process, because the ring would kill it as requested.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
@@ -24,9 +23,9 @@ import { type Chance, changed, otherBytes } from './mutation.ts';
 const SIDE_BY_SIDE = 8;
 const DEADLINE_MS = 60_000;
 const GROWTH_MAX_MIB = 60;
-/** Higher than any process id of Linux, also after a change of the last digits. */
+/** Higher than any Linux PID, even after small mutations. */
 const NO_PROCESS = 2 ** 23;
-/** Rounds after which caches and pools are taken to have their size. */
+/** Number of warm-up rounds before memory usage is measured. */
 const WARM_ROUNDS = 10;
 const HONEST_GROUP = 'honest';
 const HONEST_MESSAGES = 20;
@@ -42,7 +41,7 @@ export interface ClientFuzzResult {
 
 type Ring = Awaited<ReturnType<typeof startRing>>;
 
-/** A connection of a program at fault: what it hears is thrown away, and that it is hung up on is no surprise. */
+/** A faulty client's connection. It discards everything that it receives and tolerates being disconnected. */
 class Hostile {
   readonly socket: Socket;
   readonly #closed = Promise.withResolvers<void>();
@@ -54,7 +53,7 @@ class Hostile {
     this.socket.resume();
   }
 
-  /** Writes; settles when the ring has taken it, or has hung up. */
+  /** Writes bytes and resolves when they are accepted or the connection closes. */
   async write(bytes: Uint8Array): Promise<void> {
     if (!this.socket.writable) return;
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -62,7 +61,7 @@ class Hostile {
     await Promise.race([promise, this.#closed.promise]);
   }
 
-  /** Waits for the ring to hang up. */
+  /** Waits for the ring to close the connection. */
   async ended(): Promise<void> {
     await before(this.#closed.promise, 'the ring to hang up on a program at fault');
   }
@@ -102,7 +101,7 @@ const framed = (content: Uint8Array): Uint8Array => {
 const preamble = (): Uint8Array => encodePreamble(CLIENT_FORMAT, CLIENT_FORMAT);
 const encode = (body: RequestBody): Uint8Array => framed(ClientFrame.encode({ request: 0, body }));
 
-/** The frames that programs send, and where they come from. */
+/** Generates and counts the frames that faulty clients send. */
 class Frames {
   count = 0;
   readonly #chance: Chance;
@@ -111,7 +110,7 @@ class Frames {
     this.#chance = chance;
   }
 
-  /** A request as a program in order might make it; never the one that ends the ring. */
+  /** Returns a random well-formed request other than `leave-cluster`. */
   #right(): RequestBody {
     const chance = this.#chance;
     const group = `g${chance.below(4)}`;
@@ -148,7 +147,7 @@ class Frames {
     return { type: 'supervise', name, intervalMs, processId, byPing, recovery, whileQuorate, expendable };
   }
 
-  /** The bytes of the next frame, with its length; `faultyOneIn` so many is changed. */
+  /** Returns the next length-prefixed frame. One in `faultyOneIn` frames is mutated. */
   next(faultyOneIn: number): Uint8Array {
     this.count += 1;
     const chance = this.#chance;
@@ -160,7 +159,7 @@ class Frames {
   }
 }
 
-/** Whether a frame neither ends the ring nor names a process that may exist. */
+/** True if the frame neither stops the ring nor names a process that may exist. */
 function isHarmless(content: Uint8Array): boolean {
   try {
     const { body } = ClientFrame.decode(content);
@@ -171,7 +170,7 @@ function isHarmless(content: Uint8Array): boolean {
   }
 }
 
-/** One program at fault, from its connecting to its end. */
+/** The behavior of one faulty client, from connect to disconnect. */
 type Fault = (hostile: Hostile, frames: Frames, chance: Chance) => Promise<void>;
 
 const garbage: Fault = async (hostile, frames, chance) => {
@@ -189,7 +188,7 @@ const otherFormats: Fault = async (hostile, frames, chance) => {
 
 const conversation: Fault = async (hostile, frames, chance) => {
   await hostile.write(preamble());
-  // Most that is changed is the end of the conversation: some must be rare for others to follow.
+  // Most mutations end the connection, so some clients must mutate rarely in order to reach deeper states.
   const faultyOneIn = [2, 10, 100, 1000][chance.below(4)] ?? 2;
   const joins = Array.from({ length: 4 }, (_, group) => encode({ type: 'join-group', group: `g${group}` }));
   const pieces = Array.from({ length: 1 + chance.below(300) }, () => frames.next(faultyOneIn));
@@ -230,7 +229,7 @@ const byteByByte: Fault = async (hostile, frames, chance) => {
   await hostile.end(chance);
 };
 
-/** Sends to a group of its own and reads none of it: the ring no longer listens to it. */
+/** Floods its own group without reading, and expects the ring to throttle it. */
 const flood: Fault = async (hostile, frames, chance) => {
   hostile.socket.pause();
   await hostile.write(Buffer.concat([preamble(), encode({ type: 'join-group', group: 'flood' })]));
@@ -250,7 +249,7 @@ async function turns(count: number): Promise<false> {
   return false;
 }
 
-/** Joins and leaves again and again. */
+/** Joins and leaves groups repeatedly. */
 const restless: Fault = async (hostile, frames, chance) => {
   await hostile.write(preamble());
   for (let each = 0; each < 40; each += 1) {
@@ -279,7 +278,7 @@ const FAULTS: readonly Fault[] = [
   flood,
 ];
 
-/** Has its messages back, all and in order, whatever others do. */
+/** A correct client, which must receive all of its own messages in order. */
 class Honest {
   readonly #client: RingClient;
   readonly #group: GroupHandle;
@@ -330,7 +329,10 @@ class Honest {
   }
 }
 
-/** Joins the honest client's group and never reads: in the end it is turned away, and has cost nobody a message. */
+/**
+ * Joins the correct client's group and never reads. It must be disconnected without the correct client losing a
+ * message.
+ */
 async function sleeper(path: string, honest: Honest, ring: Ring): Promise<void> {
   const hostile = new Hostile(path);
   hostile.socket.pause();
@@ -378,7 +380,7 @@ async function startAlone(directory: string): Promise<Ring> {
   return ring;
 }
 
-/** Sends at least `framesWanted` frames from programs at fault. */
+/** Sends at least `framesWanted` frames from faulty clients. */
 export async function fuzzClients(chance: Chance, framesWanted: number): Promise<ClientFuzzResult> {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-fuzz-'));
   const failures: string[] = [];

@@ -1,14 +1,14 @@
 /**
- * Lets a member at fault loose on two honest ones, in virtual time, and looks whether they bear it.
+ * Fuzzes two correct ring members with one faulty member, in virtual time.
  *
- * The faulty member runs the production cores and holds the right key; what it sends is changed *before* it is
- * sealed: fields of decoded frames and of link messages, and bytes. Besides, datagrams are changed on their way, repeated,
- * and invented. After each round the faulty member falls silent and the honest ones must form a ring of two. Then programs at
- * fault are let loose on the socket of a ring: see `client-frames.ts`.
+ * The faulty member runs the production code and has the cluster key, but its frames and link messages are mutated
+ * before encryption. Datagrams in flight are also corrupted, replayed and forged. After each round the faulty member
+ * goes silent and the correct members must form a two-node ring. Finally the client socket is fuzzed: see
+ * `client-frames.ts`.
  *
- * Usage: fuzz.ts [--datagrams N] [--client-frames N] [--seed S]. Each round has the seed after that of the round before; `--seed S
- * --datagrams 1` runs the round of one seed again. The last line of stdout is one JSON object; exit status 1 where an honest
- * core threw, the ring did not heal, an honest client was not served, or memory grew.
+ * Usage: fuzz.ts [--datagrams N] [--client-frames N] [--seed S]. The seed increases by one per round, so
+ * `--seed S --datagrams 1` repeats a single round. The last line of stdout is a JSON object. The exit status is 1 if a
+ * correct member threw, the ring did not recover, a correct client was not served, or memory grew.
  */
 import { parseArgs } from 'node:util';
 import { incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
@@ -38,7 +38,7 @@ const ROUND_DATAGRAMS = 20_000;
 const HEAL_MS = 20_000;
 const FAULTY = 2;
 const GROUP = 'fuzzed';
-/** Changed frames that the faulty member sends with each heartbeat. */
+/** Number of mutated frames that the faulty member sends per heartbeat. */
 const NONSENSE_PER_BEAT = 800;
 const HEAP_GROWTH_MAX_MIB = 200;
 /** The first byte of a link message that carries frames: field 3 of `proto/links.proto`. */
@@ -48,7 +48,7 @@ const chance = new Chance();
 let mutatedBeforeSealing = 0;
 let isFaultyNow = true;
 
-/** Seals what the faulty member says of its links, changed. */
+/** A keyring that mutates the faulty member's link messages before encrypting them. */
 class FaultyKeyring implements Keyring {
   readonly #keyring: Keyring;
   constructor(keyring: Keyring) {
@@ -68,7 +68,7 @@ class FaultyKeyring implements Keyring {
     return {
       open: (nonce, header, sealed) => key.open(nonce, header, sealed),
       seal: (nonce, header, text) => {
-        // Most link messages must be right, or the member would not be let in, or its frames taken for repeated.
+        // Most link messages must stay valid, or the member would be rejected or its frames dropped as duplicates.
         const isFragment = text[0]?.[0] === FRAGMENT_TAG;
         if (!isFaultyNow || !chance.isOneIn(isFragment ? 20_000 : 20)) return key.seal(nonce, header, text);
         mutatedBeforeSealing += 1;
@@ -125,7 +125,7 @@ class World {
     }
   }
 
-  /** Whether the honest members are a ring of their own. */
+  /** True if the two correct members have formed a ring without the faulty one. */
   get isHealed(): boolean {
     return [0, 2].every((index) => {
       const members = this.cores[index]?.ring.view().configuration.members.map((member) => Number(member.node));
@@ -133,7 +133,7 @@ class World {
     });
   }
 
-  /** Where the honest members are. */
+  /** Describes the state of the correct members. */
   describe(): string {
     return [0, 2]
       .map((index) => {
@@ -179,7 +179,7 @@ class World {
     if (!isFaultyNow) return;
     if (this.#recorded.length < 500) this.#recorded.push(flying);
     else this.#recorded[chance.below(500)] = flying;
-    // On its way: changed, repeated, invented.
+    // Corrupt, replay and forge datagrams in flight.
     if (chance.isOneIn(8)) this.#flying.push({ ...flying, bytes: otherBytes(chance, bytes) });
     const old = this.#recorded[chance.below(this.#recorded.length)];
     if (old && chance.isOneIn(8)) this.#flying.push({ ...old, atMs: this.nowMs + 1 });
@@ -213,7 +213,7 @@ class World {
   }
 }
 
-/** Frames that any member has sent of late: what the faulty one changes. */
+/** Recently sent frames from all members, which the faulty member mutates. */
 const templates: Uint8Array[] = [];
 const TEMPLATES_MAX = 400;
 
@@ -231,7 +231,7 @@ function nonsense(): FrameToSend {
   return { to: chance.isOneIn(2) ? nodeId(1) : nodeId(3), frame };
 }
 
-/** Lets the members' frames be seen, and makes the faulty one say other things than it means, again and again. */
+/** Records a member's outgoing frames. For the faulty member, also replaces some and injects mutated ones. */
 function tapFrames(links: LinksCore, isFaulty: boolean): void {
   const honest = links.step.bind(links);
   links.step = (input) => {

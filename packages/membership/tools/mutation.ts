@@ -1,7 +1,7 @@
-/** Chance from a seed, and changes of messages: by their structure where they have one, by their bytes otherwise. */
+/** A seeded random source and message mutators for fuzzing, at the field level and at the byte level. */
 import type { Random } from '@nyx/foundation';
 
-/** A seeded source; see `SplitMix` in the literature: small, quick, good enough to choose mutations. */
+/** A seeded SplitMix generator: small, fast and good enough for choosing mutations. */
 export class Chance implements Random {
   #state = 0;
   reset(seed: number): void {
@@ -25,7 +25,7 @@ export class Chance implements Random {
   }
 }
 
-/** The encoding of a kind of message. */
+/** The codec of one message type. */
 interface Protocol {
   decode(bytes: Uint8Array): object;
   encode(message: object): Uint8Array;
@@ -46,7 +46,7 @@ function otherText(chance: Chance, value: string): string {
   return value.slice(0, place) + String.fromCharCode(chance.below(0x800)) + value.slice(place + chance.below(2));
 }
 
-/** A copy with some bytes changed, and now and then cut short. */
+/** Returns a copy with some bytes changed, and occasionally truncated. */
 export function otherBytes(chance: Chance, bytes: Uint8Array): Uint8Array {
   const changed = Uint8Array.from(bytes);
   for (let count = 1 + chance.below(4); count > 0 && changed.length > 0; count -= 1) {
@@ -55,7 +55,7 @@ export function otherBytes(chance: Chance, bytes: Uint8Array): Uint8Array {
   return chance.isOneIn(6) ? changed.subarray(0, chance.below(changed.length + 1)) : changed;
 }
 
-/** Changes one value somewhere in a decoded message. */
+/** Mutates one random field of a decoded message. */
 function changeSomewhere(chance: Chance, message: object): void {
   const names = Object.keys(message);
   const name = names[chance.below(Math.max(1, names.length))];
@@ -83,7 +83,7 @@ function otherList(chance: Chance, values: readonly unknown[]): unknown[] {
   return list;
 }
 
-/** A changed copy of an encoded message: by its structure where it has one, by its bytes otherwise. */
+/** Returns a mutated copy of an encoded message. Usually mutates fields, and falls back to mutating bytes. */
 export function changed(chance: Chance, encoded: Uint8Array, protocol: Protocol): Uint8Array {
   if (chance.isOneIn(4)) return otherBytes(chance, encoded);
   try {

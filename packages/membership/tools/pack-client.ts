@@ -1,7 +1,7 @@
 /**
- * Packs the client library into a folder: JavaScript in one file, its declarations, and a package.json.
+ * Packages the client library into a folder: one JavaScript bundle, its type declarations and a package.json.
  *
- * The package has no dependencies and none of the daemon's code. Usage: pack-client.ts FOLDER.
+ * The package has no dependencies and contains no daemon code. Usage: pack-client.ts FOLDER.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -16,14 +16,14 @@ const CLIENT_TYPES = join(TYPES, 'membership', 'src', 'client', 'index.d.ts');
 const FOUNDATION_TYPES = join(TYPES, 'foundation', 'src', 'index.d.ts');
 const IMPORT = /(from\s+')([^']+)(')/g;
 
-/** Where the declarations that `specifier` names lie, seen from `file`; `null` for packages of others. */
+/** Resolves `specifier`, imported from `file`, to its declaration file. Returns `null` for third-party packages. */
 function resolveTypes(file: string, specifier: string): string | null {
   if (specifier === '@nyx/foundation') return FOUNDATION_TYPES;
   if (!specifier.startsWith('.')) return null;
   return resolve(dirname(file), specifier.replace(/\.[jt]s$/, '.d.ts'));
 }
 
-/** Copies the declarations in `file`, and all that they import, to the same places below `folder`. */
+/** Copies the declaration `file` and everything that it imports into `folder`, keeping the layout. */
 function copyTypes(file: string, folder: string, copied: Set<string>): void {
   if (copied.has(file) || !existsSync(file)) return;
   copied.add(file);
@@ -48,7 +48,7 @@ const { name, version, license } = JSON.parse(readFileSync(join(PACKAGE, 'packag
   string,
   string
 >;
-// The declarations are made by the type check.
+// The type check generates the declaration files.
 execFileSync(join(ROOT, 'node_modules', '.bin', 'tsc'), ['-b', PACKAGE], { stdio: ['ignore', 'inherit', 'inherit'] });
 mkdirSync(folder, { recursive: true });
 await build({

@@ -1,8 +1,8 @@
 /**
- * The file with the cluster's shared keys: made, read, and checked for who may read it.
+ * Creates and reads the cluster key file, and checks its permissions.
  *
- * Its first line is `nyx-key 1`; each further line is one key in hexadecimal digits, the one to seal with
- * first. While keys are replaced it holds two, see docs/internals/membership/protection.md.
+ * The first line is `nyx-key 1`. Each further line is one key in hexadecimal, starting with the key used for
+ * encryption. During a key rotation the file has two keys. See docs/internals/membership/protection.md.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -25,19 +25,19 @@ const FORMAT_LINE = 'nyx-key 1';
 const FILE_BYTES_MAX = 4096;
 const KEY_LINE = /^[0-9a-f]{64}$/;
 
-/** A new shared key. */
+/** Generates a random cluster key. */
 export function generateKey(): Uint8Array {
   return new Uint8Array(randomBytes(SHARED_KEY_BYTES));
 }
 
-/** The text of a key file. */
+/** Returns the contents of a key file with these keys. */
 export function formatKeyFile(keys: readonly Uint8Array[]): string {
   return `${[FORMAT_LINE, ...keys.map((key) => Buffer.from(key).toString('hex'))].join('\n')}\n`;
 }
 
 /**
- * Replaces the key file as a whole, durably: a power cut leaves the old or the new one.
- * Throws the error of the file system.
+ * Replaces the key file atomically and durably, so a power failure leaves either the old or the new file. Throws file
+ * system errors.
  */
 export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): void {
   const besides = `${path}.new`;
@@ -59,8 +59,8 @@ export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): void 
 }
 
 /**
- * The keys of the file at `path`, the one to seal with first.
- * Throws a {@link NyxError} that names the file and the remedy where it is missing, exposed or malformed.
+ * Returns the keys in the file at `path`, starting with the encryption key. Throws a {@link NyxError} with the path and
+ * a fix if the file is missing, accessible to other users, or malformed.
  */
 export function readKeyFile(path: string): readonly Uint8Array[] {
   const descriptor = openKeyFile(path);

@@ -1,9 +1,8 @@
 /**
- * The UDP sockets of this node: one for each link, bound to the node's own address there.
+ * This node's UDP sockets: one per link, bound to the node's address on that link.
  *
- * An address may be missing (its interface is not there yet, or was pulled out): that is reported and tried
- * again, and the other links go on. What the kernel says of a datagram that was not taken is counted
- * and is never evidence against a peer.
+ * If an address is missing, for example because its interface is not up yet, that is reported and binding is retried
+ * while the other links keep working. Send errors are counted, but never treated as a peer failure.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
@@ -16,16 +15,16 @@ const BUFFER_BYTES = 8 * 1024 * 1024;
 export interface LinkSocketsOptions {
   /** This node's addresses, by link. */
   readonly addresses: readonly string[];
-  /** The port of link 0; link `n` uses the `n`-th after it. */
+  /** The port of link 0. Link `n` uses this port plus `n`. */
   readonly port: number;
   readonly log: Log;
   readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array) => void;
-  /** A link's local address ceased to be usable, or became so (`null`). */
+  /** Called when a link's local address becomes unusable, or usable again (`problem` is `null`). */
   readonly onLocalAddress: (link: number, problem: string | null) => void;
 }
 
 interface LinkSocket {
-  /** Ends the binding of this entry once another one has taken its place. */
+  /** True once this entry has been closed or replaced, which cancels a pending bind. */
   isGone: boolean;
   readonly link: number;
   readonly address: string;
@@ -44,7 +43,7 @@ export class LinkSockets {
     this.#links = options.addresses.map(newLinkSocket);
   }
 
-  /** Goes on with these addresses: links whose address remains keep their socket. Settles like {@link open}. */
+  /** Switches to new addresses, keeping the sockets of unchanged links. Resolves like {@link open}. */
   async reconfigure(addresses: readonly string[]): Promise<void> {
     const former = this.#links;
     const kept = new Set<LinkSocket>();
@@ -60,12 +59,12 @@ export class LinkSockets {
     await Promise.all(added.map((link) => this.#bind(link)));
   }
 
-  /** Settles when each socket is bound or has failed its first try. */
+  /** Resolves when every socket is bound or has failed its first attempt. */
   async open(): Promise<void> {
     await Promise.all(this.#links.map((link) => this.#bind(link)));
   }
 
-  /** Hands a datagram to the kernel at once. It may be lost, like any datagram. */
+  /** Sends a datagram immediately, with no delivery guarantee. */
   send(link: number, address: string, bytes: Uint8Array): void {
     const { socket } = this.#links[link] ?? {};
     socket?.send(bytes, 0, bytes.length, this.#options.port + link, address, (error) => {
@@ -73,7 +72,7 @@ export class LinkSockets {
     });
   }
 
-  /** How often the kernel refused a datagram, by its error code. */
+  /** Number of failed sends, by errno name. */
   get sendErrors(): ReadonlyMap<string, number> {
     return this.#sendErrors;
   }
@@ -83,7 +82,8 @@ export class LinkSockets {
   }
 
   async #bind(link: LinkSocket): Promise<void> {
-    // Some kernels are set to let sockets have addresses that the host does not (`ip_nonlocal_bind`). That comes out when something is sent.
+    // With `ip_nonlocal_bind`, binding succeeds even for a missing address and only sending fails. So check the address
+    // before retrying.
     if (link.problem !== null && !isLocalAddress(link.address)) {
       this.#onUnusable(link, bindingProblem('EADDRNOTAVAIL', link.address, this.#options.port + link.link));
       return;
@@ -91,7 +91,7 @@ export class LinkSockets {
     const type = isIPv6(link.address) ? 'udp6' : 'udp4';
     const socket = createSocket({
       type,
-      // The addresses are numbers already; Node's resolver would put every datagram off by a tick.
+      // Bypass the resolver. The addresses are numeric, and Node.js would delay every datagram by one tick.
       lookup: (hostname, _options, callback) => callback(null, hostname, type === 'udp6' ? 6 : 4),
     });
     const problem = await new Promise<string | null>((resolve) => {

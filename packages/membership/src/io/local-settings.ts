@@ -1,10 +1,11 @@
 /**
- * The local settings that must be the same on every node, in the words in which a refusal shows them.
+ * The local settings that must be identical on every node, formatted as shown in rejection messages. Nodes compare
+ * these strings, so their format is part of the protocol.
  */
 import type { LinkedNode } from '../core/links/links-io.ts';
 import type { RingOptions } from './ring-options.ts';
 
-/** By name; equal on two nodes exactly where their ring settings agree. The cluster's name is part of the keys already. */
+/** Returns the settings by name. The cluster name is omitted because it is already part of key derivation. */
 export function localSettings(
   options: RingOptions,
   nodes: readonly LinkedNode[],

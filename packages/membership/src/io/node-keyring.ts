@@ -1,18 +1,18 @@
 /**
- * The keyring with Node's own cipher: AES-256-GCM under keys that HKDF with SHA-256 derives.
+ * Keyring implementation using Node.js crypto: AES-256-GCM with keys derived by HKDF-SHA-256.
  *
- * A session's key comes of the shared key, the cluster's name, the sender and the salt that the sender
- * drew at its start. Clusters that share a key by mistake still cannot read each other.
+ * A session key is derived from the cluster key, the cluster name, the sender and the sender's random salt. Two
+ * clusters that accidentally share a key therefore still cannot read each other's traffic.
  */
 import { createCipheriv, createDecipheriv, createHash, createSecretKey, hkdfSync, type KeyObject } from 'node:crypto';
 import { assert, type NodeId } from '@nyx/foundation';
 import { KEY_ID_BYTES, type Keyring, type SessionKey, TAG_BYTES } from '../core/protection/keyring.ts';
 
-/** The length of a shared key. */
+/** Length of a cluster key. */
 export const SHARED_KEY_BYTES = 32;
 const CIPHER = 'aes-256-gcm';
 const DIGEST_BYTES = 16;
-/** Buffers of less come from Node's pool. */
+/** Buffers up to this size are allocated cheaply from Node.js's buffer pool. */
 const JOINED_BYTES_MAX = 4000;
 
 class NodeSessionKey implements SessionKey {
@@ -45,7 +45,7 @@ class NodeSessionKey implements SessionKey {
   }
 }
 
-/** Short parts in one: a copy costs less than another call of the cipher. */
+/** Concatenates short parts, because copying is cheaper than an extra cipher call. */
 function joinedIfShort(text: readonly Uint8Array[]): readonly Uint8Array[] {
   if (text.length === 1) return text;
   const length = text.reduce((sum, part) => sum + part.length, 0);
@@ -77,12 +77,15 @@ class NodeKeyring implements Keyring {
   }
 }
 
-/** The public name of a shared key, eight hexadecimal digits; it tells nothing of the key. */
+/** Returns a cluster key's public ID: eight hexadecimal digits that reveal nothing about the key. */
 export function keyIdOf(key: Uint8Array): string {
   return Buffer.from(hkdfSync('sha256', key, new Uint8Array(0), 'nyx key id', KEY_ID_BYTES)).toString('hex');
 }
 
-/** The keyring of `cluster`. `keys` are shared keys of {@link SHARED_KEY_BYTES} bytes, the one to seal with first. */
+/**
+ * Creates the keyring for `cluster`. Each key has {@link SHARED_KEY_BYTES} bytes, and the first is preferred for
+ * encryption.
+ */
 export function createNodeKeyring(cluster: string, keys: readonly Uint8Array[]): Keyring {
   assert(keys.length > 0, 'a keyring holds at least one key');
   for (const key of keys) assert(key.length === SHARED_KEY_BYTES, `a shared key has ${SHARED_KEY_BYTES} bytes`);

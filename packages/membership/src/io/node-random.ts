@@ -1,4 +1,4 @@
-/** Node's cryptographic source of randomness. */
+/** Cryptographically secure random source from Node.js. */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { Random } from '@nyx/foundation';
 

@@ -1,23 +1,22 @@
 /**
- * Ends supervised processes and starts their programs again.
+ * Terminates and restarts supervised processes.
  *
- * A process is known by its id and the moment of its start, so that another process which has come by the
- * same id is never signalled. What is needed to start it again (program, arguments, directory, environment,
- * user) is read from the kernel when it registers. A program that is started again is a child of the ring
- * process, in a session of its own: it outlives the ring.
+ * A process is identified by its PID and start time, so a process that reuses the PID is never signaled. Its
+ * executable, arguments, working directory, environment and user are read from /proc at registration. A restarted
+ * program is a child of the ring process but has its own session, so it survives the ring.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, readlinkSync } from 'node:fs';
 import { NyxError } from '@nyx/foundation';
 
 const WATCH_MS = 50;
-/** The field of /proc/PID/stat that holds the start, counted from the one after the name in parentheses. */
+/** Index of `starttime` in /proc/PID/stat, counted from the field after the command name. */
 const START_FIELD = 19;
 
-/** How a program was started. */
+/** Everything needed to identify a process and start it again. */
 interface ProcessImage {
   readonly processId: number;
-  /** The kernel's ticks from the boot to the start of the process. */
+  /** The process's start time, in clock ticks since boot. */
   readonly startedAt: string;
   readonly program: string;
   readonly argv: readonly string[];
@@ -28,7 +27,7 @@ interface ProcessImage {
 }
 
 export interface ProcessEvents {
-  /** The process is no more; `null` where nothing was known of it. It may be told more than once. */
+  /** Called when the process has exited, possibly more than once. `processId` is `null` if the process was unknown. */
   onEnded(name: string, processId: number | null): void;
   onRestarted(name: string, processId: number): void;
   onRestartFailed(name: string, reason: string): void;
@@ -45,7 +44,7 @@ export class ProcessControl {
     this.#events = events;
   }
 
-  /** Remembers how the process of that name was started. Throws `NYX_RING_REQUEST_INVALID` where the kernel does not tell. */
+  /** Records how the process was started. Throws `NYX_RING_REQUEST_INVALID` if that cannot be read from /proc. */
   remember(name: string, processId: number): void {
     if (processId === process.pid) throw unusable(processId, 'it is the process of the ring itself');
     try {
@@ -55,18 +54,18 @@ export class ProcessControl {
     }
   }
 
-  /** Signals the process and tells when it is no more, which may be at once. */
+  /** Signals the process and calls `onEnded` once it has exited. */
   end(name: string, how: 'warn' | 'kill'): void {
     const image = this.#images.get(name);
     if (!image || !isThere(image)) {
-      // In a turn of its own: the caller is in the middle of a step.
+      // Defer the callback, because the caller is in the middle of a step.
       setImmediate(() => this.#events.onEnded(name, image?.processId ?? null));
       return;
     }
     try {
       process.kill(image.processId, SIGNALS[how]);
     } catch {
-      // It ended in this moment, or this process may not signal it: the watch tells which.
+      // The process has just exited, or signaling it is not permitted. Polling shows which.
     }
     this.#watch(name, image);
   }
@@ -82,7 +81,7 @@ export class ProcessControl {
     try {
       child = startAgain(image);
     } catch (error) {
-      // What the kernel refuses at once is thrown, not told by an event.
+      // `spawn` throws some errors synchronously instead of emitting them.
       const reason = error instanceof Error ? error.message : String(error);
       setImmediate(() => this.#events.onRestartFailed(name, reason));
       return;
@@ -138,14 +137,14 @@ function startAgain(image: ProcessImage): ChildProcess {
 const unusable = (processId: number, reason: string): NyxError =>
   new NyxError('NYX_RING_REQUEST_INVALID', `The process ${processId} cannot be supervised: ${reason}.`);
 
-/** State and moment of the start of a process. Throws where it is not there. */
+/** Returns a process's state and start time. Throws if the process does not exist. */
 function identityOf(processId: number): { readonly startedAt: string; readonly state: string } {
   const stat = readFileSync(`/proc/${processId}/stat`, 'latin1');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return { startedAt: fields[START_FIELD] ?? '', state: fields[0] ?? '' };
 }
 
-/** The moment of the start of a process, or nothing where it has ended already: then no process has it. */
+/** Returns a process's start time, or an empty string, which matches no process, if it has already exited. */
 function startOf(processId: number): string {
   try {
     return identityOf(processId).startedAt;
@@ -154,7 +153,7 @@ function startOf(processId: number): string {
   }
 }
 
-/** Whether that very process still runs; one that only waits for its parent to take note of its end does not. */
+/** True if this exact process is still running. A zombie does not count. */
 function isThere({ processId, startedAt }: ProcessImage): boolean {
   try {
     const identity = identityOf(processId);

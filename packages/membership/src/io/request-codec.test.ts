@@ -4,7 +4,7 @@ import { decodeRequest } from './request-codec.ts';
 
 const decoded = (body: RequestBody) => decodeRequest(ClientFrame.encode({ request: 1, body })).request;
 
-// Timers of Node fire at once where they are asked to wait for more than 2^31 ms.
+// Node.js timers fire immediately if the delay exceeds 2^31 ms.
 test('no interval is longer than a timer can wait', () => {
   expect(decoded({ type: 'watch-status', intervalMs: 2 ** 32 - 1 })).toMatchObject({ intervalMs: 24 * 3600 * 1000 });
   const terms = { name: 'p', processId: 0, byPing: false, recovery: '', whileQuorate: false, expendable: false };

@@ -1,8 +1,8 @@
 /**
- * What clients ask of the ring, decoded and checked, and the ring's frames, encoded.
+ * Decodes and validates client requests, and encodes the ring's replies and events.
  *
- * A client is any program on this host that may open the socket; whatever it sends becomes a request or
- * a {@link MalformedFrame}.
+ * Any local program with access to the socket can be a client, so all input is either a valid request or raises {@link
+ * MalformedFrame}.
  */
 import { type Incarnation, isIncarnation, isNodeId, type NodeId, type NyxError } from '@nyx/foundation';
 import { encodeGroupConfiguration, encodeMembership, MalformedFrame } from '../client/view-codec.ts';
@@ -14,9 +14,9 @@ const GROUP_NAME_BYTES_MAX = 128;
 const PROGRAM_NAME_MAX = 128;
 const STATE_BYTES_MAX = 1024 * 1024;
 const REASON_MAX = 500;
-/** The status is not told more often than this. */
+/** Minimum interval between status updates. */
 const STATUS_INTERVAL_MS_MIN = 50;
-/** No interval is longer: timers of Node know no more than 24 days, and take a longer time for none. */
+/** Maximum interval. Node.js timers support only about 24 days and fire immediately for longer delays. */
 const INTERVAL_MS_MAX = 24 * 3600 * 1000;
 
 export type ClientRequest =
@@ -43,12 +43,12 @@ export type ClientRequest =
   | { readonly type: 'farewell' };
 
 export interface NumberedRequest {
-  /** 0 where no answer is wanted. */
+  /** The request number, or 0 if no reply is expected. */
   readonly number: number;
   readonly request: ClientRequest;
 }
 
-/** Reads a frame of a client. Throws {@link MalformedFrame}, saying what is wrong. */
+/** Decodes a client frame. Throws {@link MalformedFrame} with the reason if it is invalid. */
 export function decodeRequest(bytes: Uint8Array): NumberedRequest {
   let frame: ReturnType<typeof ClientFrame.decode>;
   try {
@@ -131,12 +131,12 @@ function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientR
 
 const statusInterval = (asked: number): number => Math.min(INTERVAL_MS_MAX, Math.max(STATUS_INTERVAL_MS_MIN, asked));
 
-/** `request` is the one that is answered, 0 for none. */
+/** Encodes a frame. `request` is the number of the request that it answers, or 0 for an event. */
 const encode = (body: RingFrameBody, request = 0): Uint8Array => RingFrame.encode({ request, body });
 
 const NO_STATE = new Uint8Array(0);
 
-/** The frames of the ring, ready to be sent. */
+/** Encoders for the frames that the ring sends to clients. */
 export const ringFrames = {
   welcome: (self: GroupMember) => encode({ type: 'welcome', self }),
   done: (request: number) => encode({ type: 'done' }, request),

@@ -1,8 +1,8 @@
 /**
- * Drives the node core of this process: hands it what happens, and does the work it asks for, in the
- * order of its effects: begin to persist, send, set timers, deliver.
+ * Runs the node's state machine: feeds it inputs and applies its effects in order (start writes, send, set timers,
+ * deliver).
  *
- * Between an input and its effects nothing else runs, and no effect is waited for.
+ * Effects are applied synchronously after each input, and none is awaited.
  */
 import { assertNever, type Log, type MonotonicClock } from '@nyx/foundation';
 import type { NodeCore, NodeDelivery, NodeEffects, NodeEvent, NodeTimer } from '../core/node.ts';
@@ -26,7 +26,7 @@ export interface RingDriverOptions {
 export class RingDriver {
   readonly #options: RingDriverOptions;
   readonly #timers: TimerQueue<NodeTimer>;
-  /** What happened while effects were being carried out: a delivery may end a connection, for one. */
+  /** Inputs that arrived while effects were being applied, for example because a delivery closed a connection. */
   readonly #waiting: NodeEvent[] = [];
   #isPerforming = false;
   #datagramsTaken = 0;
@@ -42,7 +42,9 @@ export class RingDriver {
     });
   }
 
-  /** Gives the core one input and carries out the effects; within the carrying out of others, right after those. */
+  /**
+   * Processes one input and applies its effects. If effects are being applied, the input is queued until they are done.
+   */
   step(event: NodeEvent): void {
     this.#waiting.push(event);
     if (this.#isPerforming) return;
@@ -59,7 +61,7 @@ export class RingDriver {
     return this.#datagramsSent;
   }
 
-  /** Takes in a datagram from a socket. */
+  /** Processes a datagram received on a link socket. */
   takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array): void {
     this.#datagramsTaken += 1;
     const { passesDatagram } = this.#options;
@@ -67,7 +69,7 @@ export class RingDriver {
     this.step({ type: 'datagram', link, sourceAddress, bytes });
   }
 
-  /** Carries out effects in their order. */
+  /** Applies the effects in order. */
   perform(effects: NodeEffects): void {
     this.#isPerforming = true;
     this.#carryOut(effects);
@@ -88,7 +90,7 @@ export class RingDriver {
     for (const trace of effects.trace) logTrace(this.#options.log, trace);
   }
 
-  /** Ends at once: no input is taken any more, no timer fires. */
+  /** Stops immediately. No more inputs are processed and no timers fire. */
   close(): void {
     this.#isClosed = true;
     this.#timers.close();

@@ -1,71 +1,74 @@
-/**
- * What a ring process is started with, and what its starter may do with it.
- */
+/** Options for starting a ring, and the interface of a running ring. */
 import type { Log, MonotonicClock, NodeName, Random } from '@nyx/foundation';
 import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
 import type { SupervisionNews } from '../core/supervision/terms.ts';
 import type { WatchdogDevice } from './watchdog.ts';
 
-/** The port of link 0; link `n` uses the `n`-th after it. */
+/** The default port of link 0. Link `n` uses this port plus `n`. */
 export const DEFAULT_RING_PORT = 5405;
 
 export interface RingQuorumOptions {
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
-  /** Votes of nodes that have other than one. */
+  /** Votes by node name. Nodes that are not listed have one vote. */
   readonly votes?: Readonly<Record<string, number>>;
 }
 
-/** What an operator may ask of the process that runs the ring; each settles with what was done, in sentences. */
+/**
+ * Operator commands that the ring's host process implements. Each resolves to sentences that describe what was done.
+ */
 export interface OperatorActions {
-  /** Reads this node's files again. */
+  /** Reloads this node's configuration and key files. */
   readonly 'reload-files': () => Promise<readonly string[]>;
-  /** Replaces the shared key on all nodes. */
+  /** Rotates the cluster key on all nodes. */
   readonly 'rotate-key': () => Promise<readonly string[]>;
 }
 
 export interface RingOptions {
   readonly cluster: string;
-  /** This node's name; it is among {@link nodes}. */
+  /** This node's name, which must be in {@link nodes}. */
   readonly self: NodeName;
   readonly nodes: readonly LinkedNode[];
-  /** {@link DEFAULT_RING_PORT} unless given. */
+  /** Defaults to {@link DEFAULT_RING_PORT}. */
   readonly port?: number;
-  /** Shared keys of 32 bytes, the one to seal with first; the others are still understood. See `readKeyFile`. */
+  /**
+   * Cluster keys of 32 bytes each. The first is used for encryption, and all are accepted for decryption. See
+   * `readKeyFile`.
+   */
   readonly keys: readonly Uint8Array[];
   readonly timing: TimingView;
   readonly linkPolicy?: LinkPolicy;
   readonly quorum: RingQuorumOptions;
-  /** Where what must outlive a reboot is kept: `/var/lib/nyx/ring`. Made if missing. */
+  /** Directory for state that survives a reboot, normally `/var/lib/nyx/ring`. Created if missing. */
   readonly stateDirectory: string;
-  /** Where what must outlive the process but not a reboot is kept: `/run/nyx`. Made if missing. */
+  /** Directory for state that survives a process restart but not a reboot, normally `/run/nyx`. Created if missing. */
   readonly runDirectory: string;
-  /** The clients' socket: `ring.sock` in {@link runDirectory} unless given. */
+  /** Path of the client socket. Defaults to `ring.sock` in {@link runDirectory}. */
   readonly socketPath?: string;
   readonly log: Log;
-  /** Whether the process runs in realtime, for the status. */
+  /** Whether the process has real-time priority. Only shown in the status. */
   readonly realtime: RingStatus['realtime'];
-  /** The state of the manager, for the status; called at each request. */
+  /** Returns the manager's state. Called for each status request. */
   readonly manager: () => RingStatus['manager'];
-  /** The device that resets this host when it is not fed. */
+  /** The watchdog device, which resets this host unless it is fed. */
   readonly watchdog?: WatchdogDevice;
   /**
-   * Whether a lost node counts as fenced once its own watchdog must have reset it. Refused with `two-node`: there each of the
-   * two is quorate by itself, and neither is reset.
+   * If true, a lost node counts as fenced once its watchdog must have reset it. Rejected with `two-node`, because each
+   * node is then quorate on its own and neither is reset.
    */
   readonly selfFencing?: boolean;
-  /** What operators may ask for through a client; nothing unless given. */
+  /** Handlers for operator commands from clients. Without them, such commands are rejected. */
   readonly operator?: OperatorActions;
-  /** Told of whatever happens to supervised processes; called within a step, so it must not throw or wait. */
+  /** Called for every supervision event. It runs inside a step, so it must not throw or block. */
   readonly onSupervision?: (news: SupervisionNews) => void;
-  /** Other sources of time and chance than the real ones, and a filter that loses datagrams: for tests. */
+  /** For tests: a replacement clock and random source, and a filter that drops datagrams. */
   readonly clock?: MonotonicClock;
   readonly random?: Random;
   readonly passesDatagram?: (datagram: DatagramInFlight) => boolean;
 }
 
-/** A datagram on its way, as a filter sees it. */
+/** An incoming or outgoing datagram, as passed to the test filter. */
 export interface DatagramInFlight {
   readonly direction: 'in' | 'out';
   readonly link: number;
@@ -75,23 +78,25 @@ export interface DatagramInFlight {
 
 /** A ring that runs in this process. */
 export interface RunningRing {
-  /** The socket on which clients are served. */
+  /** Path of the client socket. */
   readonly socketPath: string;
-  /** What `nyxctl` shows of the ring. It is taken at the moment of the call. */
+  /** Returns the current ring status, as shown by `nyxctl`. */
   status(): RingStatus;
-  /** Takes leave in order, so that the peers see `left`, then ends as {@link close} does. */
+  /** Leaves the cluster gracefully, so that peers see this node as `left`, and then stops like {@link close}. */
   leave(): Promise<void>;
-  /** Ends at once, without a farewell: to the peers it is a death. */
+  /** Stops immediately without a leave message. Peers see this node as lost. */
   close(): Promise<void>;
-  /** Settles when the ring has ended: after `leave`, `close` or a client's `leaveCluster`. */
+  /** Resolves when the ring has stopped after `leave`, `close` or a client's `leaveCluster`. */
   readonly ended: Promise<'left' | 'closed'>;
   /**
-   * Adds, changes and removes nodes and links while running, and settles once the sockets are open. Sessions go on; leave every pair
-   * of nodes a link in common at any time. Members may do it one after the other: whoever some do not know yet is in no ring
-   * with them. A partition that is quorate does not begin to wait for new nodes.
-   * Throws `NYX_RING_ADDRESS_INVALID` where links do not fit together, and `NYX_RING_QUORUM_IMPOSSIBLE`; then nothing has changed.
+   * Adds, changes and removes nodes and links at runtime, and resolves once the sockets are open. Sessions continue,
+   * provided that each pair of nodes always shares a link. Members can apply the change one at a time: a new node joins
+   * only with members that already list it. A quorate partition does not wait for added nodes.
+   *
+   * Throws `NYX_RING_ADDRESS_INVALID` or `NYX_RING_QUORUM_IMPOSSIBLE` without changing anything if the settings are
+   * invalid.
    */
   changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void>;
-  /** Takes other keys into use while running; see the procedure in docs/internals/membership/protection.md. */
+  /** Switches to new cluster keys at runtime. See the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
 }

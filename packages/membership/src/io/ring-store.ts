@@ -1,10 +1,10 @@
 /**
- * What a ring process must remember: ring sequences reserved and expected votes (across reboots), and that all nodes were seen
- * together and that this one was quorate (until the next boot or orderly leave).
+ * Persistent state of the ring process. Reserved ring sequence numbers and expected votes survive reboots. The
+ * wait-for-all and was-quorate flags last until the next boot or graceful shutdown.
  *
- * Files that outlive a boot are replaced as a whole: written beside, synced, renamed, and the directory synced, so that a
- * power cut leaves either the old or the new one. Nothing waits for the disk: a write that hangs only means
- * that no further block of sequences is reserved, and one that fails is tried again.
+ * Durable files are replaced atomically (write a temporary file, sync, rename, sync the directory), so a power failure
+ * leaves the old or the new version. The ring never blocks on these writes: a hung write only delays the next
+ * reservation, and a failed write is retried.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,9 +21,9 @@ const QUORATE_FORMAT = 'nyx-was-quorate 1';
 const RETRY_MS = 1000;
 
 export interface RingStoreOptions {
-  /** Outlives a reboot. */
+  /** Directory for state that survives a reboot. */
   readonly stateDirectory: string;
-  /** Does not. */
+  /** Directory for state that is cleared at reboot. */
   readonly runDirectory: string;
   readonly log: Log;
 }
@@ -54,31 +54,33 @@ export class RingStore {
     this.#quorate = new BootMark(join(options.runDirectory, 'was-quorate'), QUORATE_FORMAT, options.log);
   }
 
-  /** Makes the directories where they are missing and reads what was remembered. Throws `NYX_RING_STATE_UNUSABLE`. */
+  /** Creates missing directories and reads the stored state. Throws `NYX_RING_STATE_UNUSABLE`. */
   load(): RememberedState {
     makeDirectory(this.#options.stateDirectory, 0o700);
     makeDirectory(this.#options.runDirectory, 0o755);
     return { reservedRingSeq: this.#loadSequence(), waitForAllSatisfied: this.#allSeen.isSet };
   }
 
-  /** Writes durably that sequences up to `upTo` may have been used, then calls `onDurable` with the number that is durable. */
+  /**
+   * Persists that sequence numbers up to `upTo` may have been used, then calls `onDurable` with the persisted number.
+   */
   reserveRingSeq(upTo: number, onDurable: (upTo: number) => void): void {
     this.#wantedSeq = Math.max(this.#wantedSeq, upTo);
     if (!this.#isWriting) void this.#writeSequence(onDurable);
   }
 
-  /** Remembers until the next boot, or until `forgetBoot`, that all nodes were seen together. */
+  /** Records that wait-for-all is satisfied, until the next boot or `forgetBoot`. */
   rememberAllNodesSeen(): void {
     this.#allSeen.set('a restart will wait for all nodes again');
   }
 
-  /** Forgets, before it returns, all that is remembered until the next boot. */
+  /** Synchronously clears all per-boot flags. */
   forgetBoot(): void {
     this.#allSeen.forget();
     this.#quorate.forget();
   }
 
-  /** The expected votes that were set while running, or `null`. Throws `NYX_RING_STATE_UNUSABLE`. */
+  /** Returns the expected votes that an operator set at runtime, or `null`. Throws `NYX_RING_STATE_UNUSABLE`. */
   loadVotes(): SetVotes | null {
     const text = readIfThere(this.#votesPath);
     if (text === null) return null;
@@ -92,18 +94,21 @@ export class RingStore {
     );
   }
 
-  /** Writes the expected votes durably, then calls `onDurable`; a write that fails is tried again. One at a time: the last counts. */
+  /**
+   * Persists the expected votes and then calls `onDurable`. Failed writes are retried. Writes are serialized, and the
+   * last value wins.
+   */
   storeVotes(set: SetVotes, onDurable: (set: SetVotes) => void): void {
     this.#wantedVotes = set;
     this.#votesWriting = this.#votesWriting.then(() => this.#writeVotes(set, onDurable));
   }
 
-  /** Whether this node was quorate since its boot, or since it last left in order. */
+  /** True if this node has been quorate since its boot or its last graceful shutdown. */
   loadQuorate(): boolean {
     return this.#quorate.isSet;
   }
 
-  /** Remembers until the next boot, or until `forgetBoot`, that this node was quorate. */
+  /** Records that this node has been quorate, until the next boot or `forgetBoot`. */
   rememberQuorate(): void {
     this.#quorate.set('after a restart the watchdog is fed until the node is quorate');
   }

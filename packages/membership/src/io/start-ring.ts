@@ -1,6 +1,4 @@
-/**
- * Builds a ring out of its parts and runs it in this process.
- */
+/** Assembles the ring's components and runs the ring in this process. */
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import {
@@ -56,7 +54,7 @@ const SUPERVISION_LINES: Readonly<
 const INCARNATION_BOUND = 2 ** 47;
 const monotonicClock: MonotonicClock = { nowMs: () => performance.now() };
 
-/** What is settled before any part is built. */
+/** The validated options and loaded state from which the components are built. */
 interface Foundations {
   readonly options: RingOptions;
   readonly self: LinkedNode;
@@ -69,10 +67,10 @@ interface Foundations {
 }
 
 /**
- * Starts a ring in this process and settles once its sockets are open.
+ * Starts a ring in this process and resolves once its sockets are open.
  *
- * A link whose address is missing does not keep it from starting. Throws a {@link NyxError} where options
- * are wrong or where state directory or clients' socket cannot be used; then nothing of it runs.
+ * A missing link address does not prevent startup. Throws a {@link NyxError}, with nothing left running, if the options
+ * are invalid or the state directory or client socket is unusable.
  */
 export async function startRing(options: RingOptions): Promise<RunningRing> {
   const ring = new Ring(layFoundations(options));
@@ -95,7 +93,7 @@ function layFoundations(options: RingOptions): Foundations {
   };
 }
 
-/** Throws where the nodes, their addresses or the quorum options cannot be. */
+/** Validates the nodes, their addresses and the quorum options. Throws if any are invalid. */
 function settleNodes(options: RingOptions): Pick<Foundations, 'self' | 'nodes'> {
   checkQuorum(options);
   const nodes = withCanonicalAddresses(options.nodes);
@@ -168,7 +166,7 @@ class Ring implements RunningRing {
   readonly #service: ClientService;
   readonly #supervision: Supervision;
   readonly #watchdog: Watchdog;
-  /** Whether anything may run here that must run once in the cluster. */
+  /** True if this node may be running a resource that must be active on only one node. */
   #isOccupied = true;
   readonly #end: (how: 'left' | 'closed') => void;
   readonly #hasLeft = Promise.withResolvers<void>();
@@ -302,7 +300,7 @@ class Ring implements RunningRing {
     });
   }
 
-  /** Throws `NYX_RING_QUORUM_IMPOSSIBLE` with the reason where the number cannot be. */
+  /** Proposes new expected votes. Throws `NYX_RING_QUORUM_IMPOSSIBLE` if the value is invalid. */
   #expectVotes(votes: number): void {
     const { options } = this.#foundations;
     const contradiction =
@@ -368,7 +366,7 @@ class Ring implements RunningRing {
         break;
       case 'left-cluster':
         this.#hasLeft.resolve();
-        // Those who asked for it are answered before their connections end.
+        // Defer shutdown, so that the clients that requested the leave get their reply first.
         setImmediate(() => this.#finish('left'));
         break;
       case 'configuration':

@@ -1,5 +1,6 @@
 /**
- * Supervision in real time: gives the core what clients, processes and the clock do, and carries out what it asks for.
+ * I/O layer of process supervision: feeds client, process and timer events to the state machine and performs its
+ * actions.
  */
 import { assertNever, type MonotonicClock, NyxError } from '@nyx/foundation';
 import type { SupervisedView } from '../contract.ts';
@@ -14,12 +15,12 @@ import type {
 } from '../core/supervision/terms.ts';
 import { ProcessControl } from './process-control.ts';
 
-/** Who has to be told what. */
+/** Callbacks from supervision to the ring process. */
 export interface SupervisionOwner {
   readonly clock: MonotonicClock;
-  /** Asks the program behind that connection for a sign of life. */
+  /** Sends a ping to the client. */
   ping(client: number): void;
-  /** The checking that the program asked for has begun. */
+  /** Notifies the client that its health checks have started. */
   started(client: number): void;
   tell(news: SupervisionNews): void;
 }
@@ -43,7 +44,9 @@ export class Supervision {
     });
   }
 
-  /** Takes the process behind connection `client` under supervision. Throws `NYX_RING_REQUEST_INVALID` with the reason why not. */
+  /**
+   * Registers the process on connection `client`. Throws `NYX_RING_REQUEST_INVALID` with the reason if it is rejected.
+   */
   register(client: number, processId: number | null, terms: SupervisionTerms): Accepted {
     const nowMs = this.#owner.clock.nowMs();
     const { registration, effects } = this.#core.register({ type: 'register', client, processId, terms, nowMs });
@@ -61,7 +64,7 @@ export class Supervision {
     return registration;
   }
 
-  /** Takes what a client has asked for, or that it is gone. */
+  /** Handles a client's request or disconnect. */
   onClient(event: Exclude<ClientEvent, { readonly type: 'register' }>): void {
     this.#step(event);
   }
@@ -70,7 +73,7 @@ export class Supervision {
     this.#step({ type: 'quorum', quorate });
   }
 
-  /** Vital processes that are not well. */
+  /** The vital processes that are unhealthy. */
   get troubles(): SupervisionCore['troubles'] {
     return this.#core.troubles;
   }
@@ -125,7 +128,7 @@ export class Supervision {
     this.#timer = null;
     if (dueMs === null || this.#isClosed) return;
     const delayMs = Math.max(0, Math.ceil(dueMs - this.#owner.clock.nowMs()));
-    // Two turns of the loop: beats that wait in the sockets are read before silence is believed.
+    // Wait two event loop iterations, so that heartbeats queued in the sockets are read before a timeout is declared.
     this.#timer = setTimeout(() => setImmediate(() => setImmediate(() => this.#step({ type: 'timer' }))), delayMs);
   }
 }

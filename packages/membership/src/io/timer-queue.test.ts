@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TimerQueue } from './timer-queue.ts';
 
-/** A queue on a clock that the test sets, and what it fired. */
+/** Creates a timer queue with a manual clock and a record of the timers that fired. */
 function newQueue(): {
   queue: TimerQueue<string>;
   clock: { atMs: number; readings: number };
@@ -26,14 +26,14 @@ function newQueue(): {
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Holds the loop up until every timer of Node that was set is due, then lets it come to them. */
+/** Blocks the event loop until all Node.js timers are due, then lets them run. */
 async function passTimers(): Promise<void> {
   const startMs = performance.now();
   while (performance.now() - startMs < 5);
   await turn();
 }
 
-/** Lets the loop turn, taking `perTurn` datagrams each time, until something fired or `turnsMax` turns are over. */
+/** Runs the event loop, receiving `perTurn` datagrams per iteration, until a timer fires or `turnsMax` is reached. */
 async function turns(
   bed: ReturnType<typeof newQueue>,
   perTurn: (turnsDone: number) => number,

@@ -1,24 +1,27 @@
 /**
- * Fires the cores' timers by the wall of one Node timer, and never before datagrams that were there first.
+ * Runs the state machines' timers on one Node.js timer, and processes queued datagrams before late timers.
  *
- * When a timer fires much too late, this process did not run for a while, and the answers that would
- * excuse the peers wait in the sockets. So the loop first polls until the sockets have been empty once. It does not
- * wait for a poll without any datagram: on a busy ring there is none, and this node's own heartbeats would wait with it.
+ * A very late timer means that the process stalled, and the peers' replies may be waiting in the sockets. The queue
+ * therefore polls until the sockets have been drained once. It does not wait for a completely empty poll, which never
+ * happens on a busy ring and would delay this node's heartbeats.
  */
 import type { MonotonicClock } from '@nyx/foundation';
 
-/** A timer later than this lets waiting datagrams in first. */
+/** If a timer is later than this, queued datagrams are processed first. */
 const LATE_MS = 4;
 const POLLS_MAX = 64;
-/** Node takes up to 32 datagrams from a socket in one poll: with fewer in all, every socket has been emptied. */
+/** Node.js reads up to 32 datagrams per socket and poll. If a poll yields fewer in total, all sockets are drained. */
 const POLL_FULL = 32;
-/** A wake-up is left where it is where it comes less early than this: it finds nothing due and is set anew. */
+/**
+ * The wake-up is rescheduled only if it would be at least this early. Otherwise it fires, finds nothing due and is set
+ * again.
+ */
 const WORTH_PUTTING_OFF_MS = 5;
 
 export interface TimerQueueOptions<Name> {
   readonly clock: MonotonicClock;
   readonly onFired: (timer: Name) => void;
-  /** A number that grows with each datagram taken in. */
+  /** Returns the total number of datagrams received. */
   readonly datagramsTaken: () => number;
 }
 
@@ -34,7 +37,7 @@ export class TimerQueue<Name extends string> {
     this.#options = options;
   }
 
-  /** Replaces the timer of that name, or cancels it where `atMs` is `null`. */
+  /** Sets the named timer, or cancels it if `atMs` is `null`. */
   set(timer: Name, atMs: number | null): void {
     const isWaker = this.#wake !== null && this.#dueMs.get(timer) === this.#wakeAtMs;
     if (atMs === null) this.#dueMs.delete(timer);
@@ -43,7 +46,7 @@ export class TimerQueue<Name extends string> {
     else if (isWaker) this.#putOff();
   }
 
-  /** The timer that the process was to wake for has moved away: an idle one should not wake for nothing. */
+  /** Postpones the wake-up after the earliest timer has moved, so that an idle process does not wake needlessly. */
   #putOff(): void {
     const atMs = this.#earliest()?.atMs ?? Number.POSITIVE_INFINITY;
     if (atMs - this.#wakeAtMs >= WORTH_PUTTING_OFF_MS && atMs !== Number.POSITIVE_INFINITY) this.#schedule(atMs);

@@ -1,8 +1,8 @@
 /**
- * The timing profiles, and the bounds within which single values may be set.
+ * Timing profiles, and the limits for individual timing settings.
  *
- * `default` finds a dead peer in about 300 ms and bears a peer that is stopped for 200 ms; `fast` finds
- * it in about 100 ms and wants hosts with processors to spare; `wide-area` bears round trips of half a second.
+ * `default` detects a dead peer in about 300 ms and tolerates a 200 ms stall. `fast` detects it in about 100 ms and
+ * needs spare CPU capacity. `wide-area` tolerates round-trip times of half a second.
  */
 import { NyxError } from '@nyx/foundation';
 import type { TimingView } from '../contract.ts';
@@ -50,18 +50,22 @@ const SMALLEST_MS = 5;
 const LARGEST_MS = 600_000;
 const BEATS_IN_SUSPICION = 3;
 /**
- * Members that notice a loss at different times, or hear different things of it, may be without a quorum for a suspicion and a consensus
- * timeout. Their watchdogs must bear that, and may have been fed last a third of their time before.
+ * Safety factor for the watchdog timeout. While a new ring forms, members can be without quorum for a suspicion timeout
+ * plus a consensus timeout. The watchdog must outlast that even if a third of its timeout has already elapsed.
  */
 const WATCHDOG_SHARE = 1.5;
 
-/** The token of an idle ring is held for this share of the token timeout: two of it may be lost in a row meanwhile. */
+/**
+ * The idle token is held for this fraction of the token timeout, which leaves time for two consecutive token losses.
+ */
 const HOLD_SHARE = 0.33;
-/** A program answers within this, if at all; whoever has something to send meanwhile asks for the token. */
+/**
+ * How long a two-node ring holds the token for a client's reply. A member that needs the token meanwhile requests it.
+ */
 const LINGER_MS = 2;
 const COEFFICIENT_SHARE = 0.2;
 
-/** What the ring needs beyond the values that people set. */
+/** Derives the ring's internal timing values from the configured ones. */
 export function ringTimingOf(timing: TimingView): RingTiming {
   return {
     tokenTimeoutMs: timing.tokenTimeoutMs,
@@ -76,7 +80,7 @@ export function ringTimingOf(timing: TimingView): RingTiming {
 }
 
 /**
- * Throws `NYX_RING_TIMING_INVALID`, naming the value, where the timing cannot work, or not with a watchdog that resets the host after
+ * Throws `NYX_RING_TIMING_INVALID`, naming the setting, if the timing is invalid or too slow for a watchdog timeout of
  * `watchdogTimeoutMs`.
  */
 export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null = null): void {

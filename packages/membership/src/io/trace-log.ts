@@ -1,9 +1,9 @@
-/** Writes what the cores trace into the log, each kind at its level and in a sentence. */
+/** Writes the state machines' trace events to the log, with a level and a message for each type. */
 import type { Log, LogLevel } from '@nyx/foundation';
 import type { LinksTrace } from '../core/links/links-io.ts';
 import type { RingTrace } from '../core/ring/effects.ts';
 
-/** The traces that people should see; all others are for debugging. */
+/** The traces that operators should see. All others are logged at debug level. */
 const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], readonly [LogLevel, string]>>> = {
   'link-up': ['info', 'link is up'],
   'link-down': ['warn', 'link is down'],

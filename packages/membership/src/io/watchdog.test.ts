@@ -1,4 +1,7 @@
-/** The feeder against a device in virtual time: no stall, crash or restart puts off the reset beyond the time that the peers wait. */
+/**
+ * Tests watchdog feeding in virtual time: no stall, crash or restart may delay the reset beyond the time that peers
+ * wait.
+ */
 import { silentLog } from '@nyx/foundation';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -11,7 +14,10 @@ const TERMS = { watchdogTimeoutMs: 10_000, detectionMs: 700 };
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A host that runs resources. Its device is fed by a write, an open, a new timeout, and a close without the magic character. */
+/**
+ * Models a host that runs resources. Its watchdog is fed by a write, an open, a timeout change, or a close without the
+ * magic character.
+ */
 class Host implements WatchdogDevice {
   readonly path = 'a model';
   resetAtMs = Number.POSITIVE_INFINITY;
@@ -72,7 +78,7 @@ class Host implements WatchdogDevice {
   }
 }
 
-/** Parts of a countdown; the worst delays end just before the reset. */
+/** Delays as fractions of a countdown. The worst cases end just before the reset. */
 const shares = fc.array(fc.oneof(fc.constantFrom(0, 0.9, 0.99), fc.double({ min: 0, max: 3, noNaN: true })), {
   minLength: 1,
   maxLength: 5,
@@ -109,7 +115,7 @@ it('a partitioned host is reset before its peers count it as fenced, whatever st
   });
 });
 
-/** A restart during a partition: the countdown of the previous process is still running. */
+/** Restarts the ring during a partition, while the previous process's countdown is still running. */
 async function restartedWithoutQuorum(): Promise<{ host: Host; ring: Watchdog }> {
   const host = new Host(TERMS.watchdogTimeoutMs);
   host.kill(await host.startRing());

@@ -1,17 +1,17 @@
 /**
- * The watchdog in real time: opens the device, gives the core what this node knows of itself, and feeds the
- * device or leaves it.
+ * I/O layer of the watchdog: opens the device, passes this node's health to the state machine, and feeds the device if
+ * permitted.
  *
- * The peers' waiting time (`resetWithinMs`) depends on one rule here: every feed has a permission of its own, from facts that were read after
- * the previous feed returned. A stall can then delay one feed, and never a queue of them.
+ * The peers' waiting time (`resetWithinMs`) depends on one rule: each feed needs its own permission, based on facts
+ * read after the previous feed returned. A stall can then delay at most one feed.
  */
 import type { Log, MonotonicClock } from '@nyx/foundation';
 import type { GuardTerms, WatchdogView } from '../contract.ts';
 import { WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
 
-/** A watchdog device. Opening it arms it: from then on it resets the host unless it is fed. */
+/** A watchdog device. Opening it arms it, and from then on it resets the host unless it is fed. */
 export interface WatchdogDevice {
-  /** Its name, for people. */
+  /** The device path, used in messages. */
   readonly path: string;
   /**
    * Arms the device and resolves with its timeout. That may feed it once; any further step that feeds it is taken only if `mayFeed` returns
@@ -20,7 +20,7 @@ export interface WatchdogDevice {
   open(mayFeed: () => boolean): Promise<{ readonly timeoutMs: number }>;
   /** Feeds the device once, before it returns. Throws if the write fails. */
   feed(): void;
-  /** Disarms and closes it. */
+  /** Disarms and closes the device. */
   disarm(): void;
 }
 
@@ -31,7 +31,7 @@ export interface WatchdogOwner {
   readonly clock: MonotonicClock;
   readonly log: Log;
   facts(): WatchdogFacts;
-  /** Tells all members what guards this node. */
+  /** Publishes this node's watchdog guarantees to all members. */
   publish(guard: GuardTerms | null): void;
   rememberQuorate(): void;
 }
@@ -58,8 +58,8 @@ export class Watchdog {
   }
 
   /**
-   * Opens the device, if there is one. If feeding is not permitted yet, this resolves at once and the device is opened as soon as it is.
-   * A device that cannot be used keeps nothing from running, and is not published.
+   * Opens the watchdog device, if one is configured. If feeding is not permitted yet, this resolves immediately and the
+   * device is opened later. An unusable device does not prevent startup and is not published.
    */
   async start(): Promise<void> {
     this.#look();
@@ -70,13 +70,13 @@ export class Watchdog {
     return this.#owner.device ? this.#core.view(this.#owner.clock.nowMs()) : NONE;
   }
 
-  /** The node was told that it is quorate. */
+  /** Records that the node has become quorate. */
   onQuorate(): void {
     const { rememberQuorate } = this.#core.step({ type: 'quorate' });
     if (rememberQuorate && this.#owner.device) this.#owner.rememberQuorate();
   }
 
-  /** Ends the feeding. The device is disarmed only where nothing of this node is left that the others could miss. */
+  /** Stops feeding. The device is disarmed only if `inOrder` is true, which means that the node needs no fencing. */
   end(inOrder: boolean): void {
     if (this.#isEnded) return;
     this.#perform(this.#core.step({ type: 'end', inOrder, nowMs: this.#owner.clock.nowMs() }));

@@ -1,4 +1,4 @@
-/** The frames of `proto/client.proto`, which programs and the ring send each other; what each is for stands there. */
+/** Field tables for the frames between clients and the ring. `proto/client.proto` documents each frame. */
 import {
   bool,
   bytes,
@@ -52,7 +52,7 @@ export const ClientFrame = message({
   }),
 });
 
-/** What a program asks of the ring. */
+/** A request from a client to the ring. */
 export type RequestBody = NonNullable<ValueOf<typeof ClientFrame>['body']>;
 
 const RingId = message({ seq: [1, uint64], representative: [2, uint32] });
@@ -116,7 +116,7 @@ export const RingFrame = message({
   }),
 });
 
-/** What the ring says. */
+/** A reply or event from the ring to a client. */
 export type RingFrameBody = NonNullable<ValueOf<typeof RingFrame>['body']>;
-/** What the ring says with a message of this type. */
+/** The ring's reply or event of the given type. */
 export type RingFrameBodyOf<Type extends RingFrameBody['type']> = Extract<RingFrameBody, { readonly type: Type }>;

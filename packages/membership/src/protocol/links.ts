@@ -1,4 +1,4 @@
-/** The messages of `proto/links.proto`; what each is for stands there. */
+/** Field tables for link-layer messages. `proto/links.proto` documents each message. */
 import { bool, bytes, fixed32, list, message, oneOf, optional, string, uint32, uint64 } from '@nyx/foundation/protobuf';
 
 const Hello = message({

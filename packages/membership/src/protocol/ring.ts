@@ -1,4 +1,4 @@
-/** The frames of `proto/ring.proto`, and the entries of messages; what each is for stands there. */
+/** Field tables for ring frames and their entries. `proto/ring.proto` documents each one. */
 import { bool, bytes, list, message, oneOf, optional, string, uint32, uint64 } from '@nyx/foundation/protobuf';
 
 const RingId = message({ seq: [1, uint64], representative: [2, uint32] });
