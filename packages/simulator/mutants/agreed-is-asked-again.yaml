@@ -1,4 +1,4 @@
-description: What was acknowledged and is not in force yet is put to members that were not there.
+description: An acknowledged but uncommitted change must be confirmed again by members that joined later.
 caught-by: --script packages/simulator/test/clusters/acknowledged-then-met-by-a-full-disk.txt
 edits:
   - file: packages/crm/src/controller/replica/enter-component.ts

@@ -1,4 +1,4 @@
-description: A request is answered before any disk has it.
+description: A request is acknowledged before it is on any disk.
 caught-by: --cluster --seeds 2 --from 5
 edits:
   - file: packages/crm/src/controller/submissions.ts

@@ -1,4 +1,4 @@
-description: The last of two nodes goes on after a boot whatever the device of its peer says.
+description: After a boot, the last survivor of two nodes resumes whatever power state its peer's fence device reports.
 caught-by: --script packages/simulator/test/clusters/last-one-was-overruled.txt
 edits:
   - file: packages/crm/src/controller/life/life.ts

@@ -1,4 +1,4 @@
-description: Members of a group are not told who joins it elsewhere.
+description: Group members are not notified when a client joins the group on another node.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/groups/groups.ts

@@ -1,4 +1,4 @@
-description: A member says that it has received one message more than it has.
+description: A member reports having received one more message than it has.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

@@ -1,4 +1,4 @@
-description: Hosts that get their power back together have six seconds to come, and not a minute.
+description: Hosts that boot together get six seconds to join instead of a minute.
 caught-by: --script packages/simulator/test/clusters/one-boots-more-slowly.txt
 edits:
   - file: packages/crm/src/controller/planning/absence-watch.ts

@@ -1,4 +1,4 @@
-description: What is blocked is probed anew, and then recovered, where another instance is to be promoted.
+description: A blocked instance is probed again and then recovered when another instance is about to be promoted.
 caught-by: --cluster --scenario tickets --seeds 1 --from 47
 edits:
   - file: packages/crm/src/controller/planning/safety.ts

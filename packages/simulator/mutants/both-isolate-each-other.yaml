@@ -1,4 +1,4 @@
-description: Of two nodes that lose each other neither holds back.
+description: When two nodes are partitioned, neither delays its fencing.
 caught-by: --script packages/simulator/test/clusters/device-slower-than-another.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts

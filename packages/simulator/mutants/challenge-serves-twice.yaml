@@ -1,4 +1,4 @@
-description: The challenge that a session has answered serves again.
+description: A handshake challenge stays valid after a session has answered it.
 caught-by: --seeds 100 --from 78
 edits:
   - file: packages/membership/src/core/protection/handshake.ts

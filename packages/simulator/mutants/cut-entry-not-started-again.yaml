@@ -1,4 +1,4 @@
-description: An entry that was cut when the ring changed goes on in the middle.
+description: A message interrupted by a ring change continues from the middle instead of restarting.
 caught-by: --seeds 150 --from 1
 edits:
   - file: packages/membership/src/core/ordering/submission-queue.ts

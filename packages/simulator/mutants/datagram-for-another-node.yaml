@@ -1,4 +1,4 @@
-description: A datagram that was sealed for another node is taken in.
+description: A datagram encrypted for another node is accepted.
 caught-by: --seeds 60 --from 8
 edits:
   - file: packages/membership/src/core/links/admission.ts

@@ -1,4 +1,4 @@
-description: A member that dies in recovery is waited for until the token is lost.
+description: The death of a member during recovery is not acted on until the token is lost.
 caught-by: --seeds 100 --from 6
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts

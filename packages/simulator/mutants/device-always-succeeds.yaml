@@ -1,4 +1,4 @@
-description: An isolation counts as done although the device has failed.
+description: Fencing counts as successful although the fence device failed.
 caught-by: --script packages/simulator/test/clusters/device-broken-for-minutes.txt
 edits:
   - file: packages/crm/src/controller/local-duties.ts

@@ -1,4 +1,4 @@
-description: Messages are forgotten as soon as they are delivered.
+description: Messages are discarded as soon as they are delivered, before all members have them.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ordering/ring-instance.ts

@@ -1,4 +1,4 @@
-description: A node that is alone says of resources what its disk says.
+description: A lone node reports the resource states from its disk as current.
 caught-by: --script packages/simulator/test/clusters/nothing-seen-nothing-said.txt
 edits:
   - file: packages/crm/src/controller/status/resource-status.ts

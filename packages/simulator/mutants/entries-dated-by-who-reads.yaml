@@ -1,4 +1,4 @@
-description: An entry of the journal has the time of whoever hears the message, and not of who sent it.
+description: An event log entry gets the timestamp of each recipient instead of the sender's.
 caught-by: --cluster --seeds 2 --from 1
 edits:
   - file: packages/crm/src/controller/manager-core.ts

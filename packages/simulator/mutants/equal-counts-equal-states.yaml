@@ -1,4 +1,5 @@
-description: Members that have heard as many messages count as equal, also where they heard them apart.
+description: >-
+  Members that applied the same number of messages count as in sync, even if they did so in different partitions.
 caught-by: --script packages/simulator/test/clusters/as-much-heard-apart.txt
 edits:
   - file: packages/crm/src/controller/sync/primary-component.ts

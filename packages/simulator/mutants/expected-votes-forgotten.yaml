@@ -1,4 +1,4 @@
-description: Expected votes that were set are forgotten when the nodes restart.
+description: Expected votes set at run time are lost when the nodes restart.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/quorum/expected-votes.ts

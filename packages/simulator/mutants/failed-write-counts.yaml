@@ -1,4 +1,4 @@
-description: A change that a disk could not take counts as written there.
+description: A change counts as written on a node whose disk write failed.
 caught-by: --script packages/simulator/test/clusters/disks-full-for-a-while.txt
 edits:
   - file: packages/crm/src/controller/disk-duty.ts

@@ -1,4 +1,4 @@
-description: A node that was started again still has the failures of its former start.
+description: A rebooted node keeps the failures of its previous incarnation.
 caught-by: --script packages/simulator/test/clusters/failures-end-with-the-boot.txt
 edits:
   - file: packages/crm/src/controller/replica/manager-restart.ts

@@ -1,4 +1,4 @@
-description: A node that is given time to come is isolated for what its last start had left.
+description: A node that is still expected to boot is fenced for a failure of its previous incarnation.
 caught-by: --script packages/simulator/test/clusters/stop-failed-and-all-lose-power.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts

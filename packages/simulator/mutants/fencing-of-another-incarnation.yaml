@@ -1,4 +1,4 @@
-description: A report of fencing counts for whatever incarnation.
+description: A fencing report is applied to any incarnation of the node.
 caught-by: --seeds 100 --from 6
 edits:
   - file: packages/membership/src/core/ring/peer-ledger.ts

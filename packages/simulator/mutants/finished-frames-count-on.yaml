@@ -1,4 +1,4 @@
-description: The bytes of frames that were put together count as unfinished for ever.
+description: The bytes of reassembled frames are never released from the reassembly limit.
 caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/links/reassembler.ts

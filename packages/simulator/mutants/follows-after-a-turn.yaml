@@ -1,4 +1,4 @@
-description: What was to follow a success follows it, whatever has been decided since.
+description: The pending actions of a plan still run after the plan has been aborted.
 caught-by: --script packages/simulator/test/clusters/in-standby-between-two-starts.txt
 edits:
   - file: packages/crm/src/controller/state/follow-ups.ts

@@ -1,4 +1,4 @@
-description: What a former start of a peer has sent counts still.
+description: Frames from a previous incarnation of a peer are still accepted.
 caught-by: --seeds 100 --from 5
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts

@@ -1,4 +1,4 @@
-description: A frame that comes over two links is given to the ring twice.
+description: A frame that arrives over two links is passed to the ring twice.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/links/links-core.ts

@@ -1,4 +1,4 @@
-description: A manager that the others have given up does not begin anew.
+description: A manager that its peers have evicted does not restart itself.
 caught-by: --script packages/simulator/test/clusters/given-up-and-there.txt
 edits:
   - file: packages/crm/src/controller/life/life.ts

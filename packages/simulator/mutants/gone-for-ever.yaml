@@ -1,4 +1,4 @@
-description: A majority that has been off believes its disks that a node is gone.
+description: After a power loss, a majority trusts the record on its disks that a node is fenced or has left.
 caught-by: --script packages/simulator/test/clusters/majority-was-overruled.txt
 edits:
   - file: packages/crm/src/controller/replica/enter-component.ts

@@ -1,4 +1,5 @@
-description: A node that is gone counts as having been in the first ring without it, and so later than a new start of it.
+description: >-
+  A departed node is recorded with the number of the first ring without it, so the record outranks its new incarnation.
 caught-by: --seeds 150 --from 1
 edits:
   - file: packages/membership/src/core/ring/peer-ledger.ts

@@ -1,4 +1,4 @@
-description: Groups are given configurations that change nothing.
+description: Groups receive configurations that change nothing.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/groups/groups.ts

@@ -1,4 +1,4 @@
-description: Half of the nodes decide for the cluster.
+description: Exactly half of the nodes can form the primary partition.
 caught-by: --script packages/simulator/test/clusters/one-of-two-returns.txt
 edits:
   - file: packages/crm/src/controller/sync/primary-component.ts

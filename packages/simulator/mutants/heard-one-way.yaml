@@ -1,4 +1,4 @@
-description: A heartbeat that does not echo ours proves a link.
+description: A heartbeat keeps a link up even if it does not echo this node's heartbeat.
 caught-by: --seeds 60 --from 2
 edits:
   - file: packages/membership/src/core/links/link-detector.ts

@@ -1,4 +1,4 @@
-description: A member with something to send does not ask for the token of an idle ring.
+description: A member with a message to send does not request the token of an idle ring.
 caught-by: --seeds 100 --from 7
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

@@ -1,4 +1,4 @@
-description: A node whose own stop has failed runs the agent that isolates it.
+description: A node with a failed stop runs the fence agent against itself.
 caught-by: --script packages/simulator/test/clusters/own-stop-fails.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts

@@ -1,4 +1,4 @@
-description: The result of an isolation counts for a node that has come back in another start meanwhile.
+description: A fencing result is applied to a node that has since returned as a new incarnation.
 caught-by: --script packages/simulator/test/clusters/back-before-the-device-answers.txt
 edits:
   - file: packages/crm/src/controller/replica/fencing.ts

@@ -1,4 +1,4 @@
-description: The result of an isolation is awaited from a member that has died meanwhile.
+description: The cluster keeps waiting for a fencing result from a member that has died.
 caught-by: --script packages/simulator/test/clusters/isolator-dies.txt
 edits:
   - file: packages/crm/src/controller/replica/presence.ts

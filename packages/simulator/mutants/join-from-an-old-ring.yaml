@@ -1,4 +1,4 @@
-description: Joins from before the present ring are followed.
+description: Join messages sent before the current ring formed are acted on.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts

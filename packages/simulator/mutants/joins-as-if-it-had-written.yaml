@@ -1,4 +1,4 @@
-description: What is being written counts as written by a member that joins and cannot write.
+description: A pending change counts as written on a joining member that cannot write to its disk.
 caught-by: --script packages/simulator/test/clusters/joins-with-a-read-only-disk.txt
 edits:
   - file: packages/crm/src/controller/manager-core.ts

@@ -1,4 +1,4 @@
-description: Once the journal is as long as it may be, nothing new is written there.
+description: Once the event log is full, new entries are dropped instead of old ones.
 caught-by: --script packages/simulator/test/clusters/journal-as-long-as-it-may-be.txt
 edits:
   - file: packages/crm/src/controller/state/journal.ts

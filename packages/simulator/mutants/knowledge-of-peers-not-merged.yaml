@@ -1,4 +1,4 @@
-description: Partitions that merge do not tell each other of absent peers.
+description: Merging partitions do not exchange their state of absent peers.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ring/peer-ledger.ts

@@ -1,4 +1,4 @@
-description: To the last look before a start, nothing runs on a node that is lost.
+description: The final safety check before a start assumes that a lost node runs no resources.
 caught-by: --script packages/simulator/test/clusters/the-last-look.txt
 edits:
   - file: packages/crm/src/controller/planning/safety.ts

@@ -1,4 +1,4 @@
-description: The record of who may decide names those of the time before.
+description: The record of the primary partition lists the previous members instead of the new ones.
 caught-by: --script packages/simulator/test/clusters/sole-last-one-returns.txt
 edits:
   - file: packages/crm/src/controller/sync/primary-component.ts

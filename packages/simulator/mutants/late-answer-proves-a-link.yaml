@@ -1,4 +1,4 @@
-description: An answer proves a link however late it is.
+description: A heartbeat reply keeps a link up no matter how late it is.
 caught-by: --seeds 100 --from 3
 edits:
   - file: packages/membership/src/core/links/link-detector.ts

@@ -1,4 +1,4 @@
-description: How long a device needs is known from its first isolations, not from its latest ones.
+description: A fence device's duration is estimated from its first runs instead of its most recent ones.
 caught-by: --script packages/simulator/test/clusters/devices-grow-slower.txt
 edits:
   - file: packages/crm/src/controller/replica/fencing.ts

@@ -1,4 +1,4 @@
-description: A node takes leave before what it runs has stopped.
+description: A node shuts down before its resources have stopped.
 caught-by: --script packages/simulator/test/clusters/leaves-in-order.txt
 edits:
   - file: packages/crm/src/controller/planning/next-steps.ts

@@ -1,4 +1,6 @@
-description: What a node was running when it was cut off is looked for as it is configured now, not as it was started.
+description: >-
+  Resources left running on a fabric-fenced node are probed with the current parameters, not those they were started
+  with.
 caught-by: --script packages/simulator/test/clusters/cut-off-with-the-old-address.txt
 edits:
   - file: packages/crm/src/controller/replica/manager-restart.ts

@@ -1,4 +1,4 @@
-description: A link that failed is up again after one answer.
+description: A failed link comes up again after a single reply.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/links/link-detector.ts

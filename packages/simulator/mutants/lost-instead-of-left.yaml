@@ -1,4 +1,4 @@
-description: When partitions merge, a node that took leave is taken for lost.
+description: When partitions merge, a node that shut down gracefully is reported as lost.
 caught-by: --seeds 100 --from 6
 edits:
   - file: packages/membership/src/core/ring/peer-ledger.ts

@@ -1,4 +1,4 @@
-description: Of two nodes that lose each other the one with the lower id stays, whoever serves.
+description: The node with the lower ID wins the two-node fence race, whichever node runs the service.
 caught-by: --script packages/simulator/test/clusters/holder-with-the-higher-id.txt
 edits:
   - file: packages/crm/src/controller/fencing/delay.ts

@@ -1,4 +1,4 @@
-description: A node whose manager never comes back is waited for without end.
+description: The cluster waits forever for a node whose manager never returns.
 caught-by: --script packages/simulator/test/clusters/manager-never-returns.txt
 edits:
   - file: packages/crm/src/controller/planning/absence-watch.ts

@@ -1,4 +1,4 @@
-description: A node is isolated although its manager has been away for a few seconds only.
+description: A node is fenced after its manager has been down for only a few seconds.
 caught-by: --script packages/simulator/test/clusters/removed-while-its-manager-is-away.txt
 edits:
   - file: packages/crm/src/controller/planning/absence-watch.ts

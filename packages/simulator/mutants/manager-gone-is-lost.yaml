@@ -1,4 +1,4 @@
-description: A node whose manager has ended counts as lost.
+description: A node counts as lost as soon as its manager exits.
 caught-by: --script packages/simulator/test/clusters/all-managers-end-at-once.txt
 edits:
   - file: packages/crm/src/controller/replica/presence.ts

@@ -1,4 +1,4 @@
-description: Group members that did not come along stay in their groups.
+description: Clients on nodes that left the ring stay in their groups.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/groups/groups.ts

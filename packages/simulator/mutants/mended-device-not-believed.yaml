@@ -1,4 +1,4 @@
-description: A device that has called a member off is not believed when it tells the truth again.
+description: A fence device that reported a running member as off is not trusted again when it reports correctly.
 caught-by: --script packages/simulator/test/clusters/off-of-a-host-that-runs.txt
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts

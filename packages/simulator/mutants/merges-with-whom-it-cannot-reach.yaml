@@ -1,4 +1,4 @@
-description: Rings merge although not everybody reaches everybody.
+description: Rings merge although some of their members cannot reach each other.
 caught-by: --seeds 150 --from 8
 edits:
   - file: packages/membership/src/core/ring/merge-detector.ts

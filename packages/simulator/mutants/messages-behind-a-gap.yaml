@@ -1,4 +1,4 @@
-description: Messages behind a missing one are delivered whoever sent them.
+description: Messages after a lost message are delivered even if their sender is not in the transitional configuration.
 caught-by: --seeds 150 --from 1
 edits:
   - file: packages/membership/src/core/ordering/final-delivery.ts

@@ -1,4 +1,4 @@
-description: Of several messages in a row that a member lacks it tells the first alone.
+description: A member that lacks several consecutive messages reports only the first as missing.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/ordering/message-store.ts

@@ -1,5 +1,4 @@
-description: >-
-  A move goes on holding after it has arrived: the resource never runs again where it was.
+description: A move stays in effect after it completes, so the resource can never return to its original node.
 caught-by: --script packages/simulator/test/clusters/move-has-ended.txt
 edits:
   - file: packages/crm/src/controller/replica/operations.ts

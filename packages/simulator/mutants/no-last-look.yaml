@@ -1,4 +1,4 @@
-description: Nothing is looked at again before a start.
+description: The final safety check before a start is skipped.
 caught-by: --script packages/simulator/test/clusters/the-last-look.txt
 edits:
   - file: packages/crm/src/controller/planning/safety.ts

@@ -1,4 +1,4 @@
-description: Two datagrams are sealed with one nonce.
+description: Two datagrams are encrypted with the same nonce.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/protection/sealer.ts

@@ -1,4 +1,4 @@
-description: A node is off that was so once, though it has shown since that it lives.
+description: A node counts as powered off although it has responded since the power status query.
 caught-by: --script packages/simulator/test/clusters/off-and-heard-since.txt
 edits:
   - file: packages/crm/src/controller/fencing/power-duty.ts

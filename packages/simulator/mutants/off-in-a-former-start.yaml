@@ -1,4 +1,4 @@
-description: The word that a node is off holds for its next start too.
+description: An "off" power status is also applied to the node's next incarnation.
 caught-by: --script packages/simulator/test/clusters/off-in-a-former-start.txt
 edits:
   - file: packages/crm/src/controller/fencing/power-duty.ts

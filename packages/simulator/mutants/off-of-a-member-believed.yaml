@@ -1,4 +1,4 @@
-description: A device is believed that calls a member off.
+description: A fence device stays trusted after it reports a running member as off.
 caught-by: --script packages/simulator/test/clusters/off-of-a-host-that-runs.txt
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts

@@ -1,4 +1,4 @@
-description: A host that its device is asked about is switched off meanwhile.
+description: A host is powered off while a power status query for it is still pending.
 caught-by: --script packages/simulator/test/clusters/off-needs-no-off.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts

@@ -1,4 +1,4 @@
-description: The promise to be back soon holds for later starts of the node too.
+description: A restart announcement also applies to later incarnations of the node.
 caught-by: --script packages/simulator/test/clusters/restart-announced.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts

@@ -1,4 +1,4 @@
-description: A member takes messages of its old ring after it has told what it holds of it.
+description: A member accepts messages of its old ring after reporting its old-ring state in the commit token.
 caught-by: --seeds 100 --from 9
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts

@@ -1,4 +1,4 @@
-description: A member that has written its state counts as having written changes that were proposed afterwards.
+description: A member's state write also counts for changes that were proposed after that state.
 caught-by: --script packages/simulator/test/clusters/joins-with-a-slow-disk.txt
 edits:
   - file: packages/crm/src/controller/replica/changes.ts

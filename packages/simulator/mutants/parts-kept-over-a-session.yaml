@@ -1,4 +1,4 @@
-description: Parts of frames of a former session are kept in the next.
+description: Frame fragments of a previous session are kept in the next session.
 caught-by: --seeds 100 --from 15
 edits:
   - file: packages/membership/src/core/links/peer-links.ts

@@ -1,4 +1,4 @@
-description: Parts of two long frames are put together.
+description: Fragments of two different frames are reassembled into one.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/links/reassembler.ts

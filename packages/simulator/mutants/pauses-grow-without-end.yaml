@@ -1,4 +1,4 @@
-description: The pause between attempts to isolate a node doubles without end.
+description: The backoff between fencing attempts doubles without limit.
 caught-by: --script packages/simulator/test/clusters/device-broken-for-minutes.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-machine.ts

@@ -1,4 +1,4 @@
-description: A program that depends on the quorum goes on without it.
+description: A supervised program that requires quorum keeps running without it.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/supervision/supervision-core.ts

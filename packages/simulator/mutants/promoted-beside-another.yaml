@@ -1,4 +1,4 @@
-description: Nothing is looked at again before a promotion.
+description: The final safety check before a promotion is skipped.
 caught-by: --script packages/simulator/test/clusters/the-last-look-before-a-promotion.txt
 edits:
   - file: packages/crm/src/controller/planning/safety.ts

@@ -1,4 +1,4 @@
-description: Of two nodes that lose each other, the one on which something is promoted holds no more than the other.
+description: A promoted instance gives its node no advantage in the two-node fence race.
 caught-by: --script packages/simulator/test/clusters/promoted-on-the-higher-id.txt
 edits:
   - file: packages/crm/src/controller/replica/records.ts

@@ -1,4 +1,4 @@
-description: Half of the votes make a quorum.
+description: Exactly half of the votes is enough for quorum.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/quorum/quorum.ts

@@ -1,4 +1,4 @@
-description: Recovery does not owe the first message that someone lacks.
+description: Ring recovery does not retransmit the first message that a member lacks.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ring/recovery-plan.ts

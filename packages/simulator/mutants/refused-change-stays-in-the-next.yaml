@@ -1,4 +1,4 @@
-description: A change that a disk refused stays in what was proposed on top of it.
+description: A change that failed on a disk write remains part of the change proposed on top of it.
 caught-by: --script packages/simulator/test/clusters/two-changes-and-one-is-refused.txt
 edits:
   - file: packages/crm/src/controller/replica/changes.ts

@@ -1,4 +1,4 @@
-description: What is taken out of the configuration before its managers end is known to nobody afterwards.
+description: A resource that was removed from the configuration but still runs is forgotten when all managers restart.
 caught-by: --script packages/simulator/test/clusters/taken-out-and-all-managers-end.txt
 edits:
   - file: packages/crm/src/controller/planning/cluster-model.ts

@@ -1,4 +1,4 @@
-description: Datagrams count however often they arrive.
+description: Replayed datagrams are accepted.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/protection/replay-window.ts

@@ -1,4 +1,4 @@
-description: A node that starts does not take its last reservation for used.
+description: A starting node reuses ring numbers from its last reservation.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ring/sequence-reservation.ts

@@ -1,4 +1,4 @@
-description: That a lost node was reset is not said again in the next ring.
+description: A member does not report again in the next ring that its wait for a watchdog reset is over.
 caught-by: --seeds 150 --from 2
 edits:
   - file: packages/membership/src/core/guard/self-fencing.ts

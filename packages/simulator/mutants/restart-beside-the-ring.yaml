@@ -1,4 +1,4 @@
-description: Members are not told of the new start of a node that is met beside their ring.
+description: Members are not notified of the new incarnation of a node that is reachable but outside their ring.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts

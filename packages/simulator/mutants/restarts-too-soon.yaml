@@ -1,4 +1,4 @@
-description: A program that fails again and again is not waited for twice as long each time.
+description: The restart backoff of a repeatedly failing program grows linearly instead of doubling.
 caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/supervision/supervised.ts

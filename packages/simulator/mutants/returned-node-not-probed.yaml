@@ -1,4 +1,4 @@
-description: What was on record of a node holds when its manager has begun anew, and nothing is probed there.
+description: A node's resource history is kept when its manager restarts, so its resources are not probed again.
 caught-by: --script packages/simulator/test/clusters/read-only-disk.txt
 edits:
   - file: packages/crm/src/controller/replica/manager-restart.ts

@@ -1,4 +1,4 @@
-description: What the others have sent in a rotation of the token is not counted.
+description: Flow control ignores the frames that other members sent in the same token rotation.
 caught-by: --seeds 60 --from 8
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

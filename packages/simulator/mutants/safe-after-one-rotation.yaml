@@ -1,4 +1,4 @@
-description: A message is taken for safe after one sight of the token instead of two.
+description: A message counts as safe after one token visit instead of two.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

@@ -1,4 +1,4 @@
-description: What another member knew to be safe is not counted at the end of a ring.
+description: When a ring ends, a member ignores which messages the other members knew to be safe.
 caught-by: --seeds 60 --from 10
 edits:
   - file: packages/membership/src/core/ordering/final-delivery.ts

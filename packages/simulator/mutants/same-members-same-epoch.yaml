@@ -1,4 +1,4 @@
-description: The same members in the same ring are in the same epoch, whoever has come and gone meanwhile.
+description: The same members in the same ring get the same epoch, even if another manager joined and left in between.
 caught-by: --script packages/simulator/test/clusters/comes-and-goes-while-managers-stand-still.txt
 edits:
   - file: packages/crm/src/controller/sync/epoch.ts

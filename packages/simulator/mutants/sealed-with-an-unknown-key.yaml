@@ -1,4 +1,4 @@
-description: Datagrams are sealed with a key that their recipient does not hold yet.
+description: Datagrams are encrypted with a key that the recipient does not have yet.
 caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/links/link-sender.ts

@@ -1,4 +1,4 @@
-description: Clients' messages are sent before the members of a ring have told each other of their groups.
+description: Client messages are sent before the members of a ring have exchanged their group memberships.
 caught-by: --seeds 100 --from 8
 edits:
   - file: packages/membership/src/core/ordering/submission-queue.ts

@@ -1,4 +1,4 @@
-description: A session is believed although it did not answer the challenge.
+description: A session is accepted although it did not answer the challenge.
 caught-by: --seeds 60 --from 24
 edits:
   - file: packages/membership/src/core/protection/handshake.ts

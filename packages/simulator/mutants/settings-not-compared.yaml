@@ -1,4 +1,4 @@
-description: Nodes with other local settings are let in.
+description: Nodes with different local settings are admitted to the ring.
 caught-by: --seeds 150 --from 49
 edits:
   - file: packages/membership/src/core/protection/handshake.ts

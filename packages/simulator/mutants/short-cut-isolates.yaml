@@ -1,4 +1,4 @@
-description: Of two nodes that lose each other the holder isolates the other one at once.
+description: In a two-node partition, the active node fences its peer without waiting for the grace period.
 caught-by: --script packages/simulator/test/clusters/short-cuts-cost-nobody.txt
 edits:
   - file: packages/crm/src/controller/fencing/delay.ts

@@ -1,4 +1,4 @@
-description: A member whose kernel is silent is given up, whether it has power or not.
+description: A member whose kernel does not answer is evicted without checking its power state.
 caught-by: --script packages/simulator/test/clusters/a-blink-changes-no-member.txt
 edits:
   - file: packages/crm/src/controller/fencing/silence-duty.ts

@@ -1,4 +1,4 @@
-description: Rotations in which a member lacks something count on after it was made good.
+description: The count of token rotations in which a member lacked messages is not reset when the member catches up.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

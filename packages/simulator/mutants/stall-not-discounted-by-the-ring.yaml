@@ -1,4 +1,4 @@
-description: After a stall of its own the ring goes on with its old waits.
+description: The ring does not restart its timeouts after the node's own stall.
 caught-by: --seeds 150 --from 1
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts

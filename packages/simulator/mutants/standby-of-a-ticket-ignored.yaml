@@ -1,4 +1,4 @@
-description: Plans do not know that a ticket is in standby.
+description: The scheduler ignores that a ticket is in standby.
 caught-by: --cluster --scenario tickets --seeds 1 --from 2
 edits:
   - file: packages/crm/src/controller/state/tickets.ts

@@ -1,4 +1,4 @@
-description: A start does not wait for the isolation of a node that may run the same.
+description: A start does not wait for the fencing of a node that may run the same resource.
 caught-by: --script packages/simulator/test/clusters/the-last-look.txt
 edits:
   - file: packages/crm/src/controller/planning/controller.ts

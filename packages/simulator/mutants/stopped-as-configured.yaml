@@ -1,4 +1,4 @@
-description: A resource is stopped with what the configuration says now, not with what it was started with.
+description: A resource is stopped with its current parameters instead of those it was started with.
 caught-by: --script packages/simulator/test/clusters/changed-parameter.txt
 edits:
   - file: packages/crm/src/controller/planning/dispatch.ts

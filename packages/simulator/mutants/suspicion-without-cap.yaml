@@ -1,4 +1,4 @@
-description: Suspicion widens without a bound.
+description: The suspicion timeout grows without limit after stalls.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/links/stall-meter.ts

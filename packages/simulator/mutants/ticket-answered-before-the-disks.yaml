@@ -1,4 +1,4 @@
-description: What booth says of a ticket is answered before any disk has it.
+description: A ticket change from booth is acknowledged before it is on any disk.
 caught-by: --cluster --scenario tickets --seeds 1 --from 9
 edits:
   - file: packages/crm/src/controller/replica/attributes.ts

@@ -1,4 +1,4 @@
-description: A token that was sent again is used again.
+description: A retransmitted token is processed a second time.
 caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

@@ -1,4 +1,4 @@
-description: A token that is late is warned of when it is nearly lost, and called lost too early.
+description: The token is declared lost too soon after the late-token warning.
 caught-by: --seeds 100 --from 1
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts

@@ -1,4 +1,4 @@
-description: What a node left running when it took leave is forgotten.
+description: Resources that a node left running at its graceful shutdown are forgotten.
 caught-by: --script packages/simulator/test/clusters/left-with-an-unmanaged-service.txt
 edits:
   - file: packages/crm/src/controller/replica/presence.ts

@@ -1,4 +1,4 @@
-description: Who enters a ring with a member that need not wait for all waits on.
+description: A node stays in wait-for-all after joining a ring with a member that has already satisfied it.
 caught-by: --seeds 150 --from 1
 edits:
   - file: packages/membership/src/core/ring/membership-core.ts

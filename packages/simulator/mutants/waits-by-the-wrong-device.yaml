@@ -1,4 +1,4 @@
-description: Whoever of two nodes has to hold back waits by the device that isolates its peer, not by the one that isolates itself.
+description: In a two-node fence race, a node bases its delay on the device that fences its peer instead of its own.
 caught-by: --script packages/simulator/test/clusters/device-slower-than-another.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts

@@ -1,4 +1,4 @@
-description: A node that is not quorate any more feeds its watchdog.
+description: A node keeps feeding its watchdog after losing quorum.
 caught-by: --seeds 100 --from 2
 edits:
   - file: packages/membership/src/core/guard/watchdog-core.ts

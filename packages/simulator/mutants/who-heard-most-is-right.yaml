@@ -1,4 +1,5 @@
-description: Of two copies that one holds which heard more messages, and not the one that decided last.
+description: >-
+  When two states merge, the one with more messages wins instead of the one from the latest primary partition.
 caught-by: --script packages/simulator/test/clusters/alive-and-behind.txt
 edits:
   - file: packages/crm/src/controller/sync/primary-component.ts

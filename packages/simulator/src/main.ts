@@ -47,11 +47,11 @@ function explain(kind: WorldKind, seed: number, scenario: string | null): void {
   kind.run({ seed, scenario, skippedFaults: shortest.skipped, onTrace });
   console.error(`\nseed ${seed}: ${failing.violation.message}`);
   console.error(
-    `the last ${Math.min(lines.length, TRACE_LINES_MAX)} of ${lines.length} events with the faults below alone:`,
+    `last ${Math.min(lines.length, TRACE_LINES_MAX)} of ${lines.length} events, with only the faults listed below:`,
   );
   for (const line of lines.slice(-TRACE_LINES_MAX)) console.error(line);
   if (failing.faults.length > 0)
-    console.error(`${shortest.faults.length} of ${failing.faults.length} faults are enough:`);
+    console.error(`${shortest.faults.length} of ${failing.faults.length} faults reproduce the violation:`);
   for (const fault of shortest.faults) console.error(`${fault.atMs.toFixed(3).padStart(12)} ${fault.words}`);
   const again = scenario === null ? '' : ` --scenario ${scenario}`;
   console.error(`replay with: pnpm sim${kind.option} --seed ${seed}${again}`);
@@ -99,7 +99,7 @@ function runInProcess(from: number, count: number, options: CommandOptions): Pro
       tally = message as Tally;
     });
     child.on('exit', (status) => {
-      if (tally === null) reject(new Error(`the process for seeds from ${from} ended with status ${status}`));
+      if (tally === null) reject(new Error(`the worker for seeds from ${from} exited with status ${status}`));
       else resolve(tally);
     });
   });
@@ -133,7 +133,7 @@ async function run(options: CommandOptions): Promise<number> {
   if (first !== undefined && !isPart && !options.untilViolation) explain(options.kind, first.seed, options.scenario);
   const wantsCoverage = tally.seeds >= SEEDS_FOR_COVERAGE && options.scenario === null && !isPart;
   const missing = wantsCoverage ? missingCoverage(new Map(tally.coverage), options.kind.requiredCoverage) : [];
-  if (missing.length > 0) console.error(`never met: ${missing.join('; ')}`);
+  if (missing.length > 0) console.error(`missing coverage: ${missing.join('; ')}`);
   console.log(summary(tally));
   return tally.failures.length > 0 || missing.length > 0 ? 1 : 0;
 }

@@ -12,7 +12,7 @@ const simulate = (...args: readonly string[]): { status: number | null; stdout: 
   spawnSync(process.execPath, [MAIN, ...args], { encoding: 'utf8', maxBuffer: 2 ** 28 });
 
 test.each(['ring', 'cluster'])(
-  'a run of a %s twice over is the same to the byte, in one process or in two',
+  'a %s simulation gives identical output when repeated, in one process or two',
   (world) => {
     const args = [...(world === 'cluster' ? ['--cluster'] : []), '--seeds', '4', '--from', '11', '--json'];
     const first = simulate(...args);
@@ -25,7 +25,7 @@ test.each(['ring', 'cluster'])(
 );
 
 test(
-  'a violation is exit status 1, and what explains it is enough to see it again',
+  'exits with status 1 on a violation and prints how to reproduce it',
   () => {
     const { status, stdout, stderr } = simulate('--mutant', MUTANT, '--seeds', '60', '--until-violation', '--json');
     expect(status).toBe(1);
@@ -35,7 +35,7 @@ test(
     const again = simulate('--mutant', MUTANT, '--seeds', '1', '--from', seed?.[1] ?? '');
     expect(again.status).toBe(1);
     expect(again.stderr).toContain(seed?.[0] ?? 'nothing');
-    expect(again.stderr).toMatch(/\d+ of \d+ faults are enough:/);
+    expect(again.stderr).toMatch(/\d+ of \d+ faults reproduce the violation:/);
     expect(again.stderr).toContain(`replay with: pnpm sim --seed ${seed?.[1]}`);
     const inWorker = simulate('--mutant', MUTANT, '--seeds', '1', '--from', seed?.[1] ?? '', '--jobs', '2');
     expect(inWorker.stdout).toBe(again.stdout);
@@ -43,7 +43,7 @@ test(
   DEADLINE_MS,
 );
 
-test('what is not understood, or does not apply, is exit status 2', () => {
+test('exits with status 2 on invalid arguments or an unknown mutant', () => {
   for (const args of [
     ['--seeds', 'many'],
     ['--scenario', 'none'],

@@ -70,7 +70,7 @@ test.each([
   expect(() => mutateSources(example('a < b', 'true'), () => source)).toThrow(message);
 });
 
-test.each(['aru-off-by-one', 'isolation-covers-the-next-start'])('%s is caught', { timeout: 600_000 }, async (name) => {
+test.each(['aru-off-by-one', 'fencing-covers-next-incarnation'])('%s is caught', { timeout: 600_000 }, async (name) => {
   expect(await runMutant(readMutant(name))).toMatchObject({ caught: true });
 });
 

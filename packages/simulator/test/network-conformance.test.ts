@@ -33,12 +33,12 @@ describe.each([
     );
 
   const allGiven = (cluster: NetworkedCluster, count: number): Promise<void> =>
-    cluster.until(`everybody is given ${count} messages`, () =>
+    cluster.until(`all nodes deliver ${count} messages`, () =>
       NODES.every((node) => cluster.delivered(node).length === count),
     );
 
   test(
-    'messages of all, short, cut over many datagrams, agreed and safe, come in one order',
+    'short, fragmented, agreed and safe messages from all nodes are delivered in one order',
     async () => {
       const cluster = await startedCluster();
       const lengths = [20, 1400, 30_000];
@@ -56,7 +56,7 @@ describe.each([
   );
 
   test(
-    'a dead member is lost, one that takes leave has left, and a return makes the ring whole',
+    'a crashed member is reported as lost and can rejoin, and a member that shuts down is reported as left',
     async () => {
       const cluster = await startedCluster();
       await cluster.kill(2);
@@ -72,7 +72,7 @@ describe.each([
   );
 
   test(
-    'who has left waits for all again, unlike who crashed, until the wait is ended or somebody is met who need not wait',
+    'wait-for-all applies again after a shutdown but not a crash, until it is ended locally or by a peer',
     async () => {
       const cluster = await startedCluster();
       const quorate = (): readonly boolean[] => [0, 1].map((node) => cluster.isQuorate(node));
@@ -103,7 +103,7 @@ describe.each([
   );
 
   test(
-    'one link of two is enough',
+    'the ring keeps working when one of two links fails',
     async () => {
       const cluster = await startedCluster();
       for (const from of NODES) for (const to of NODES) if (from !== to) cluster.cut(from, to, 0);
@@ -115,7 +115,7 @@ describe.each([
   );
 
   test(
-    'hearing one way is not enough, and a cut that heals leads to one ring',
+    'a one-way cut splits the ring, and the nodes merge when it heals',
     async () => {
       const cluster = await startedCluster();
       for (const to of [0, 1]) for (const link of [0, 1]) cluster.cut(2, to, link);

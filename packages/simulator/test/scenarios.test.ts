@@ -18,7 +18,7 @@ const headOf = (name: string): string => readFileSync(`${FOLDER}${name}`, 'utf8'
 const commandsOf = (head: string): readonly string[] =>
   head.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('#'));
 
-test('every exit of every state has a script that takes it', () => {
+test('every state transition is covered by a script', () => {
   const taken = SCRIPTS.map((name) => runScript(commandsOf(headOf(name))).exits);
   const required = REQUIRED_COVERAGE.filter((name) => name.startsWith('exit: '));
   expect(required.filter((exit) => !taken.some((exits) => exits.has(exit)))).toEqual([]);

@@ -12,7 +12,7 @@ const FINDERS = [181, 845, 40129, 40193, 71308, 1798203052];
 const DEADLINE_MS = 600_000;
 
 test(
-  'no property is violated and every property is put to the test',
+  'no property is violated and every property is evaluated',
   () => {
     const evaluations = new Map<string, number>();
     const seeds = Array.from({ length: SEED_COUNT }, (_, index) => index + 1);
@@ -28,7 +28,7 @@ test(
 );
 
 test(
-  'a seed gives the same trace each time, to the byte',
+  'a seed produces an identical trace on every run',
   () => {
     const traceOf = (seed: number): string => {
       const lines: string[] = [];

@@ -67,33 +67,33 @@ function fences(atMs: number): void {
   checker.onTrace(MEMBER, { type: 'self-fenced', ...LOST });
 }
 
-test('the waiting begins with the last heartbeat that was heard', () => {
+test('the wait starts at the last heartbeat received', () => {
   arrives(HEARTBEAT, 100);
   arrives(HEARTBEAT, 500);
   expect(() => fences(100 + WAIT_MS)).toThrow(checker.property);
   fences(500 + WAIT_MS);
 });
 
-test('a heartbeat that waits for a loop that stands still will be heard', () => {
+test('a heartbeat queued during a stall counts as received', () => {
   arrives(HEARTBEAT, 100);
   isStalled = true;
   arrives(HEARTBEAT, 500);
   expect(() => fences(100 + WAIT_MS)).toThrow(checker.property);
 });
 
-test('a heartbeat that was turned away asks for no waiting, nor does what is no heartbeat', () => {
+test('rejected heartbeats and other packets do not extend the wait', () => {
   arrives(HEARTBEAT, 100);
   arrives(HEARTBEAT, 500, true);
   arrives(FRAGMENT, 600);
   fences(100 + WAIT_MS);
 });
 
-test('no waiting time is enough while the host still runs its resources', () => {
+test('no wait is long enough while the host still runs its resources', () => {
   isRunning = true;
   expect(() => fences(10 * WAIT_MS)).toThrow('may still run');
 });
 
-test('a member that has not waited itself counts nobody as reset', () => {
+test('a member must finish its own wait before it considers a node reset', () => {
   arrives(HEARTBEAT, 100);
   nowMs = 100 + WAIT_MS;
   expect(() => checker.onTrace(MEMBER, { type: 'self-fenced', ...LOST })).toThrow(checker.property);

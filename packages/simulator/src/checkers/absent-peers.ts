@@ -18,7 +18,7 @@ const RANK = { 'never-seen': 0, lost: 1, left: 2, fenced: 3 } as const;
  * than one already seen, and synchronized members get the same report.
  */
 export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
-  readonly property = 'what is told of absent peers is true and the same for all members';
+  readonly property = 'reports about absent peers are true and the same for all members';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #met = new Map<string, Map<NodeId, Incarnation>>();
@@ -50,7 +50,7 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
       ) {
         throw new Violation(
           this.property,
-          `${process.name} met ${node}/${last} and is told that ${node}/${incarnation} is ${state}`,
+          `${process.name} has seen ${node}/${last}, but its view reports ${node}/${incarnation} as ${state}`,
         );
       }
       this.#checkState(process, { node, incarnation, state });
@@ -58,7 +58,10 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
       this.evaluations++;
       const name = `${node}/${incarnation}`;
       if (!this.#truth.runs({ node, incarnation, name }) || this.#mayRun(name)) continue;
-      throw new Violation(this.property, `${process.name} is told that ${node}/${incarnation} is fenced, and it runs`);
+      throw new Violation(
+        this.property,
+        `the view of ${process.name} reports ${node}/${incarnation} as fenced, but it is running`,
+      );
     }
   }
 
@@ -87,7 +90,7 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
     const isFormer =
       before.incarnation !== null && (incarnation === null || this.#isBefore(node, incarnation, before.incarnation));
     if (!isFormer && (before.incarnation !== incarnation || RANK[before.state] <= RANK[state])) return;
-    const words = `${process.name} was told that ${node}/${before.incarnation} is ${before.state}, and then that ${node}/${incarnation} is ${state}`;
+    const words = `the view of ${process.name} reported ${node}/${before.incarnation} as ${before.state}, and later ${node}/${incarnation} as ${state}`;
     throw new Violation(this.property, words);
   }
 
@@ -113,6 +116,9 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
     if (known === undefined) return;
     this.evaluations++;
     if (known !== told)
-      throw new Violation(this.property, `in ring ${ringName(ring)} ${process.name} is told ${told}, another ${known}`);
+      throw new Violation(
+        this.property,
+        `in ring ${ringName(ring)}, ${process.name} sees the absent peers ${told}, but another member sees ${known}`,
+      );
   }
 }

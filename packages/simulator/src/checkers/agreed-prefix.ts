@@ -24,7 +24,7 @@ export class AgreedDeliveriesArePrefixesOfOneSequence implements Checker {
     }
     this.evaluations++;
     if (expected === message.id) return;
-    const details = `${process.name} delivered ${message.id} as number ${place.count} of ring ${place.ring}, others ${expected}`;
+    const details = `${process.name} delivered ${message.id} as message ${place.count} of ring ${place.ring}, but others delivered ${expected}`;
     throw new Violation(this.property, details);
   }
 }

@@ -15,7 +15,7 @@ const OVERHEAD_BYTES = 600;
  * half the limit.
  */
 export class FloodsAreHeldBack implements Checker {
-  readonly property = 'a client is held back while more of it waits than it may have waiting, and no longer';
+  readonly property = 'a client is throttled while its backlog exceeds the limit, and released afterward';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #waiting = new Map<string, Map<string, number>>();
@@ -45,8 +45,8 @@ export class FloodsAreHeldBack implements Checker {
     const isHeldBack = this.#truth.clients.isThrottled(process);
     if (bytes > bytesMax || isHeldBack) this.evaluations++;
     if (bytes > bytesMax && !isHeldBack)
-      throw new Violation(this.property, `${bytes} bytes of ${process.name} wait and it is not held back`);
+      throw new Violation(this.property, `${process.name} has a backlog of ${bytes} bytes but is not throttled`);
     if (isHeldBack && bytes + waiting.size * OVERHEAD_BYTES <= bytesMax / 2)
-      throw new Violation(this.property, `${bytes} bytes of ${process.name} wait and it is still held back`);
+      throw new Violation(this.property, `${process.name} has a backlog of only ${bytes} bytes but is still throttled`);
   }
 }

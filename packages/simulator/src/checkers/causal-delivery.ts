@@ -14,7 +14,7 @@ import {
  */
 export class MessagesComeAfterTheirCauses implements Checker {
   readonly property =
-    'a message is delivered after everything of its ring that its sender had delivered or sent before';
+    'a message is delivered after all messages of its ring that its sender had delivered or sent earlier';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By message: the last message that its sender had delivered, and the last one it had sent. */
@@ -45,7 +45,7 @@ export class MessagesComeAfterTheirCauses implements Checker {
       if (delivered.has(cause)) continue;
       throw new Violation(
         this.property,
-        `${process.name} delivered ${message.id} without ${cause} of ring ${ringName(place.ring)}`,
+        `${process.name} delivered ${message.id} without the preceding ${cause} of ring ${ringName(place.ring)}`,
       );
     }
   }

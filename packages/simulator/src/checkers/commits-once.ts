@@ -5,7 +5,7 @@ import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation
  * node writes into the commit token is valid only then; a duplicate or late commit token would get different state.
  */
 export class RingsAreAgreedToOnce implements Checker {
-  readonly property = 'a node agrees to form a ring once, and to none that is older';
+  readonly property = 'a node commits to a ring only once, and never to an older ring';
   evaluations = 0;
   readonly #last = new Map<SimulatedProcess, number>();
 
@@ -19,7 +19,7 @@ export class RingsAreAgreedToOnce implements Checker {
       if (trace.ring.seq > last) continue;
       throw new Violation(
         this.property,
-        `${process.name} agrees to ring ${ringName(trace.ring)} after one of number ${last}`,
+        `${process.name} committed to ring ${ringName(trace.ring)} after a ring with sequence number ${last}`,
       );
     }
   }

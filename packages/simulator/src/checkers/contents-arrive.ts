@@ -4,7 +4,7 @@ import { type Checker, type SimulatedProcess, Violation, type WorkloadMessage } 
 
 /** Checks that a delivered message equals the submitted one byte for byte, despite fragmentation and reassembly. */
 export class MessagesArriveAsTheyWereSent implements Checker {
-  readonly property = 'a message arrives as it was sent';
+  readonly property = 'a message is delivered unchanged';
   evaluations = 0;
   readonly #bytes = new Map<string, number>();
 
@@ -18,7 +18,7 @@ export class MessagesArriveAsTheyWereSent implements Checker {
     const bytes = this.#bytes.get(id);
     this.evaluations++;
     if (bytes !== undefined && isAsMade(event.payload, id, bytes)) return;
-    const words = `${process.name} delivered ${event.payload.length} bytes as ${id}, of which ${bytes ?? 'none'} were sent, or others`;
+    const words = `${process.name} delivered a corrupted ${id}: ${event.payload.length} bytes delivered, ${bytes ?? 'none'} sent`;
     throw new Violation(this.property, words);
   }
 }

@@ -6,7 +6,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation } from './check
  * intended destination.
  */
 export class DatagramsAreTakenInOnce implements Checker {
-  readonly property = 'a sealed datagram is taken in once, and only where it was meant for';
+  readonly property = 'an encrypted datagram is accepted at most once, and only at its destination';
   evaluations = 0;
   /** By process: the IDs of the datagrams that it has accepted. */
   readonly #accepted = new Map<string, Set<number>>();
@@ -15,11 +15,11 @@ export class DatagramsAreTakenInOnce implements Checker {
     const accepted = entryOf(this.#accepted, process.name, () => new Set());
     this.evaluations++;
     if (packet.isMisdirected) {
-      const details = `${process.name} took a datagram that came as from node ${packet.from} on link ${packet.link} and was another's`;
+      const details = `${process.name} accepted a misdirected datagram that appeared to come from node ${packet.from} on link ${packet.link}`;
       throw new Violation(this.property, details);
     }
     if (accepted.has(packet.id))
-      throw new Violation(this.property, `${process.name} took a datagram of node ${packet.from} twice`);
+      throw new Violation(this.property, `${process.name} accepted a datagram from node ${packet.from} twice`);
     accepted.add(packet.id);
   }
 }

@@ -2,7 +2,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation, type WorkloadM
 
 /** Checks that a process delivers each message at most once, and each sender's messages in FIFO order. */
 export class MessagesAreDeliveredOnceInTheSendersOrder implements Checker {
-  readonly property = 'a process delivers each message once, in the order of its sender';
+  readonly property = 'a process delivers each message at most once, in the order it was sent';
   evaluations = 0;
   readonly #last = new Map<string, number>();
 
@@ -12,7 +12,10 @@ export class MessagesAreDeliveredOnceInTheSendersOrder implements Checker {
     const last = entryOf(this.#last, key, () => 0);
     this.evaluations++;
     if (number <= last)
-      throw new Violation(this.property, `${process.name} delivered ${message.id} after number ${last}`);
+      throw new Violation(
+        this.property,
+        `${process.name} delivered ${message.id} after message ${last} of the same sender`,
+      );
     this.#last.set(key, number);
   }
 }

@@ -3,7 +3,7 @@ import { type Checker, ringName, type SimulatedProcess, Violation, type WorldTru
 
 /** Checks that a node installs a ring only if the ring's sequence number is reserved on the node's disk. */
 export class RingIdsAreReservedBeforeTheyAreUsed implements Checker {
-  readonly property = 'a ring id is used only within a durable reservation';
+  readonly property = 'a ring ID is used only after it has been reserved on disk';
   evaluations = 0;
   readonly #truth: WorldTruth;
 
@@ -18,7 +18,7 @@ export class RingIdsAreReservedBeforeTheyAreUsed implements Checker {
     if (ring.seq <= reserved) return;
     throw new Violation(
       this.property,
-      `${process.name} entered ring ${ringName(ring)}, and only numbers up to ${reserved} are on its disk`,
+      `${process.name} installed ring ${ringName(ring)}, but its disk reserves sequence numbers only up to ${reserved}`,
     );
   }
 }

@@ -7,7 +7,7 @@ import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from 
  * members that merge with different values use the largest, and eventually all members use the latest.
  */
 export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
-  readonly property = 'expected votes count once they are durable on every member, and the latest prevail';
+  readonly property = 'expected votes apply only once every member has them on disk, and the latest value wins';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #told = new Map<string, number>();
@@ -33,7 +33,7 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
       return Math.min(before, this.#truth.setVotes(node)?.votes ?? 0) <= expectedVotes;
     });
     if (lacking.length < members.length && isLargest) return;
-    const words = `${process.name} goes by ${expectedVotes} expected votes, which nodes ${lacking.join(' ')} do not have on their disks`;
+    const words = `${process.name} uses ${expectedVotes} expected votes, but nodes ${lacking.join(' ')} do not have that value on disk`;
     throw new Violation(this.property, words);
   }
 
@@ -44,7 +44,7 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
   atEnd(running: readonly SimulatedProcess[]): void {
     const dissenter = this.#dissenter(running);
     if (dissenter === undefined) return;
-    const words = `in the end ${dissenter.name} goes by ${this.#told.get(dissenter.name)} expected votes, the latest are ${this.#latest(running)}`;
+    const words = `${dissenter.name} ends with ${this.#told.get(dissenter.name)} expected votes, but the latest value is ${this.#latest(running)}`;
     throw new Violation(this.property, words);
   }
 

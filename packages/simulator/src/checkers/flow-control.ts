@@ -12,7 +12,7 @@ import {
 
 /** Checks that a member stays within the flow control limits each time it holds the token. */
 export class FlowControlHolds implements Checker {
-  readonly property = 'a visit of the token lets a member send no more than flow control allows';
+  readonly property = 'a member sends no more per token visit than flow control allows';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By ring: the tokens sent on that ring, by token sequence number. */
@@ -41,7 +41,7 @@ export class FlowControlHolds implements Checker {
     if (token === undefined) return;
     const messages = sent.filter((frame) => frame.type === 'message');
     const { framesPerVisitMax, bytesPerVisitMax } = this.#truth.scenario.limits;
-    if (messages.length > framesPerVisitMax) this.#fail(process, token, `${messages.length} frames in one visit`);
+    if (messages.length > framesPerVisitMax) this.#fail(process, token, `${messages.length} frames in one token visit`);
     const ring = ringName(token.ring);
     const before = this.#newest.get(process);
     const newestBefore = before?.ring === ring ? before.seq : 0;
@@ -51,7 +51,7 @@ export class FlowControlHolds implements Checker {
     this.#newest.set(process, { ring, seq: last.seq });
     const bytes = fresh.reduce((sum, { encoded }) => sum + encoded.length, -last.encoded.length);
     // The last frame is not counted, because the frame that reaches the byte limit may still be sent.
-    if (bytes >= bytesPerVisitMax) this.#fail(process, token, `${bytes} bytes and more in one visit`);
+    if (bytes >= bytesPerVisitMax) this.#fail(process, token, `more than ${bytes} bytes in one token visit`);
   }
 
   #onToken(process: SimulatedProcess, token: TokenFrame): void {
@@ -63,17 +63,17 @@ export class FlowControlHolds implements Checker {
     const { framesOutstandingMax, framesPerVisitMax, framesPerRotationMax } = this.#truth.scenario.limits;
     const sent = token.seq - before.seq;
     this.evaluations++;
-    if (sent > framesPerVisitMax) this.#fail(process, token, `${sent} frames in one visit`);
+    if (sent > framesPerVisitMax) this.#fail(process, token, `${sent} frames in one token visit`);
     if (sent > 0 && token.seq - before.aru > framesOutstandingMax)
-      this.#fail(process, token, `${token.seq - before.aru} frames beyond what all hold`);
+      this.#fail(process, token, `${token.seq - before.aru} frames not yet received by all members`);
     const size = this.#sizes.get(ringName(token.ring));
     const rotation = size && tokens.get(token.tokenSeq - size);
     // Each member may send at least one frame per rotation, even if the others have used up the limit.
     if (rotation && token.seq - rotation.seq > framesPerRotationMax + size)
-      this.#fail(process, token, `${token.seq - rotation.seq} frames in one rotation`);
+      this.#fail(process, token, `${token.seq - rotation.seq} frames in one token rotation`);
   }
 
   #fail(process: SimulatedProcess, { ring }: TokenFrame, words: string): never {
-    throw new Violation(this.property, `${process.name} led to ${words} in ring ${ringName(ring)}`);
+    throw new Violation(this.property, `${process.name} exceeded a limit in ring ${ringName(ring)}: ${words}`);
   }
 }

@@ -11,7 +11,7 @@ const SUM_BOUND = 2 ** 32;
  * sent. This detects wrong reassembly of fragments and duplicates that arrive over several links.
  */
 export class FramesArriveWhole implements Checker {
-  readonly property = 'a frame that the links give to the ring is one that its sender sent, and comes once';
+  readonly property = 'the link layer passes a frame to the ring unchanged and at most once';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: how many times it has sent each frame. */
@@ -39,7 +39,7 @@ export class FramesArriveWhole implements Checker {
     const sentCount = this.#sent.get(sender)?.get(print) ?? 0;
     const givenCount = count(entryOf(this.#given, `${process.name} ${sender}`, makeCounts), print);
     if (givenCount <= sentCount) return;
-    const words = `${process.name} was given ${frame.length} bytes for time ${givenCount} that ${sender} sent ${sentCount} times as a frame`;
+    const words = `${process.name} received a frame of ${frame.length} bytes ${givenCount} times, but ${sender} sent it ${sentCount} times`;
     throw new Violation(this.property, words);
   }
 }

@@ -10,7 +10,7 @@ const namesOf = (members: readonly GroupMember[]): string => members.map(nameOf)
  * nodes that left the ring are removed, and that the final groups match what the clients requested.
  */
 export class GroupConfigurationsFollowFromEachOther implements Checker {
-  readonly property = 'group configurations follow from each other, from the ring and from what clients ask for';
+  readonly property = 'a group configuration follows from the previous one, the ring membership and client requests';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #members = new Map<string, readonly GroupMember[]>();
@@ -35,7 +35,7 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
     if (ghost)
       throw new Violation(
         this.property,
-        `at ${process.name} ${nameOf(ghost)} is still in the group and did not come along`,
+        `${process.name} still has ${nameOf(ghost)} in the group, although that node left the ring`,
       );
   }
 
@@ -43,7 +43,8 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
     const { kind, members, joined, left } = configuration;
     const isNews = joined.length + left.length > 0 || this.#lastKind.get(process.name) === 'transitional';
     this.#lastKind.set(process.name, kind);
-    if (!isNews) throw new Violation(this.property, `${process.name} was given a configuration that changes nothing`);
+    if (!isNews)
+      throw new Violation(this.property, `${process.name} received a group configuration that changes nothing`);
     const before = this.#members.get(process.name);
     this.#members.set(process.name, members);
     if (before === undefined) return;
@@ -54,7 +55,7 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
     if (expected === namesOf(members) && unknown === undefined) return;
     throw new Violation(
       this.property,
-      `${process.name} expected [${expected}], was given [${namesOf(members)}], left [${namesOf(left)}]`,
+      `${process.name} received the members [${namesOf(members)}] with [${namesOf(left)}] leaving; expected [${expected}]`,
     );
   }
 
@@ -76,7 +77,7 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
         if (namesOf(members) === namesOf(expected)) continue;
         throw new Violation(
           this.property,
-          `in the end ${process.name} sees [${namesOf(members)}] in ${group}, there should be [${namesOf(expected)}]`,
+          `${process.name} ends with [${namesOf(members)}] in ${group}; expected [${namesOf(expected)}]`,
         );
       }
     }

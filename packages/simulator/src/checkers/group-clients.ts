@@ -18,7 +18,7 @@ const namesOf = (members: readonly GroupMember[]): string =>
  * are correct.
  */
 export class GroupsTellTheirMembersAlone implements Checker {
-  readonly property = 'a group tells its members, nobody else, and with true reasons';
+  readonly property = 'group events reach only the members of the group, with correct leave reasons';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** Every action that each process's guest client has ever taken. */
@@ -45,7 +45,10 @@ export class GroupsTellTheirMembersAlone implements Checker {
   ): void {
     for (const process of running) {
       if (this.#leavers.has(process.name))
-        throw new Violation(this.property, `the guest of ${process.name} left and was not told`);
+        throw new Violation(
+          this.property,
+          `the guest client of ${process.name} left its group and received no confirmation`,
+        );
       for (const { group, members } of groupsOf(process)) {
         if (!members.some(({ node }) => node === process.node)) continue;
         this.evaluations++;
@@ -53,7 +56,7 @@ export class GroupsTellTheirMembersAlone implements Checker {
         if (told === namesOf(members)) continue;
         throw new Violation(
           this.property,
-          `${process.name} was told of [${told}] in ${group}, there are [${namesOf(members)}]`,
+          `${process.name} last received the members [${told}] for ${group}, but they are [${namesOf(members)}]`,
         );
       }
     }
@@ -76,7 +79,7 @@ export class GroupsTellTheirMembersAlone implements Checker {
     }
     expected.sort((left, right) => left - right);
     if (expected.join() === clients.join()) return;
-    const details = `at ${process.name} ${event.type} of ${group} is for clients ${clients.join()}, its members here are ${expected.join()}`;
+    const details = `${process.name} delivered a ${event.type} of ${group} to clients ${clients.join()}; expected clients ${expected.join()}`;
     throw new Violation(this.property, details);
   }
 
@@ -91,6 +94,9 @@ export class GroupsTellTheirMembersAlone implements Checker {
       (reason === 'node-left' && life?.tookLeave === true) ||
       (reason === 'node-down' && node !== process.node);
     if (isTrue) return;
-    throw new Violation(this.property, `${process.name} is told that ${name}/${client} left ${group}: ${reason}`);
+    throw new Violation(
+      this.property,
+      `${process.name} received the wrong reason for ${name}/${client} leaving ${group}: ${reason}`,
+    );
   }
 }

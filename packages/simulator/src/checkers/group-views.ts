@@ -2,7 +2,7 @@ import { type Checker, ringName, type SimulatedProcess, type SynchronisedMoment,
 
 /** Checks that synchronized members of a ring see the same groups with the same members. */
 export class GroupViewsAgree implements Checker {
-  readonly property = 'members of a ring agree on every group when they have synchronised';
+  readonly property = 'synchronized members of a ring agree on every group';
   evaluations = 0;
   readonly #views = new Map<string, { readonly process: string; readonly text: string }>();
 
@@ -22,7 +22,7 @@ export class GroupViewsAgree implements Checker {
     if (known.text === text) return;
     throw new Violation(
       this.property,
-      `in ring ${ringName(ring)} ${process.name} sees [${text}], ${known.process} [${known.text}]`,
+      `in ring ${ringName(ring)}, ${process.name} sees [${text}], but ${known.process} sees [${known.text}]`,
     );
   }
 }

@@ -5,7 +5,8 @@ import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation
  * has, until the new ring is installed or abandoned. All members plan the recovery retransmissions from those reports.
  */
 export class WhatWasToldOfTheOldRingStaysTrue implements Checker {
-  readonly property = 'what a member has told of its old ring stays true while a new one is formed';
+  readonly property =
+    'the old-ring state that a member reports in the commit token does not change while the new ring forms';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: the new ring for which the process has reported its old-ring state. */
@@ -22,7 +23,7 @@ export class WhatWasToldOfTheOldRingStaysTrue implements Checker {
       if (!effects.trace.some(({ type }) => type === 'frame-dropped'))
         throw new Violation(
           this.property,
-          `${process.name} takes frame ${received.seq} of ring ${ringName(received.ring)} at ${this.#truth.nowMs().toFixed(1)}, having told for ring ${forming} what it holds`,
+          `${process.name} accepted frame ${received.seq} of ring ${ringName(received.ring)} at ${this.#truth.nowMs().toFixed(1)} ms, after sending the commit token of ring ${forming}`,
         );
     }
     if (effects.trace.some(({ type }) => type === 'gather' || type === 'installed')) this.#forming.delete(process);

@@ -4,7 +4,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTrut
 
 /** Checks that a failed link comes up only after several consecutive replies, so that a flapping link stays down. */
 export class LinksRiseAfterSeveralAnswers implements Checker {
-  readonly property = 'a link that failed rises only after several packets of its peer';
+  readonly property = 'a failed link comes up only after several packets from its peer';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process, peer and link: the number of packets received since the link failed in this session. */
@@ -35,7 +35,7 @@ export class LinksRiseAfterSeveralAnswers implements Checker {
     if (arrived >= PROOFS_TO_RISE) return;
     throw new Violation(
       this.property,
-      `at ${process.name} link ${trace.link} to ${trace.peer} rose after ${arrived} packets at ${this.#truth.nowMs()}`,
+      `${process.name} marked link ${trace.link} to ${trace.peer} up after only ${arrived} packets, at ${this.#truth.nowMs()} ms`,
     );
   }
 

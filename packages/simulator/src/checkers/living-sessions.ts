@@ -10,7 +10,7 @@ const LATE_MS = 2 * CHALLENGE_LIFETIME_MS + 200;
  * replayed packets cannot establish one. Each accepted session causes a new challenge.
  */
 export class OnlyTheLivingAreBelieved implements Checker {
-  readonly property = 'a session is believed only of a process that has lived since it was challenged';
+  readonly property = 'a session is accepted only from a process that was alive when it was challenged';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process and peer: when a session of the peer was last accepted. */
@@ -33,7 +33,7 @@ export class OnlyTheLivingAreBelieved implements Checker {
     this.#acceptedMs.set(key, nowMs);
     const drawnMs = Math.max(this.#truth.lifeOf(process)?.startedMs ?? 0, nowMs - LATE_MS, acceptedMs);
     if (peer !== null && (peer.endedMs === null || peer.endedMs >= drawnMs)) return;
-    const end = peer === null ? 'never lived' : `ended at ${peer.endedMs?.toFixed(1)}`;
-    throw new Violation(this.property, `${process.name} believes a session of ${node}/${incarnation}, which ${end}`);
+    const end = peer === null ? 'never existed' : `ended at ${peer.endedMs?.toFixed(1)} ms`;
+    throw new Violation(this.property, `${process.name} accepted a session from ${node}/${incarnation}, which ${end}`);
   }
 }

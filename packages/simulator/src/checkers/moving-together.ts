@@ -19,7 +19,8 @@ interface Move {
  * do.
  */
 export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
-  readonly property = 'processes that move together deliver the same messages and agree on who moves';
+  readonly property =
+    'processes that move to the next ring together deliver the same messages and agree on which processes moved';
   evaluations = 0;
   readonly #stays = new Map<string, Stay>();
   readonly #moves = new Map<string, Move[]>();
@@ -46,7 +47,7 @@ export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
     if (stay?.ring !== ring || stay.transitional !== null) {
       throw new Violation(
         this.property,
-        `${process.name} has a transitional configuration of ${ring}, its ring is ${stay?.ring}`,
+        `${process.name} received an unexpected transitional configuration for ring ${ring} while in ring ${stay?.ring}`,
       );
     }
     stay.transitional = configuration.members.map(({ node, incarnation }) => `${node}/${incarnation}`);
@@ -55,7 +56,10 @@ export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
   #compare(move: Move, nextRing: string): void {
     const { stay, process } = move;
     if (stay.transitional === null || !stay.transitional.includes(process)) {
-      throw new Violation(this.property, `${process} went from ${stay.ring} to ${nextRing} without being transitional`);
+      throw new Violation(
+        this.property,
+        `${process} moved from ring ${stay.ring} to ${nextRing} without being in a transitional configuration`,
+      );
     }
     const others = entryOf(this.#moves, nextRing, () => []);
     for (const other of others) {
@@ -64,14 +68,14 @@ export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
         other.stay.transitional?.includes(process) !== together ||
         stay.transitional.includes(other.process) !== together
       ) {
-        const details = `${process} and ${other.process} entered ${nextRing} and disagree on whether they came together`;
+        const details = `${process} and ${other.process} installed ring ${nextRing} but disagree on whether they came from the same ring`;
         throw new Violation(this.property, details);
       }
       if (!together) continue;
       this.evaluations++;
       const difference = firstDifference(stay.delivered, other.stay.delivered);
       if (difference === null) continue;
-      const details = `from ${stay.ring} to ${nextRing}, at number ${difference} ${process} delivered ${stay.delivered[difference]}, ${other.process} ${other.stay.delivered[difference]}`;
+      const details = `between rings ${stay.ring} and ${nextRing}, at position ${difference}, ${process} delivered ${stay.delivered[difference]} but ${other.process} delivered ${other.stay.delivered[difference]}`;
       throw new Violation(this.property, details);
     }
     others.push(move);

@@ -5,7 +5,7 @@ const COUNTER_OFFSET = 4;
 
 /** Checks that a nonce is never reused with the same key: the counter only increases. */
 export class NoNonceIsUsedTwice implements Checker {
-  readonly property = 'no nonce is used twice under a key';
+  readonly property = 'no nonce is used twice with the same key';
   evaluations = 0;
   readonly #highest = new Map<string, number>();
 
@@ -17,6 +17,9 @@ export class NoNonceIsUsedTwice implements Checker {
     if (highest === undefined) return;
     this.evaluations++;
     if (counter <= highest)
-      throw new Violation(this.property, `${process.name} sealed number ${counter} after ${highest} under one key`);
+      throw new Violation(
+        this.property,
+        `${process.name} used nonce counter ${counter} after ${highest} with the same key`,
+      );
   }
 }

@@ -3,7 +3,7 @@ import { type Checker, ringName, type SimulatedProcess, Violation } from './chec
 
 /** Checks that all processes see the same members for the same ring ID. */
 export class OneMemberSetPerRingId implements Checker {
-  readonly property = 'a ring id has one set of members';
+  readonly property = 'a ring ID identifies exactly one set of members';
   evaluations = 0;
   readonly #members = new Map<string, string>();
 
@@ -16,6 +16,9 @@ export class OneMemberSetPerRingId implements Checker {
     if (known === undefined) return;
     this.evaluations++;
     if (known !== members)
-      throw new Violation(this.property, `ring ${ring} is ${members} at ${process.name}, elsewhere ${known}`);
+      throw new Violation(
+        this.property,
+        `ring ${ring} has the members ${members} on ${process.name}, but ${known} on another process`,
+      );
   }
 }

@@ -6,7 +6,7 @@ import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from 
  * may do so only if it knows that its peer was fenced or shut down gracefully.
  */
 export class WithTwoNodesOneSideActs implements Checker {
-  readonly property = 'with two nodes at most one side at a time may act';
+  readonly property = 'in a two-node cluster, at most one side of a partition may run resources';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #acting = new Map<string, SimulatedProcess>();
@@ -29,7 +29,7 @@ export class WithTwoNodesOneSideActs implements Checker {
     this.#acting.set(process.name, process);
     for (const other of this.#acting.values()) {
       if (other.name === process.name || !this.#truth.runs(other)) continue;
-      throw new Violation(this.property, `${process.name} may act, and so may ${other.name}`);
+      throw new Violation(this.property, `both ${process.name} and ${other.name} may run resources`);
     }
   }
 

@@ -11,7 +11,7 @@ const STALL_MAX_MS = 1000;
 
 /** Checks that a node does not suspect its peers just because it heard nothing while it was itself stalled. */
 export class OwnStallsAccuseNobody implements Checker {
-  readonly property = 'silence during a stall of its own makes a node accuse nobody';
+  readonly property = 'a node does not suspect peers because of its own stall';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #reached = new Map<string, Map<NodeId, Incarnation>>();
@@ -39,13 +39,13 @@ export class OwnStallsAccuseNobody implements Checker {
       const accused = incarnation && { node: input.node, incarnation, name: `${input.node}/${incarnation}` };
       // If the peer has really exited, the suspicion may rest on better evidence than a timeout.
       if (accused && this.#truth.runs(accused))
-        this.#check(process, this.#truth.suspicionAfterStallMs, `suspects ${accused.name}`);
+        this.#check(process, this.#truth.suspicionAfterStallMs, `suspected ${accused.name}`);
     }
     for (const trace of effects.trace) {
       if (trace.type === 'gather' && trace.reason === 'token-lost')
-        this.#check(process, timing.tokenTimeoutMs, 'lost the token');
+        this.#check(process, timing.tokenTimeoutMs, 'declared the token lost');
       if (trace.type === 'consensus-timeout' && trace.failed.length > 0 && input.type === 'timer-fired') {
-        this.#check(process, timing.consensusTimeoutMs, `gave up ${trace.failed.join(' ')}`);
+        this.#check(process, timing.consensusTimeoutMs, `declared nodes ${trace.failed.join(' ')} failed`);
       }
     }
   }
@@ -59,7 +59,7 @@ export class OwnStallsAccuseNobody implements Checker {
     if (sinceMs >= windowMs * SHARE_OF_WINDOW) return;
     throw new Violation(
       this.property,
-      `${process.name} ${words} ${sinceMs.toFixed(1)} ms after its stall, the window is ${windowMs} ms`,
+      `${process.name} ${words} only ${sinceMs.toFixed(1)} ms after its own stall; the timeout is ${windowMs} ms`,
     );
   }
 }

@@ -6,7 +6,7 @@ import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation 
  * incarnation are stale, and an unreachable peer cannot be a member.
  */
 export class OnlyPeersInReachAreListenedTo implements Checker {
-  readonly property = 'a ring listens only to peers in reach, and to none of their former starts';
+  readonly property = 'a ring accepts frames only from the current incarnation of a reachable peer';
   evaluations = 0;
   /** By process: the current incarnation of each reachable peer. */
   readonly #reached = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
@@ -17,8 +17,8 @@ export class OnlyPeersInReachAreListenedTo implements Checker {
     if (input.type !== 'peer-frame' || this.#reachedBy(process).get(input.from) === input.incarnation) return;
     this.evaluations++;
     if (effects.trace.some(({ type }) => type === 'frame-dropped')) return;
-    const present = this.#reachedBy(process).get(input.from) ?? 'nobody';
-    const words = `${process.name} takes a frame of ${input.from}/${input.incarnation}, its links reach ${present} there`;
+    const present = this.#reachedBy(process).get(input.from) ?? 'none';
+    const words = `${process.name} accepted a frame from ${input.from}/${input.incarnation}, but the reachable incarnation is ${present}`;
     throw new Violation(this.property, words);
   }
 

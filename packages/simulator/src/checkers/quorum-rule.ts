@@ -4,7 +4,7 @@ import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation
 
 /** Checks the quorum state reported to each process against an independent count of the votes. */
 export class QuorumFollowsTheRule implements Checker {
-  readonly property = 'quorum follows from the members, the options and what was seen since the boot';
+  readonly property = 'quorum follows from the members, the quorum options and the nodes seen since boot';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /**
@@ -46,7 +46,7 @@ export class QuorumFollowsTheRule implements Checker {
     this.#completes(process.node);
     if (view) this.#judge(process, view);
     else if (this.#truth.scenario.quorum.waitForAll) {
-      throw new Violation(this.property, `${process.name} is not told that its wait for all is over`);
+      throw new Violation(this.property, `${process.name} received no new view when wait-for-all was satisfied`);
     }
   }
 
@@ -62,7 +62,7 @@ export class QuorumFollowsTheRule implements Checker {
     this.evaluations++;
     if (view.quorum.quorate === quorate) return;
     const words = `members ${members.join(' ')} of ${this.#truth.nodes.length}, ${view.quorum.reason}`;
-    throw new Violation(this.property, `${process.name} is told quorate: ${view.quorum.quorate}; ${words}`);
+    throw new Violation(this.property, `${process.name} wrongly reports quorate: ${view.quorum.quorate}; ${words}`);
   }
 
   #completes(node: NodeId): void {

@@ -25,7 +25,7 @@ interface Seen {
  * frequent.
  */
 export class WhoReceivesIsNotGivenUp implements Checker {
-  readonly property = 'a member that receives is not given up';
+  readonly property = 'a member that is receiving messages is not evicted';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process and ring, because a token of an earlier ring may still be in flight. */
@@ -60,7 +60,7 @@ export class WhoReceivesIsNotGivenUp implements Checker {
     const stuckRotations = this.#seen.get(`${name} ${this.#rings.get(name)}`)?.stuckRotations ?? 0;
     this.evaluations++;
     if (stuckRotations >= stuckRotationsMax) return;
-    const words = `${name} gives up node ${failed.join(' ')}, and the ring has waited for ${stuckRotations} rotations`;
-    throw new Violation(this.property, `${words}, not for ${stuckRotationsMax}`);
+    const words = `${name} evicted node ${failed.join(' ')} after the ring was blocked for ${stuckRotations} rotations`;
+    throw new Violation(this.property, `${words}; the limit is ${stuckRotationsMax}`);
   }
 }

@@ -15,7 +15,7 @@ const OVERTAKING_MAX = 4096;
  * replay.
  */
 export class RepeatedDatagramsAreTurnedAway implements Checker {
-  readonly property = 'a datagram that comes again is turned away, one that comes late is not';
+  readonly property = 'a replayed datagram is rejected, but a delayed datagram is not';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: the incarnation of each peer whose session the process has accepted. */
@@ -79,14 +79,11 @@ export class RepeatedDatagramsAreTurnedAway implements Checker {
     if (before === null || after === null) return;
     this.evaluations++;
     if (before.isRepeated && after.all === before.all)
-      throw new Violation(
-        this.property,
-        `${process.name} did not turn away a datagram of node ${packet.from} that came again`,
-      );
+      throw new Violation(this.property, `${process.name} did not reject a replayed datagram from node ${packet.from}`);
     if (!before.isRepeated && after.replayed > before.replayed)
       throw new Violation(
         this.property,
-        `${process.name} took a datagram of node ${packet.from} for one that came again`,
+        `${process.name} rejected a new datagram from node ${packet.from} as a replay`,
       );
   }
 

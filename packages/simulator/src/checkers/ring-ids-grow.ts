@@ -4,7 +4,7 @@ import { type Checker, compareRings, ringName, type SimulatedProcess, Violation 
 
 /** Checks that the IDs of the rings that a node installs always increase, even across crashes. */
 export class RingIdsOnlyGrowAtANode implements Checker {
-  readonly property = 'ring ids only grow at a node, across crashes too';
+  readonly property = 'ring IDs always increase on a node, even across crashes';
   evaluations = 0;
   readonly #last = new Map<NodeId, RingId>();
 
@@ -17,7 +17,7 @@ export class RingIdsOnlyGrowAtANode implements Checker {
     if (configuration.ring.seq > last.seq || compareRings(configuration.ring, last) > 0) return;
     throw new Violation(
       this.property,
-      `${process.name} entered ${ringName(configuration.ring)} after ${ringName(last)}`,
+      `${process.name} installed ring ${ringName(configuration.ring)} after ring ${ringName(last)}`,
     );
   }
 }

@@ -37,7 +37,7 @@ export class SafeMessagesAreReceivedByEveryMember implements Checker {
       const where = `${configuration.kind} configuration of ring ${ringName(configuration.ring)}`;
       throw new Violation(
         this.property,
-        `${process.name} delivered ${message.id} in the ${where}, ${member.name} lacks it`,
+        `${process.name} delivered ${message.id} in the ${where}, but ${member.name} has not received it`,
       );
     }
   }

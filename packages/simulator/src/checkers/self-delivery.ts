@@ -2,7 +2,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation, type WorkloadM
 
 /** Checks that a process that keeps running eventually delivers every message that it submitted. */
 export class OwnMessagesAreDelivered implements Checker {
-  readonly property = 'a process that goes on delivers its own messages';
+  readonly property = 'a process that keeps running delivers its own messages';
   evaluations = 0;
   readonly #waiting = new Map<string, Set<string>>();
 
@@ -27,7 +27,7 @@ export class OwnMessagesAreDelivered implements Checker {
       if (first !== undefined) {
         throw new Violation(
           this.property,
-          `${process.name} never delivered ${waiting.size} of its own, the first ${first}`,
+          `${process.name} never delivered ${waiting.size} of its own messages, starting with ${first}`,
         );
       }
     }

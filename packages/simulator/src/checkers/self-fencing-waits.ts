@@ -27,7 +27,7 @@ const TIMEOUTS = 6;
  * replay under a removed key, does not extend the wait.
  */
 export class SelfFencingIsWaitedFor implements Checker {
-  readonly property = 'a lost node counts as reset by its watchdog only when its time is over';
+  readonly property = 'a lost node is considered reset by its watchdog only after the full wait';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process and peer incarnation: the send time of the latest heartbeat received. */
@@ -59,13 +59,13 @@ export class SelfFencingIsWaitedFor implements Checker {
     if (trace.type === 'reset-awaited') this.#check(process, trace.node, trace.incarnation);
     if (trace.type !== 'self-fenced') return;
     if (this.#truth.mayRunResources(trace.node, trace.incarnation)) {
-      const words = `${process.name} counts ${trace.node}/${trace.incarnation} as reset while its resources may still run`;
+      const words = `${process.name} considers ${trace.node}/${trace.incarnation} reset while its resources may still run`;
       throw new Violation(this.property, words);
     }
     if (this.#said.get(process)?.has(trace.incarnation)) return;
     throw new Violation(
       this.property,
-      `${process.name} counts ${trace.node}/${trace.incarnation} as reset and has not waited for that`,
+      `${process.name} considers ${trace.node}/${trace.incarnation} reset and has not waited for its watchdog`,
     );
   }
 
@@ -77,7 +77,7 @@ export class SelfFencingIsWaitedFor implements Checker {
   #check(process: SimulatedProcess, node: NodeId, incarnation: Incarnation): void {
     const { watchdogTimeoutMs } = this.#truth.scenario;
     if (watchdogTimeoutMs === null)
-      throw new Violation(this.property, `${process.name} relies on a watchdog, and there is none`);
+      throw new Violation(this.property, `${process.name} relies on a watchdog, but none is configured`);
     const heardMs = this.#heardMs.get(process)?.get(incarnation) ?? this.#truth.lifeOf(process)?.startedMs ?? 0;
     const sinceMs = this.#truth.nowMs() - heardMs;
     const neededMs =
@@ -87,7 +87,7 @@ export class SelfFencingIsWaitedFor implements Checker {
     if (sinceMs >= neededMs * SHARE_OF_TIME) return;
     throw new Violation(
       this.property,
-      `${process.name} counts ${node}/${incarnation} as reset ${sinceMs.toFixed(0)} ms after it was heard, that takes ${neededMs} ms`,
+      `${process.name} considers ${node}/${incarnation} reset ${sinceMs.toFixed(0)} ms after its last heartbeat, but a reset takes ${neededMs} ms`,
     );
   }
 }

@@ -14,7 +14,7 @@ import {
  * sequence without gaps, and by the end of the run it has delivered all messages of its current ring.
  */
 export class NoMessageIsLostToAContinuingMember implements Checker {
-  readonly property = 'in a regular configuration no message of the ring is left out';
+  readonly property = 'no message of the ring is skipped in a regular configuration';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: its current regular configuration and the number of messages delivered in that configuration. */
@@ -38,7 +38,7 @@ export class NoMessageIsLostToAContinuingMember implements Checker {
     if (expected === message.id) return;
     throw new Violation(
       this.property,
-      `${process.name} delivered ${message.id} in ring ${ringName(ring)}, where ${expected} is number ${place.count}`,
+      `${process.name} delivered ${message.id} in ring ${ringName(ring)}, but message ${place.count} is ${expected}`,
     );
   }
 

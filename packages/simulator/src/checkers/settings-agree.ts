@@ -18,7 +18,10 @@ export class MembersHaveTheSameSettings implements Checker {
       this.evaluations++;
       const other = this.#truth.lifeOf({ node, incarnation, name: `${node}/${incarnation}` });
       if (other?.isStale === isStale) continue;
-      throw new Violation(this.property, `${process.name} is in ring ${ringName(ring)} with ${node}/${incarnation}`);
+      throw new Violation(
+        this.property,
+        `${process.name} is in ring ${ringName(ring)} with ${node}/${incarnation}, whose settings differ`,
+      );
     }
   }
 }

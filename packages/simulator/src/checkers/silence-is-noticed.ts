@@ -10,7 +10,7 @@ const INEXACT_MS = 80;
  * one-way traffic nor earlier stalls may extend that time.
  */
 export class SilenceIsNoticedInTime implements Checker {
-  readonly property = 'a peer without a round trip is suspected within the cap';
+  readonly property = 'a peer that completes no round trip is suspected within the maximum suspicion timeout';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: the peers that its link layer reports as reachable. */
@@ -50,7 +50,7 @@ export class SilenceIsNoticedInTime implements Checker {
     if (silentMs <= this.#truth.suspicionCapMs + this.#onTheWayMs + INEXACT_MS) return;
     throw new Violation(
       this.property,
-      `${process.name} calls ${peer.name} reachable ${silentMs.toFixed(0)} ms after their last round trip`,
+      `${process.name} still considers ${peer.name} reachable ${silentMs.toFixed(0)} ms after their last round trip`,
     );
   }
 }

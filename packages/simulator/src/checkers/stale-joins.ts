@@ -11,7 +11,7 @@ import {
 
 /** Checks that a delayed join message, sent before its sender committed to a ring, does not break up that ring. */
 export class JoinsOfThePastEndNoRing implements Checker {
-  readonly property = 'a join that was sent before a ring was formed does not end it';
+  readonly property = 'a join message sent before a ring was formed does not break up that ring';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #ring = new Map<string, string>();
@@ -48,7 +48,7 @@ export class JoinsOfThePastEndNoRing implements Checker {
     if (agreedMs === undefined || sentMs === undefined) return;
     this.evaluations++;
     if (sentMs >= agreedMs) return;
-    const details = `${process.name} left ring ${this.#ring.get(process.name)} for a join that ${sender} sent at ${sentMs}, before it agreed at ${agreedMs}`;
+    const details = `${process.name} left ring ${this.#ring.get(process.name)} because of a join that ${sender} sent at ${sentMs} ms, before committing at ${agreedMs} ms`;
     throw new Violation(this.property, details);
   }
 }

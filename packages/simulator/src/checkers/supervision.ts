@@ -70,7 +70,7 @@ function pauseOf(restartsMs: readonly number[]): number {
 }
 
 export class SupervisionKeepsItsPromises implements SupervisionListener {
-  readonly property = 'supervision ends and restarts those that failed, in time, and leaves the others alone';
+  readonly property = 'supervision stops and restarts failed programs in time, and does not touch healthy ones';
   evaluations = 0;
   isQuorate = false;
   readonly #nowMs: () => number;
@@ -111,9 +111,9 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     const isRestarted = history.restartedMs !== null;
     const expected = isRestarted ? program.stored : null;
     if (isRestarted ? instance !== program.instance : instance !== 0)
-      this.#fail(program, `is told to be instance ${instance}, it is ${program.instance}`);
+      this.#fail(program, `was assigned instance number ${instance} but is instance ${program.instance}`);
     if ((state?.[0] ?? null) !== expected)
-      this.#fail(program, `is given the state ${state?.[0]}, it had stored ${expected}`);
+      this.#fail(program, `received the state ${state?.[0]} but had stored ${expected}`);
     program.instance = instance;
     if (!isRestarted) {
       history.restartsMs.length = 0;
@@ -129,7 +129,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     const nowMs = this.#nowMs();
     this.evaluations++;
     if (work.type === 'started') {
-      if (program.terms.whileQuorate && !this.isQuorate) this.#fail(program, 'is checked without a quorum');
+      if (program.terms.whileQuorate && !this.isQuorate) this.#fail(program, 'is monitored without quorum');
       history.checkedMs = nowMs;
       history.pingedMs = nowMs;
     } else if (work.type === 'ping') history.pingedMs = nowMs;
@@ -155,12 +155,12 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
       this.evaluations++;
       const isAccused = troubles.has(program.terms.name);
       this.#checkForce(program, history, lastStallMs, isAccused);
-      if (isAccused && this.#isWell(program, history)) this.#fail(program, 'is well, and held against the node');
+      if (isAccused && this.#isWell(program, history)) this.#fail(program, 'is healthy but is reported as failed');
       if (isAccused || !this.#hasFailed(program, history, lastStallMs)) {
         this.#checkPings(program, history, lastStallMs);
         continue;
       }
-      if (program.terms.vital) this.#fail(program, 'has failed, and is not held against the node');
+      if (program.terms.vital) this.#fail(program, 'has failed but is not reported as failed');
     }
   }
 
@@ -173,19 +173,18 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     const { warnedMs, killedMs, restartedMs, endedMs, lacksQuorum, isMissed } = history;
     const isOver = (sinceMs: number | null, boundMs: number): boolean =>
       sinceMs !== null && this.#nowMs() - Math.max(sinceMs, lastStallMs) > boundMs + INEXACT_MS;
-    if (lacksQuorum && !isMissed) this.#fail(program, 'goes on without a quorum');
+    if (lacksQuorum && !isMissed) this.#fail(program, 'keeps running without quorum');
     if (program.isAlive && killedMs === null && isOver(warnedMs, Math.max(WARNING_MS_MIN, intervalMs)))
-      this.#fail(program, 'does not end, and is not ended by force');
+      this.#fail(program, 'did not exit and was not killed');
     if (program.isAlive && killedMs === null && isOver(restartedMs, REGISTRATION_MS))
-      this.#fail(program, 'does not register, and is not ended by force');
+      this.#fail(program, 'did not register and was not killed');
     if (isAccused && lacksQuorum && recovery === 'quit' && !program.isAlive && isOver(endedMs, WATCH_MS))
-      this.#fail(program, 'was ended for want of a quorum, and is held against the node');
+      this.#fail(program, 'was stopped on loss of quorum but is still reported as failed');
     const decidedMs = history.restartsMs.at(-1) ?? null;
     const isAwaited = decidedMs !== null && endedMs !== null && decidedMs > endedMs && !program.isGivenUp;
-    if (isAwaited && isOver(decidedMs, pauseOf(history.restartsMs)))
-      this.#fail(program, 'waits too long for its restart');
+    if (isAwaited && isOver(decidedMs, pauseOf(history.restartsMs))) this.#fail(program, 'was not restarted in time');
     if (program.isAlive || !isOver(endedMs, PAUSE_MS_MAX + WARNING_MS_MIN)) return;
-    if (recovery === 'restart' && history.isSupervised) this.#fail(program, 'has ended, and is not started again');
+    if (recovery === 'restart' && history.isSupervised) this.#fail(program, 'has exited and was not restarted');
   }
 
   /** Called when the host's watchdog is fed. */
@@ -193,7 +192,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     for (const program of programs) {
       this.evaluations++;
       if (program.terms.vital && this.#hasFailed(program, this.#of(program), lastStallMs))
-        this.#fail(program, 'has failed, and the watchdog is fed');
+        this.#fail(program, 'has failed, but the watchdog is still fed');
     }
   }
 
@@ -201,7 +200,7 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     const { check, intervalMs } = program.terms;
     if (check !== 'ping' || intervalMs === 0 || history.checkedMs === null || !this.#isWell(program, history)) return;
     const sinceMs = this.#nowMs() - Math.max(history.pingedMs, lastStallMs);
-    if (sinceMs > intervalMs / 2 + INEXACT_MS) this.#fail(program, `was not asked for ${sinceMs.toFixed(0)} ms`);
+    if (sinceMs > intervalMs / 2 + INEXACT_MS) this.#fail(program, `was not pinged for ${sinceMs.toFixed(0)} ms`);
   }
 
   #isWell(program: Program, { hungMs, warnedMs, lacksQuorum }: History): boolean {
@@ -221,9 +220,9 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
   #onEnd(program: Program, history: History, how: 'warn' | 'kill'): void {
     const { recovery, intervalMs } = program.terms;
     const nowMs = this.#nowMs();
-    if (recovery === 'report') this.#fail(program, 'is ended, and only reports were asked for');
+    if (recovery === 'report') this.#fail(program, 'was stopped although its recovery policy is only to report');
     if (how === 'warn') {
-      if (this.#isWell(program, history)) this.#fail(program, 'is well, and ended');
+      if (this.#isWell(program, history)) this.#fail(program, 'was stopped although it is healthy');
       history.warnedMs = nowMs;
       return;
     }
@@ -231,17 +230,18 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     const sinceMs = nowMs - (history.warnedMs ?? history.restartedMs ?? nowMs);
     const neededMs = history.warnedMs === null ? REGISTRATION_MS : Math.max(WARNING_MS_MIN, intervalMs);
     if (sinceMs < neededMs - ROUNDING_MS)
-      this.#fail(program, `is ended by force after ${sinceMs.toFixed(0)} ms, it has ${neededMs} ms`);
+      this.#fail(program, `was killed after ${sinceMs.toFixed(0)} ms of a ${neededMs} ms grace period`);
   }
 
   #onRestart(program: Program, history: History): void {
     const nowMs = this.#nowMs();
-    if (program.isAlive) this.#fail(program, 'is started a second time while it runs');
-    if (program.terms.recovery !== 'restart' || program.isGivenUp) this.#fail(program, 'is started again unasked');
+    if (program.isAlive) this.#fail(program, 'was started again while still running');
+    if (program.terms.recovery !== 'restart' || program.isGivenUp)
+      this.#fail(program, 'was restarted although it did not request restarts');
     const decidedMs = history.restartsMs.at(-1) ?? nowMs;
     const pauseMs = pauseOf(history.restartsMs);
     if (nowMs - decidedMs < pauseMs - ROUNDING_MS)
-      this.#fail(program, `is started again after ${nowMs - decidedMs} ms, not ${pauseMs}`);
+      this.#fail(program, `was restarted after ${nowMs - decidedMs} ms instead of ${pauseMs} ms`);
     Object.assign(history, { restartedMs: nowMs, warnedMs: null, killedMs: null });
   }
 

@@ -7,7 +7,7 @@ const MEMORY_MS = 9000;
  * Checks that a node that recently stalled waits longer before suspecting a peer, but never longer than the maximum.
  */
 export class SuspicionWidensWithOwnStalls implements Checker {
-  readonly property = 'suspicion widens after a stall of its own, up to the cap';
+  readonly property = 'the suspicion timeout increases after a stall of the node, up to its maximum';
   evaluations = 0;
   readonly #truth: WorldTruth;
 
@@ -31,12 +31,12 @@ export class SuspicionWidensWithOwnStalls implements Checker {
     if (timeoutMs > this.#truth.suspicionCapMs)
       throw new Violation(
         this.property,
-        `${process.name} waits ${timeoutMs} ms, the cap is ${this.#truth.suspicionCapMs}`,
+        `${process.name} has a suspicion timeout of ${timeoutMs} ms; the maximum is ${this.#truth.suspicionCapMs} ms`,
       );
     if (sinceMs > MEMORY_MS || isWidened) return;
     throw new Violation(
       this.property,
-      `${process.name} stood still ${sinceMs.toFixed(0)} ms ago and waits ${timeoutMs} ms`,
+      `${process.name} stalled ${sinceMs.toFixed(0)} ms ago, but its suspicion timeout is only ${timeoutMs} ms`,
     );
   }
 }

@@ -11,7 +11,7 @@ const WARNING_SHARE = 3 / 4;
 
 /** Checks that a member declares the token lost only after the full token timeout, even after a late-token warning. */
 export class TokensAreWaitedFor implements Checker {
-  readonly property = 'the token is called late, and lost, only when its time is over';
+  readonly property = 'the token is declared late or lost only after the respective timeout';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: the last token that it forwarded, and when it first sent that token. */
@@ -54,7 +54,7 @@ export class TokensAreWaitedFor implements Checker {
     if (sinceMs >= timeoutMs * SHARE_OF_TIME || this.#truth.lastClockStepMs(process.node) >= last.atMs) return;
     throw new Violation(
       this.property,
-      `${process.name} calls the token of ring ${last.ring} ${word} ${sinceMs.toFixed(1)} ms after it had it, its time is ${timeoutMs} ms`,
+      `${process.name} declared the token of ring ${last.ring} ${word} ${sinceMs.toFixed(1)} ms after forwarding it; the timeout is ${timeoutMs} ms`,
     );
   }
 }

@@ -3,7 +3,7 @@ import { type Checker, entryOf, ringName, type SimulatedProcess, Violation } fro
 
 /** Checks that all members of a transitional configuration were in the old ring and are in the next ring. */
 export class TransitionalMembersComeFromOneOldRing implements Checker {
-  readonly property = 'transitional members come from one old ring and go on into one new one';
+  readonly property = 'transitional members come from the same old ring and move to the same new ring';
   evaluations = 0;
   /** By process: the rings that it has installed. */
   readonly #entered = new Map<string, Set<string>>();
@@ -22,7 +22,7 @@ export class TransitionalMembersComeFromOneOldRing implements Checker {
     if (stranger !== undefined)
       throw new Violation(
         this.property,
-        `${process.name} goes on from ring ${ring} with ${stranger}, which never entered it`,
+        `${process.name} has ${stranger} in the transitional configuration of ring ${ring}, which that process never installed`,
       );
     if (!names.includes(process.name))
       throw new Violation(
@@ -36,6 +36,9 @@ export class TransitionalMembersComeFromOneOldRing implements Checker {
     const lost = this.#transitional.get(process.name)?.find((name) => !names.includes(name));
     this.#transitional.delete(process.name);
     if (lost === undefined) return;
-    throw new Violation(this.property, `${process.name} went on with ${lost}, which is not in ring ${ring}`);
+    throw new Violation(
+      this.property,
+      `${process.name} had ${lost} in its transitional configuration, but that process is not in ring ${ring}`,
+    );
   }
 }

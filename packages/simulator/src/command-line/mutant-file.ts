@@ -87,7 +87,7 @@ export function mutateSources({ name, edits }: Mutant, readSource = readSourceFi
     const [span, ...others] = findCode(source, find);
     if (span === undefined) {
       throw new MutantError(
-        `Mutant ${name} is stale: ${file} does not contain \`${find.trim()}\`. Update ${pathOf(name)} to make the same mistake in the current code.`,
+        `Mutant ${name} is stale: ${file} does not contain \`${find.trim()}\`. Update ${pathOf(name)} to introduce the same bug in the current code.`,
       );
     }
     if (others.length > 0) {

@@ -11,8 +11,11 @@ const HOOK = new URL('./mutant-hook.ts', import.meta.url);
 /** Without the cache, every process strips the types of several hundred files again. */
 const ENVIRONMENT = { NODE_COMPILE_CACHE: join(ROOT, '.cache', 'compile'), ...process.env };
 
-const ADVICE = `A mutant survived. Search for a seed that catches it with \`pnpm sim [--cluster] --mutant NAME --seeds 300 --until-violation\`, or write a script, and update its "caught-by".
-If nothing catches it, add the missing checker or fault. If the code now tolerates the mistake, delete the mutant.`;
+const ADVICE =
+  'A mutant survived. Search for a seed that catches it with ' +
+  '`pnpm sim [--cluster] --mutant NAME --seeds 300 --until-violation`, or write a script, ' +
+  'and update its "caught-by".\n' +
+  'If nothing catches it, add the missing checker or fault. If the code now tolerates the bug, delete the mutant.';
 
 const nodeArguments = (name: string, args: readonly string[]): readonly string[] => [
   `--import=${HOOK}?${encodeURIComponent(name)}`,

@@ -28,20 +28,20 @@ export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scen
        pnpm sim --script FILE
        pnpm sim [--cluster] --mutants [NAME...] [--jobs N]
 
-  --cluster        whole clusters, with managers, agents, fence devices and operators; else rings alone
-  --systematic     interrupt transitions of whole clusters with every fault at every message boundary
-  --seeds N        worlds to run, one a seed (100; with --systematic: all)
-  --from S         the first seed (1)
-  --seed S         one seed, with its whole trace
+  --cluster        Simulate whole clusters: managers, agents, fence devices and operators (default: rings only)
+  --systematic     Interrupt transitions of whole clusters with every fault at every message boundary
+  --seeds N        Run N seeds (default: 100; with --systematic: all)
+  --from S         Start at seed S (default: 1)
+  --seed S         Run one seed and print its full trace
   --scenario NAME  ${RINGS.scenarioNames.join(', ')};
                    with --cluster: ${CLUSTERS.scenarioNames.join(', ')};
                    with --systematic: ${SYSTEMATIC.scenarioNames.join(', ')}
-  --json           the last line alone
-  --jobs N         processes to run in (1)
-  --until-violation  end with the first violation, without explaining it
-  --mutant NAME    apply a mutant from packages/simulator/mutants to this run
-  --script FILE    what happens to a whole cluster, and what must hold: see packages/simulator/test/clusters
-  --mutants        check that the named mutants, or all, are caught; with --cluster: all that need a whole cluster`;
+  --json           Print only the JSON summary
+  --jobs N         Use N processes (default: 1)
+  --until-violation  Stop at the first violation, without minimizing or tracing it
+  --mutant NAME    Apply a mutant from packages/simulator/mutants to this run
+  --script FILE    Run a script of cluster events and expectations; see packages/simulator/test/clusters
+  --mutants        Check that the named mutants (default: all) are caught; with --cluster: all that need a cluster`;
 
 /** Returns the parsed options, or an error message if they are invalid. */
 export function readSimulationOptions(args: readonly string[]): CommandOptions | string {
@@ -76,14 +76,14 @@ export function readSimulationOptions(args: readonly string[]): CommandOptions |
   for (const name of ['seeds', 'from', 'seed', 'jobs'] as const) {
     const text = values[name];
     if (text === undefined) continue;
-    if (!/^\d+$/.test(text)) return `--${name} takes a whole number, not ${text}`;
+    if (!/^\d+$/.test(text)) return `--${name} must be a whole number, not ${text}`;
     numbers[name] = Number(text);
   }
   const scenario = values.scenario ?? null;
   const random = values.cluster === true ? CLUSTERS : RINGS;
   const kind = values.systematic === true ? SYSTEMATIC : random;
   if (scenario !== null && !kind.scenarioNames.includes(scenario)) {
-    return `there is no scenario ${scenario}; there are ${kind.scenarioNames.join(', ')}`;
+    return `unknown scenario ${scenario}; choose one of ${kind.scenarioNames.join(', ')}`;
   }
   const single = numbers.seed !== undefined;
   return {

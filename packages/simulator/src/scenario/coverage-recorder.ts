@@ -12,7 +12,7 @@ const NAMES: Readonly<Record<string, string>> = {
   'token-retransmitted': 'token retransmission',
   'token-late': 'token late',
   merge: 'merge of rings',
-  'reservation-awaited': 'reservation awaited',
+  'reservation-awaited': 'wait for a ring ID reservation',
   installed: 'rings entered',
   synchronised: 'rings synchronised',
   'link-up': 'links up',
@@ -63,7 +63,7 @@ export class CoverageRecorder implements Checker {
         break;
       case 'recovery':
         if (trace.messages > 0) this.count('recovery with retransmission');
-        if (trace.format > 1) this.count('next format spoken');
+        if (trace.format > 1) this.count('next format in use');
         break;
       case 'frame-dropped':
         this.count(`dropped: ${trace.reason}`);

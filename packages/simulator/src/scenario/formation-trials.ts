@@ -76,8 +76,12 @@ function losesTheToken(ground: TrialGround): void {
   const { tokenTimeoutMs, tokenCoefficientMs } = world.scenario.timing;
   const timeoutMs = tokenTimeoutMs + Math.max(0, world.hosts.length - 2) * tokenCoefficientMs;
   world.losesFrame = ({ type }) => type === 'token';
-  ground.traces((timeoutMs * 3) / 4 + TOKEN_SLACK_MS, 'there is a warning', ({ type }) => type === 'token-late');
-  ground.traces(timeoutMs / 4 + TOKEN_SLACK_MS, 'the ring is given up', ({ type }) => type === 'gather');
+  ground.traces(
+    (timeoutMs * 3) / 4 + TOKEN_SLACK_MS,
+    'a late-token warning is traced',
+    ({ type }) => type === 'token-late',
+  );
+  ground.traces(timeoutMs / 4 + TOKEN_SLACK_MS, 'the ring is abandoned', ({ type }) => type === 'gather');
   world.losesFrame = null;
   ground.within(RETURN_MS, 'a lost token leads to a new ring', () => hasConverged(world));
 }
@@ -99,7 +103,7 @@ function restartsOutside(ground: TrialGround): void {
       world.crash(node, true);
       random.pick(ground.others(node)).local({ type: 'report-fenced', node: node.id, incarnation });
       world.start(node);
-      ground.within(RETURN_MS, `the ring hears of start ${turn + 1} of node ${node.id} beside it`, () =>
+      ground.within(RETURN_MS, `the ring reports restart ${turn + 1} of the non-member node ${node.id}`, () =>
         ground.others(node).every((host) => absentStart(host, node) === node.incarnation),
       );
     }
@@ -125,13 +129,13 @@ function diesInAMerge(ground: TrialGround): void {
   // With a hung disk, the node cannot reserve the higher ring numbers.
   node.disk.hungUntilMs = Number.POSITIVE_INFINITY;
   world.network.healAll();
-  ground.traces(RETURN_MS, 'rings that meet merge', ({ type }) => type === 'merge');
+  ground.traces(RETURN_MS, 'rings that can reach each other merge', ({ type }) => type === 'merge');
   world.crash(node, true);
   survive(ground, node, SETTLED_MS, `the death of node ${node.id} in a merge leads to a ring of the others`);
   node.disk.hungUntilMs = 0;
   world.network.sever(node.id, ahead.id);
   world.start(node);
-  ground.within(RETURN_MS, `the ring hears of the new start of node ${node.id}`, () =>
+  ground.within(RETURN_MS, `the ring reports the new incarnation of node ${node.id}`, () =>
     ground.others(node).every((host) => absentStart(host, node) === node.incarnation),
   );
   world.network.healAll();
@@ -171,7 +175,7 @@ function endsBehindACut(ground: TrialGround): void {
   const survivors = ground.others(node);
   survive(ground, node, RETURN_MS, 'a cut that has healed leads to one ring');
   if (!survivors.every((host) => absentState(host, node) === state))
-    ground.fail(`when a cut has healed all know that node ${node.id} is ${state}`);
+    ground.fail(`after the merge, not all members know that node ${node.id} is ${state}`);
   world.onLeft = onLeft;
   comeBack(ground, node);
 }
@@ -204,7 +208,7 @@ export const FORMATION_TRIALS: readonly Trial[] = [
   { name: 'death in a merge', isPossible: ({ hosts }) => hosts.length > 2, run: diesInAMerge },
   { name: 'start of all', isPossible: () => true, run: startsAllAtOnce },
   { name: 'loss of the token', isPossible: () => true, run: losesTheToken },
-  { name: 'end behind a cut', isPossible: ({ hosts }) => hosts.length > 2, run: endsBehindACut },
+  { name: 'node exit during a partition', isPossible: ({ hosts }) => hosts.length > 2, run: endsBehindACut },
   { name: 'death and lost frames', isPossible: ({ hosts }) => hosts.length > 2, run: formsOverLosses },
   { name: 'restart outside the ring', isPossible: ({ hosts }) => hosts.length > 2, run: restartsOutside },
 ];

@@ -21,7 +21,7 @@ function missesAChangeOfKeys(ground: TrialGround): void {
     runFor(world, KEY_MS);
   }
   comeBack(ground, node);
-  ground.undisturbed(KEY_MS, 'the end of a change of keys', () => {
+  ground.undisturbed(KEY_MS, 'completing a key rotation', () => {
     for (const keys of [[old, fresh], [fresh, old], [old]]) {
       for (const each of world.hosts) world.giveKeys(each, keys);
       runFor(world, KEY_MS);
@@ -37,16 +37,16 @@ function answersTooLate(ground: TrialGround): void {
   const { character } = world.network;
   const { suspicionCapMs } = world;
   world.network.character = { ...character, latencyMs: [0.6 * suspicionCapMs, 0.65 * suspicionCapMs] };
-  ground.within(2 * suspicionCapMs + FORMATION_MS, 'where all answers are too late everybody is alone', () =>
+  ground.within(2 * suspicionCapMs + FORMATION_MS, 'every node forms its own ring when all replies are late', () =>
     world.hosts.every((host) => areOneRing(world, [host])),
   );
   world.network.character = character;
-  ground.within(SETTLED_MS, 'answers that come in time again lead to one ring', () => hasConverged(world));
+  ground.within(SETTLED_MS, 'the nodes form one ring when replies are timely again', () => hasConverged(world));
 }
 
 const hasLinks = ({ scenario }: TrialGround['world']): boolean => scenario.linkCount > 0;
 
 export const LINK_TRIALS: readonly Trial[] = [
-  { name: 'change of keys without one', isPossible: hasLinks, run: missesAChangeOfKeys },
+  { name: 'key rotation while a node is down', isPossible: hasLinks, run: missesAChangeOfKeys },
   { name: 'late answers', isPossible: hasLinks, run: answersTooLate },
 ];

@@ -46,7 +46,7 @@ function diesInALongMessage(ground: TrialGround): void {
   runFor(world, random.unit() * LONG_LEAD_MS);
   world.crash(node, true);
   survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring`);
-  ground.within(FLOOD_MS, 'a message that was cut by a change of rings is delivered', isDelivered);
+  ground.within(FLOOD_MS, 'a message interrupted by a ring change is delivered', isDelivered);
   comeBack(ground, node);
 }
 
@@ -62,11 +62,7 @@ function repeatsItself(ground: TrialGround): void {
     comeBack(ground, node);
     world.network.loses = ({ bytes }) => bytes.length > PART_BYTES && random.chance(PART_LOSS);
     const isDelivered = ground.sends(node, bytesOfVisits(world.scenario, LONG_VISITS), world.hosts);
-    ground.within(
-      2 * FLOOD_MS,
-      `a long message of node ${node.id}, of which parts are lost, is delivered`,
-      isDelivered,
-    );
+    ground.within(2 * FLOOD_MS, `a long message from node ${node.id} is delivered despite lost fragments`, isDelivered);
     world.network.loses = () => false;
   }
 }
@@ -81,7 +77,7 @@ function findsAPathNarrower(ground: TrialGround): void {
   world.network.swallow(node.id, NARROW_BYTES);
   runFor(world, LENGTH_GIVEN_UP_MS);
   const isDelivered = ground.sends(other, LONG_BYTES, world.hosts);
-  const words = `a long message reaches node ${node.id} over a path that has become narrow`;
+  const words = `a long message reaches node ${node.id} after the path MTU shrinks`;
   ground.within(DISTURBED_DELIVERY_MS, words, isDelivered);
   const { openBytesMax } = world.scenario;
   if (openBytesMax < OPEN_BYTES_MAX) goesOnInParts(ground, other, 2 * openBytesMax);
@@ -94,7 +90,7 @@ function goesOnInParts(ground: TrialGround, sender: SimulatedNode, bytes: number
   for (let sent = 0; sent < bytes; sent += STREAM_BYTES) {
     const isDelivered = ground.sends(sender, STREAM_BYTES, world.hosts);
     const isOver = (): boolean => isDelivered() && !world.clients.isHeldBack(sender);
-    ground.within(FLOOD_MS, `messages in parts are delivered after ${sent} bytes`, isOver);
+    ground.within(FLOOD_MS, `fragmented messages are still delivered after ${sent} bytes`, isOver);
   }
 }
 
@@ -125,7 +121,7 @@ function diesWithItsMessage(ground: TrialGround): void {
   world.losesFrame = null;
   const boundMs = ground.detectionMs + FORMATION_MS;
   survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring`);
-  ground.within(FLOOD_MS, 'what a survivor has sent behind a lost message is delivered', isDelivered);
+  ground.within(FLOOD_MS, 'a message that a survivor sent after a lost message is delivered', isDelivered);
   comeBack(ground, node);
 }
 
@@ -142,7 +138,7 @@ function diesWhileAnotherLacksMessages(ground: TrialGround): void {
   world.crash(node, true);
   world.network.loses = () => false;
   survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring`);
-  ground.within(FLOOD_MS, 'a message of which a member has missed a part is delivered', isDelivered);
+  ground.within(FLOOD_MS, 'a message that a member partly missed is delivered', isDelivered);
   comeBack(ground, node);
 }
 

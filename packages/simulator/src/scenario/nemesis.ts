@@ -153,7 +153,7 @@ export class Nemesis {
         return this.#nonsense(node, random);
       case 'replay': {
         const count = this.#world.network.replay(this.#world.nodes, random);
-        return `${count} recorded packets are sent again, here and there`;
+        return `${count} recorded packets are replayed`;
       }
       case 'blackHole':
         return this.#blackHole(node, random);
@@ -167,14 +167,14 @@ export class Nemesis {
         return this.#hangDisk(node, random);
       case 'leave':
         this.#world.leave(node);
-        return `node ${node.id} takes leave`;
+        return `node ${node.id} shuts down gracefully`;
       case 'fence':
         return this.#fence(node, random);
       case 'storm':
         return this.#storm(random);
       case 'endWaitForAll':
-        node.local({ type: 'end-wait-for-all', reason: 'somebody knows better' });
-        return `node ${node.id} is told not to wait for all`;
+        node.local({ type: 'end-wait-for-all', reason: 'operator override' });
+        return `an operator ends wait-for-all on node ${node.id}`;
       case 'clockStep': {
         const byMs = random.pick([5, 50, 400, 5000]) * (0.5 + random.unit());
         node.stepClock(byMs);
@@ -210,7 +210,7 @@ export class Nemesis {
     if (share < 1.2 && this.#world.watchdogs.stallNextFeed(node, (leftMs) => (this.#over ? 0 : share * leftMs)))
       return `node ${node.id} stalls before its next feed, for ${share.toFixed(2)} of its watchdog's countdown`;
     node.stall(durationMs);
-    return `node ${node.id} stands still for ${durationMs.toFixed(0)} ms`;
+    return `node ${node.id} stalls for ${durationMs.toFixed(0)} ms`;
   }
 
   #partition(random: SeededRandom): string {
@@ -246,7 +246,7 @@ export class Nemesis {
   }
 
   #rekey(random: SeededRandom): string {
-    if (this.#rekeying) return 'a change of keys is under way already';
+    if (this.#rekeying) return 'a key rotation is already in progress';
     this.#rekeying = true;
     return rekey(this.#world, random, () => {
       this.#rekeying = false;
@@ -254,7 +254,7 @@ export class Nemesis {
   }
 
   #relink(random: SeededRandom): string {
-    if (this.#relinking) return 'a change of links is under way already';
+    if (this.#relinking) return 'a link change is already in progress';
     this.#relinking = true;
     return relink(this.#world, random, () => {
       this.#relinking = false;
@@ -268,13 +268,13 @@ export class Nemesis {
   #expectVotes(node: SimulatedNode, random: SeededRandom): string {
     const votes = expectedVotesMin(this.#world.scenario) + random.below(4);
     node.local({ type: 'expect-votes', votes });
-    return `node ${node.id} is told to expect ${votes} votes`;
+    return `an operator sets ${votes} expected votes on node ${node.id}`;
   }
 
   #nonsense(node: SimulatedNode, random: SeededRandom): string {
     const durationMs = 50 + random.unit() * 1000;
     this.#world.faultyMembers.make(node.id, this.#world.queue.nowMs + durationMs);
-    return `node ${node.id} sends nonsense for ${durationMs.toFixed(0)} ms`;
+    return `node ${node.id} sends corrupted frames for ${durationMs.toFixed(0)} ms`;
   }
 
   /** Simulates a path MTU black hole: small packets reach the node, but large ones are silently dropped. */
@@ -314,7 +314,7 @@ export class Nemesis {
   /** Powers the node off, and later makes a random member report it as fenced. */
   #fence(node: SimulatedNode, random: SeededRandom): string {
     const { incarnation } = node;
-    if (incarnation === null) return 'nobody is fenced';
+    if (incarnation === null) return 'no node is fenced: the target is already down';
     this.#world.crash(node, true);
     this.#restartLater(node, random);
     const reporter = random.pick(this.#world.hosts);

@@ -21,5 +21,5 @@ export function rekey(world: ClusterWorld, random: SeededRandom, onDone: () => v
     }
   }
   world.queue.after((steps.length - 1) * STEP_MS + SKEW_MS + 1, onDone);
-  return `all nodes go over from ${old} to ${fresh}`;
+  return `all nodes rotate from ${old} to ${fresh}`;
 }

@@ -26,5 +26,5 @@ export function relink(world: ClusterWorld, random: SeededRandom, onDone: () => 
     }
   }
   world.queue.after((steps.length - 1) * STEP_MS + SKEW_MS + 1, onDone);
-  return isMove ? `the last link moves from subnet ${last} to ${moved}` : 'the last link is taken away and given back';
+  return isMove ? `the last link moves from subnet ${last} to ${moved}` : 'the last link is removed and added again';
 }

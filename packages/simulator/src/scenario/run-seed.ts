@@ -162,9 +162,9 @@ function settlePartially(world: ClusterWorld, nemesis: Nemesis): void {
   runFor(world, PARTIAL_STABILITY_MS);
   if (ringsOf(world) === rings) {
     if (world.hosts.every((host) => world.hasSynchronised(host))) return;
-    throw new Violation('members of a ring that stays tell each other of their groups', describeRings(world));
+    throw new Violation('members of a stable ring synchronize their groups', describeRings(world));
   }
-  throw new Violation('under stable connections the rings settle and stay', `${rings} became ${ringsOf(world)}`);
+  throw new Violation('the rings stabilize when connectivity does not change', `${rings} became ${ringsOf(world)}`);
 }
 
 function scheduleLoad(world: ClusterWorld, random: SeededRandom, untilMs: number): void {

@@ -86,7 +86,7 @@ function harm(host: SupervisedPrograms, judge: SupervisionKeepsItsPromises, prog
   } else if (fault === 'leave') host.die(program, true);
   else if (fault === 'give up') {
     program.isGivenUp = true;
-    host.give({ type: 'mark-failed', client, reason: 'it cannot go on' });
+    host.give({ type: 'mark-failed', client, reason: 'unrecoverable error' });
     host.die(program);
   } else {
     program.isBroken = fault === 'break';

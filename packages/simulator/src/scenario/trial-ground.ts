@@ -42,7 +42,7 @@ type Trace = BodyEffects['trace'][number];
 
 /** A repaired cluster, with the methods that trials use to act on it and check it. */
 export class TrialGround implements Checker {
-  readonly property = 'a healed cluster does in time what it must';
+  readonly property = 'a repaired cluster meets its time limits';
   evaluations = 0;
   readonly world: ClusterWorld;
   readonly random: SeededRandom;
@@ -113,7 +113,7 @@ export class TrialGround implements Checker {
     while (!isReached()) {
       const lateMs = this.world.queue.nowMs - startMs - boundMs;
       if (lateMs > 0 && lateMs > this.#longestSuspicionMs - suspicionMs)
-        this.fail(`${words} within ${boundMs} ms: ${describeRings(this.world)}`);
+        this.fail(`expected within ${boundMs} ms: ${words}. State: ${describeRings(this.world)}`);
       runFor(this.world, 1);
     }
     this.evaluations++;
@@ -153,7 +153,8 @@ export class TrialGround implements Checker {
     const rings = ringsOf(this.world);
     act();
     runFor(this.world, durationMs);
-    if (ringsOf(this.world) !== rings) this.fail(`${words} disturbs nobody: ${rings} became ${ringsOf(this.world)}`);
+    if (ringsOf(this.world) !== rings)
+      this.fail(`${words} must not change the ring, but ${rings} became ${ringsOf(this.world)}`);
     this.evaluations++;
   }
 
@@ -163,7 +164,7 @@ export class TrialGround implements Checker {
     const { tokenTimeoutMs, tokenCoefficientMs } = world.scenario.timing;
     world.losesFrame = ({ type }) => type === 'token';
     const boundMs = tokenTimeoutMs + world.hosts.length * tokenCoefficientMs + FORMATION_MS;
-    this.traces(boundMs, 'a ring without its token is given up', ({ type }) => type === 'gather');
+    this.traces(boundMs, 'a ring that lost its token is abandoned', ({ type }) => type === 'gather');
     world.losesFrame = null;
   }
 

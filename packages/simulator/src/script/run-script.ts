@@ -1,19 +1,19 @@
 /**
- * Scenario scripts: a few commands to a small cluster over a perfect network, and everything that happens.
+ * Runs ring scripts: commands for a small cluster on a perfect network. The result is a trace of all events.
  *
- *     nodes 3                 how many nodes; `nodes 2 two-node` for that kind of quorum
- *     start all | start 2     starts nodes; a crashed one starts afresh
- *     run 100                 lets so many milliseconds pass
- *     cut 1 2 | heal 1 2      nothing goes between two nodes, in both directions, until healed
- *     deafen 1 2              nothing goes from node 1 to node 2
- *     lose token 1 2          frames of one type from node 1 do not reach node 2; `lose nothing` ends all of that
+ *     nodes 3                 sets the cluster size; `nodes 2 two-node` enables two-node quorum
+ *     start all | start 2     starts nodes; a crashed node starts as a new incarnation
+ *     run 100                 advances virtual time by that many milliseconds
+ *     cut 1 2 | heal 1 2      cuts | restores the link between two nodes, in both directions
+ *     deafen 1 2              drops all packets from node 1 to node 2
+ *     lose token 1 2          drops frames of one type from node 1 to node 2, until `lose nothing`
  *     crash 2 | stall 2 50 | leave 2 | hang-disk 2
- *     send 1 3 safe           node 1 sends three messages, `safe` or `agreed`
- *     fenced 1 2              node 1 reports that node 2 was isolated
- *     end-wait 2              node 2 need not wait for all
- *     quiet                   from here on only configurations, messages and views are shown
- *     forget                  forgets what happened so far
- *     show                    state and ring of every node
+ *     send 1 3 safe           sends three messages from node 1, as `safe` or `agreed`
+ *     fenced 1 2              makes node 1 report that node 2 was fenced
+ *     end-wait 2              ends wait-for-all on node 2
+ *     quiet                   shows only configurations, messages and views from here on
+ *     forget                  discards the trace so far
+ *     show                    prints the state and ring of every node
  */
 import { assert, type Incarnation, type NodeId, nodeId } from '@nyx/foundation';
 import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
@@ -116,7 +116,7 @@ class ScriptRun implements Checker {
   }
 
   get #present(): ClusterWorld {
-    assert(this.#world, 'a script begins with its nodes');
+    assert(this.#world, 'a script begins with a "nodes" line');
     return this.#world;
   }
 
@@ -182,13 +182,13 @@ class ScriptRun implements Checker {
         break;
       }
       case 'end-wait':
-        world.node(first()).local({ type: 'end-wait-for-all', reason: 'the script says so' });
+        world.node(first()).local({ type: 'end-wait-for-all', reason: 'script command' });
         break;
       case 'show':
         for (const host of world.hosts) this.lines.push(`${host.id}: ${describe(world, host.id)}`);
         break;
       default:
-        assert(false, `a script knows its commands, and not ${verb}`);
+        assert(false, `unknown script command: ${verb}`);
     }
   }
 
@@ -246,7 +246,7 @@ function wordsFor(event: Trace): string | null {
     case 'merge':
       return `merges with ${trace.with.join(' ')}`;
     case 'consensus-timeout':
-      return `no consensus, gives up ${trace.failed.join(' ') || 'nobody'}`;
+      return `no consensus, failed nodes: ${trace.failed.join(' ') || 'none'}`;
     default:
       return plainWords(event.type);
   }

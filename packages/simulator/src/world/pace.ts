@@ -20,6 +20,6 @@ export class Pace {
       this.#windowSteps = 0;
     }
     if (this.#windowSteps <= STEPS_PER_WINDOW_MAX) return;
-    throw new Violation('nodes do not run wild', `${this.#windowSteps} steps within ${WINDOW_MS} ms of virtual time`);
+    throw new Violation('nodes do not livelock', `${this.#windowSteps} steps within ${WINDOW_MS} ms of virtual time`);
   }
 }

@@ -117,7 +117,7 @@ export class SimulatedNode {
   }
 
   start(incarnation: Incarnation): void {
-    assert(this.#process === null, 'a node that starts does not run');
+    assert(this.#process === null, 'a node is not started while it is running');
     const body = this.#ports.build(this, incarnation);
     const process: Process = { incarnation, body, timers: new Map(), inbox: [], waitingActs: [], ended: false };
     this.#process = process;

@@ -11,8 +11,8 @@ const attribute = (
   delayMs: number | null = null,
 ): AttributeChange => ({ scope, owner, name, value, delayMs });
 
-describe('attributes of agents', () => {
-  it('are read where they were written as soon as that is answered, and soon everywhere', () => {
+describe('attributes written by agents', () => {
+  it('are readable locally once the write is acknowledged, and on other nodes soon after', () => {
     const cluster = Scene.started();
     const score = attribute('transient', 'master-db', '10');
     cluster.write('node-2', score);
@@ -22,7 +22,7 @@ describe('attributes of agents', () => {
     expect(cluster.read('node-2', score)).toBeNull();
   });
 
-  it('outlive a manager, and the transient ones no start of their node', () => {
+  it('survive a manager restart, but only permanent ones survive a node restart', () => {
     const cluster = Scene.started();
     const passing = attribute('transient', 'master-db', '10');
     const hidden = attribute('private', 'gtid', '0-1-100');
@@ -53,7 +53,7 @@ describe('attributes of agents', () => {
     return cluster;
   };
 
-  it('of a node that was cut off are there again when it is back, as its agents left them', () => {
+  it('keep the values written during a partition when the node rejoins', () => {
     const kept = attribute('transient', 'master-db', '10', 'node-3');
     const ended = attribute('transient', 'pingd', '100', 'node-3');
     const cluster = withNodeApart(kept, ended);
@@ -63,7 +63,7 @@ describe('attributes of agents', () => {
     expect([kept, ended].map((each) => cluster.read('node-1', each))).toEqual(['5', null]);
   });
 
-  it('written on the way back into the cluster are not undone by it', () => {
+  it('are not rolled back when written while the node is rejoining', () => {
     const score = attribute('transient', 'master-db', '0', 'node-3');
     const cluster = withNodeApart(score);
     cluster.heal();
@@ -74,7 +74,7 @@ describe('attributes of agents', () => {
     }
   });
 
-  it('can be written by an agent that a new manager waits for', () => {
+  it('can be written by an orphaned agent that a new manager is waiting for', () => {
     const cluster = Scene.started({
       agent: ({ kind }) => (kind === 'stop' ? { durationMs: 15_000 } : null),
     });
@@ -90,7 +90,7 @@ describe('attributes of agents', () => {
     expect(cluster.read('node-1', score)).toBe('1');
   });
 
-  it('that say nothing new change no state, and those that plans do not know lead to none', () => {
+  it('change no state if the value is the same, and trigger no plan if they are private', () => {
     const cluster = Scene.started();
     const score = attribute('transient', 'master-db', '10');
     const hidden = attribute('private', 'gtid', '1');
@@ -111,7 +111,7 @@ describe('attributes of agents', () => {
     expect(cluster.core('node-1').state).toMatchObject({ settled: true, lastSeq });
   });
 
-  it('that end with their node do not have the state written each time', () => {
+  it('do not cause a disk write for every change if they are transient', () => {
     const cluster = Scene.started();
     cluster.runFor(120_000);
     const before = cluster.stateWrites('node-1');
@@ -125,7 +125,7 @@ describe('attributes of agents', () => {
     expect(cluster.onDisk('node-1')?.agentAttributes).toHaveLength(2);
   });
 
-  it('with a delay are planned with together, once all nodes had time to see the same', () => {
+  it('are applied together after their dampening delay, so that all nodes have time to report', () => {
     const cluster = Scene.started();
     const pings = ['node-1', 'node-2'].map((owner) => attribute('transient', 'pingd', '100', owner, 5000));
     cluster.write('node-1', ...pings);

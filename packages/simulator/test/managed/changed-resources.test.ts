@@ -30,14 +30,14 @@ describe('a changed parameter', () => {
   const started = (): Scene => Scene.started({ document: documentOf(TERMS) });
   const changed = { variants: { address: 2 } };
 
-  it('leaves nothing of the old one behind', () => {
+  it('leaves no instance running with the old value', () => {
     const cluster = started();
     apply(cluster, changed);
     cluster.settle();
     expect(waysOf(cluster, 'address')).toEqual(['ocf:heartbeat:IPaddr2 {"variant":"2"}']);
   });
 
-  it('is found out by a manager that was away when it came', () => {
+  it('is applied by a manager that was down during the change', () => {
     const cluster = started();
     cluster.restartManager('node-1', 2000);
     apply(cluster, changed);
@@ -48,7 +48,7 @@ describe('a changed parameter', () => {
 });
 
 describe('a corrected parameter', () => {
-  it('has the resource tried again where it had failed', () => {
+  it('retries the resource on nodes where it had failed', () => {
     const cluster = Scene.started({
       document: documentOf(TERMS),
       agent: ({ operation, parameters }) =>
@@ -63,7 +63,7 @@ describe('a corrected parameter', () => {
   });
 });
 
-describe('a resource that is taken out of the configuration', () => {
+describe('a resource removed from the configuration', () => {
   const started = (terms: Partial<DocumentTerms> = {}): Scene =>
     Scene.started({ document: documentOf({ ...TERMS, ...terms }) });
   const without = { resources: SERVICE_MEMBERS };
@@ -76,7 +76,7 @@ describe('a resource that is taken out of the configuration', () => {
     expect(mailNode(cluster)).toBe('nowhere');
   });
 
-  it('is stopped also where all managers end before they have done it', () => {
+  it('is stopped even if all managers restart before the stop', () => {
     const cluster = started();
     apply(cluster, without);
     cluster.restartManager('node-1');
@@ -85,7 +85,7 @@ describe('a resource that is taken out of the configuration', () => {
     expect(mailNode(cluster)).toBe('nowhere');
   });
 
-  it('is not taken out while it is unmanaged and runs, because nobody would stop it', () => {
+  it('cannot be removed while it is unmanaged and running, because it would never be stopped', () => {
     const cluster = started();
     apply(cluster, { unmanaged: ['mail'] });
     const { refusal } = apply(cluster, without);
@@ -95,7 +95,7 @@ describe('a resource that is taken out of the configuration', () => {
     expect(apply(cluster, without).acceptance).toBeDefined();
   });
 
-  it('is taken out though unmanaged once a person has stopped it, and a cleanup has seen that', () => {
+  it('can be removed while unmanaged once it was stopped manually and a cleanup has detected that', () => {
     const cluster = started();
     apply(cluster, { unmanaged: ['mail'] });
     cluster.crash('mail');
@@ -104,7 +104,7 @@ describe('a resource that is taken out of the configuration', () => {
     expect(apply(cluster, without).acceptance).toBeDefined();
   });
 
-  it('runs until the maintenance of everything is over', () => {
+  it('keeps running until cluster-wide maintenance ends', () => {
     const cluster = started();
     apply(cluster, { unmanaged: 'all' });
     expect(apply(cluster, { ...without, unmanaged: 'all' }).acceptance).toBeDefined();
@@ -118,7 +118,7 @@ describe('a resource that is taken out of the configuration', () => {
   });
 });
 
-describe('resources that are taken out together', () => {
+describe('resources removed together', () => {
   /**
    * Removes a service on a promoted disk. Returns each stop and demote, with the group members that were running on its
    * node when it began.
@@ -145,8 +145,11 @@ describe('resources that are taken out together', () => {
 
   it.each<[string, (cluster: Scene) => void]>([
     ['undisturbed', () => {}],
-    ['where all managers end meanwhile', (cluster) => ['node-1', 'node-2'].map((node) => cluster.restartManager(node))],
-  ])('stop in the order that they had, %s', (_, meanwhile) => {
+    [
+      'when all managers restart meanwhile',
+      (cluster) => ['node-1', 'node-2'].map((node) => cluster.restartManager(node)),
+    ],
+  ])('stop according to their former ordering, %s', (_, meanwhile) => {
     const above: Readonly<Record<string, readonly string[]>> = {
       address: ['web'],
       disk: ['address', 'web'],
@@ -158,18 +161,18 @@ describe('resources that are taken out together', () => {
     expect(early).toEqual([]);
   });
 
-  it('are demoted where they are promoted, and nowhere else', () => {
+  it('are demoted only on the node where they are promoted', () => {
     expect(removal().filter(({ operation }) => operation.kind === 'demote')).toHaveLength(1);
   });
 
-  it('are told to the last that they are of a promotable clone', () => {
+  it('still get their promotable clone settings in the final operations', () => {
     const ofData = removal().filter(({ operation }) => operation.resource === DATA);
     expect(new Set(ofData.map(({ operation }) => operation.clone?.promotedMax))).toEqual(new Set([1]));
   });
 });
 
-describe('a resource that is given another name', () => {
-  it('is looked for under the new one only after it has stopped under the old one', () => {
+describe('a renamed resource', () => {
+  it('is probed under the new name only after it has stopped under the old name', () => {
     let cluster: Scene | null = null;
     const foundBeside: string[] = [];
     cluster = Scene.started({

@@ -17,7 +17,7 @@ const nodesOf = (cluster: Scene, resource: string): readonly string[] =>
 const cache = (settings = ''): string => `cache: { clone: { ${settings} }, primitive: ${DUMMY} }`;
 
 describe('a clone', () => {
-  it('runs on each node once, and is restarted where an instance dies, and there alone', () => {
+  it('runs one instance per node, and restarts only the instance that crashes', () => {
     const cluster = withClone(cache());
     expect(nodesOf(cluster, 'cache')).toEqual(['node-1', 'node-2', 'node-3']);
     const before = cluster.log.length;
@@ -27,7 +27,7 @@ describe('a clone', () => {
     expect(cluster.log.slice(before)).toEqual(['stop cache node-2', 'start cache node-2']);
   });
 
-  it('of a group starts the members of each instance in their order', () => {
+  it('of a group starts the members of each instance in order', () => {
     const group = `group: { store: ${DUMMY}, front: ${DUMMY} }`;
     const cluster = withClone(`cache: { clone: {}, ${group} }`, { isUnjudged: true });
     for (const node of ['node-1', 'node-2', 'node-3']) {
@@ -36,7 +36,7 @@ describe('a clone', () => {
     }
   });
 
-  it('of a group that does not run on every node gets a new member', () => {
+  it('of a group with fewer instances than nodes starts a newly added member in the running instance', () => {
     const pair = (members: string): string => `pair: { clone: { instances: 1 }, group: { ${members} } }`;
     const cluster = withClone(pair(`cache: ${DUMMY}`), { isUnjudged: true });
     const longer = document(`  ${pair(`cache: ${DUMMY}, front: ${DUMMY}`)}\n`, 3);
@@ -46,7 +46,7 @@ describe('a clone', () => {
     expect(nodesOf(cluster, 'front')).toEqual(nodesOf(cluster, 'cache'));
   });
 
-  it('runs on as many nodes as it has instances, and on another one once a node is isolated', () => {
+  it('runs the configured number of instances, and replaces a lost instance after its node is fenced', () => {
     const cluster = withClone(cache('instances: 2'));
     const nodes = nodesOf(cluster, 'cache');
     expect(nodes).toHaveLength(2);
@@ -57,11 +57,11 @@ describe('a clone', () => {
     expect(cluster.log.findIndex((line) => line.startsWith(`fenced ${lost}`))).toBeLessThan(next);
   });
 
-  it('that has nowhere to go is not moved, and one with a free node is', () => {
+  it('can be moved only if there is a free node', () => {
     const everywhere = withClone(cache());
     const move = { type: 'move', resource: 'cache', node: null } as const;
     expect(everywhere.ask('node-1', move).refusal?.message).toBe(
-      'cache cannot move: it is on every node that is online',
+      'cannot move cache: it is already on every online node',
     );
     const few = withClone(cache('instances: 2'));
     const free = few.cluster.hosts.find(({ agents }) => !agents?.active.has('cache'))?.name ?? '';
@@ -71,16 +71,16 @@ describe('a clone', () => {
     expect(nodesOf(few, 'cache')).toHaveLength(2);
   });
 
-  it('weighs nothing in the tie-break of two nodes, where the holder of the service stays', () => {
+  it('does not affect the two-node fence race, which the node running the service wins', () => {
     const cluster = withClone(cache(), { nodeCount: 2 });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
     cluster.cut('node-1');
-    cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'an isolation');
+    cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'a fenced node');
     expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
   });
 
-  it('lets what follows it start where its own instance runs', () => {
+  it('lets a dependent resource start once the instance on its node is running', () => {
     const cluster = withClone(cache(), {
       more: 'constraints:\n  - { order: [cache, service] }\n  - { colocate: service, with: cache }\n',
       agent: ({ resource, operation }, node) =>
@@ -91,7 +91,7 @@ describe('a clone', () => {
     expect(started('start disk node-1')).toBeGreaterThan(started('start cache node-1'));
   });
 
-  it('stops on a node that takes leave', () => {
+  it('stops on a node that shuts down gracefully', () => {
     const cluster = withClone(cache());
     cluster.ask('node-3', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-3').hasLeft, 10_000, 'node-3 gone');
@@ -100,7 +100,7 @@ describe('a clone', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
-  it('may be a group, whose members start in order on each node', () => {
+  it('can contain a group, which runs on every node and is shown in the status', () => {
     const cluster = withClone(`pair: { clone: {}, group: { cache: ${DUMMY} } }`);
     expect(nodesOf(cluster, 'cache')).toEqual(['node-1', 'node-2', 'node-3']);
     expect(
@@ -112,8 +112,8 @@ describe('a clone', () => {
   });
 });
 
-describe('instances that can be told apart', () => {
-  it('run once each, several on a node, and are started elsewhere only after an isolation', () => {
+describe('instances of a unique clone', () => {
+  it('each run once, can share a node, and move from a lost node after it is fenced', () => {
     const cluster = withClone(`worker: { clone: { instances: 4, per-node: 4 }, primitive: ${DUMMY} }`, {
       nodeCount: 2,
     });
@@ -132,7 +132,7 @@ describe('instances that can be told apart', () => {
   });
 });
 
-describe('a resource that takes another shape', () => {
+describe('a resource whose kind is changed', () => {
   const SHAPES = {
     single: `cache: ${DUMMY}`,
     clone: cache(),
@@ -148,7 +148,7 @@ describe('a resource that takes another shape', () => {
   const names = ['single', 'clone', 'unique', 'promotable'] as const;
 
   it.each(names.flatMap((from) => names.filter((to) => to !== from).map((to) => [from, to] as const)))(
-    'runs as the new one and no more as the old one: %s to %s',
+    'runs only as the new kind: %s to %s',
     (from, to) => {
       const cluster = withClone(SHAPES[from], { nodeCount: 2, isUnjudged: true });
       const after = (command: ClusterCommand) => {

@@ -20,10 +20,10 @@ function later(): string {
   return new Date(Date.parse(clock) + LATER_MS).toISOString().replace(/\.\d+Z/, 'Z');
 }
 
-describe('a location with a condition', () => {
+describe('a location constraint with a condition', () => {
   const REACHED = 'locate: service, avoid: pingd < 1 or not defined pingd, score: must';
 
-  it('moves the service away from a node that reaches nobody, and stops it where none does', () => {
+  it('moves the service off a node that reaches no ping target, and stops it if no node does', () => {
     const cluster = Scene.started({ document: constrained(REACHED) });
     expect(cluster.placeOf('web')).toBeNull();
     cluster.write('node-1', connected('node-1', '1000'));
@@ -37,7 +37,7 @@ describe('a location with a condition', () => {
     cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');
   });
 
-  it('holds from its moment on, without anything else happening', () => {
+  it('takes effect at the configured time without any other event', () => {
     const moment = later();
     const cluster = Scene.started({
       document: constrained(`locate: service, avoid: node = node-1 and from ${moment}, score: must`),
@@ -49,8 +49,8 @@ describe('a location with a condition', () => {
   });
 });
 
-describe('settings that change', () => {
-  it('have a service move back when their time comes, and not before', () => {
+describe('time-dependent settings', () => {
+  it('move a service back at the configured time and not before', () => {
     const cluster = Scene.started({
       document: document(`constraints:
   - { locate: service, prefer: node-1 }
@@ -66,7 +66,7 @@ defaults: { stickiness: 100, when: { from ${later()}: { stickiness: 0 } } }
     cluster.expectService('node-1');
   });
 
-  it('are parameters too, with which the resource is started anew, on the nodes that are meant', () => {
+  it('include parameters, which restart the resource and apply only on the matching nodes', () => {
     const own = `parameters-on: { node = node-1 and from ${later()}: { variant: 2, key: { secret: later } } }`;
     const cluster = Scene.started({
       document: document().replace(
@@ -87,14 +87,14 @@ defaults: { stickiness: 100, when: { from ${later()}: { stickiness: 0 } } }
   });
 });
 
-describe('a service whose clients do not reach it', () => {
+describe('a service whose clients cannot reach it', () => {
   const ADDRESS = document().replace(
     '"ocf:heartbeat:IPaddr2",',
     '"ocf:heartbeat:IPaddr2", parameters: { ip: 192.0.2.7 },',
   );
   const BROKEN = 'enp2s0, on which clients reach 192.0.2.7, has no carrier';
 
-  it('moves to a node where they do, and not for a moment without a cable', () => {
+  it('moves to a reachable node, but not during a brief loss of carrier', () => {
     const cluster = Scene.started({ document: ADDRESS });
     cluster.impair('node-1', BROKEN);
     cluster.runFor(2000);
@@ -107,27 +107,27 @@ describe('a service whose clients do not reach it', () => {
     cluster.impair('node-1', null);
     cluster.runFor(20_000);
     cluster.expectService('node-2');
-    expect(cluster.told).toEqual(['service is back on node-2. Away for about 3 seconds (estimated).']);
+    expect(cluster.told).toEqual(['service is running again on node-2. Estimated downtime: about 3 seconds.']);
   });
 
-  it('has nobody who could take over while clients do not reach the other node', () => {
+  it('has no failover target while clients cannot reach the other node', () => {
     const cluster = Scene.started({ document: ADDRESS });
     cluster.impair('node-2', BROKEN);
     cluster.runFor(20_000);
     expect(cluster.core('node-1').status().takeoverGaps).toEqual([
-      { node: 'node-1', resources: ['service'], why: 'clients do not reach node-2' },
+      { node: 'node-1', resources: ['service'], why: 'clients cannot reach node-2' },
     ]);
     cluster.impair('node-2', null);
     cluster.runFor(20_000);
     expect(cluster.core('node-1').status().takeoverGaps).toEqual([]);
   });
 
-  it('stays where it is while no node is any better', () => {
+  it('stays in place if clients cannot reach any node', () => {
     const cluster = Scene.started({ document: ADDRESS });
     for (const node of ['node-1', 'node-2']) cluster.impair(node, BROKEN);
     cluster.runFor(30_000);
     cluster.expectService('node-1');
-    expect(cluster.told).toEqual([`service is down. Clients do not reach node-1: ${BROKEN}.`]);
+    expect(cluster.told).toEqual([`service is down. Clients cannot reach node-1: ${BROKEN}.`]);
     expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
   });
 });
@@ -146,10 +146,10 @@ describe('a ticket', () => {
     cluster.runUntil(() => cluster.placeOf('disk') === null, 30_000, 'the stop of the service');
   });
 
-  it('is granted and taken back by people, who are told of one that nobody needs', () => {
+  it('can be granted, put in standby and revoked by an operator, and an unknown ticket is rejected', () => {
     const cluster = Scene.started({ document: constrained('ticket: site-a, allows: service') });
     const bring = (ticket: string, state: TicketState) => cluster.ask('node-2', { type: 'ticket', ticket, state });
-    expect(bring('site-a', 'granted').acceptance?.summary).toBe('the ticket site-a is granted');
+    expect(bring('site-a', 'granted').acceptance?.summary).toBe('ticket site-a is granted');
     cluster.settle();
     cluster.expectService('node-1');
     bring('site-a', 'standby');
@@ -167,8 +167,8 @@ describe('a ticket', () => {
   });
 });
 
-describe('a monitor for what is stopped', () => {
-  it('finds out who else has started the resource, which then runs once', () => {
+describe('a monitor for the stopped role', () => {
+  it('detects a manually started second instance, so that only one keeps running', () => {
     const cluster = Scene.started({
       document: document().replace(
         'disk: { agent: "ocf:heartbeat:Filesystem", operations: { monitor: { interval: 10s } } }',

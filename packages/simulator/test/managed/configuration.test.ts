@@ -8,7 +8,7 @@ describe('the configuration', () => {
   const changed = document('defaults: { stickiness: 7 }\n');
   const configure = { type: 'configure', document: changed, origin: 'new.yaml' } as const;
 
-  it('is changed on every member, survives a power cut of all, and names a file that differs', () => {
+  it('changes on every member, survives a cluster-wide power loss, and warns that the local file differs', () => {
     const cluster = Scene.started();
     expect(cluster.ask('node-2', configure).acceptance?.version).toBe(2);
     cluster.settle();
@@ -24,7 +24,7 @@ describe('the configuration', () => {
     }
   });
 
-  it('differs from a file until that is written, also for members that come later', () => {
+  it("is reported as differing from a node's file until that file is updated, even after a manager restart", () => {
     const cluster = Scene.started();
     cluster.ask('node-2', configure);
     cluster.settle();
@@ -51,15 +51,19 @@ describe('the configuration', () => {
 
   it.each([
     ['links', document().replaceAll('10.1.0.', '10.3.0.'), 'nyxctl reload'],
-    ['timing', document('timing: fast\n'), 'timing of it: once each node has it in its own file too and was restarted'],
-    ['nothing', changed, 'the configuration was changed by new.yaml'],
-  ])('says what of it each node takes from its own file alone: %s', (_, text, words) => {
+    [
+      'timing',
+      document('timing: fast\n'),
+      'to timing, update the configuration file on each node and restart the nodes',
+    ],
+    ['nothing', changed, 'the configuration was changed via new.yaml'],
+  ])('reports which changed settings each node reads only from its own file: %s', (_, text, words) => {
     const cluster = Scene.started();
     const { acceptance } = cluster.ask('node-2', { ...configure, document: text });
     expect(acceptance?.summary).toContain(words);
   });
 
-  it('is not changed while the absent peer may be changing it too, unless a person says that it is off', () => {
+  it('cannot be changed while the peer is lost, until an operator confirms that the peer is off', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.kill('node-1');
     cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state !== 'online', 5000);
@@ -74,7 +78,7 @@ describe('the configuration', () => {
     expect(cluster.core('node-1').configurationDocument().version).toBe(2);
   });
 
-  it('that was changed on both sides of a cut is kept and reported, not discarded in silence', () => {
+  it('is saved and reported as diverged if it was changed on both sides of a partition', () => {
     const cluster = Scene.started({ deviceWorks: () => false, isUnjudged: true });
     cluster.cut('node-1');
     cluster.runFor(3000);
@@ -99,7 +103,7 @@ describe('the configuration', () => {
     expect(cluster.warnings('node-1')).not.toContain('NYX_CLUSTER_DIVERGED');
   });
 
-  it('is not changed while a member cannot write, and what runs is not disturbed', () => {
+  it('is not changed while a member cannot write to its disk, and resources keep running', () => {
     const cluster = Scene.started();
     cluster.host('node-2').disk.condition = 'full';
     const { refusal } = cluster.ask('node-1', configure);
@@ -112,7 +116,7 @@ describe('the configuration', () => {
     expect(cluster.ask('node-1', configure).acceptance?.version).toBe(2);
   });
 
-  it('that was made from an earlier one is refused where somebody else has changed it since, and not for a standby', () => {
+  it('rejects a change based on an outdated version, unless only a standby happened since', () => {
     const cluster = Scene.started();
     expect(cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: true }).acceptance?.version).toBe(
       2,
@@ -121,19 +125,18 @@ describe('the configuration', () => {
     const other = { ...configure, document: document('defaults: { stickiness: 8 }\n') };
     expect(cluster.ask('node-2', { ...other, base: 2 }).refusal).toMatchObject({
       code: 'NYX_CLUSTER_OVERTAKEN',
-      message:
-        'the document was made from version 2, and node-1 has changed the configuration since: version 3 is in force',
+      message: 'your change is based on version 2, but node-1 has since changed the configuration to version 3',
     });
     expect(cluster.ask('node-2', { ...other, base: 3 }).acceptance?.version).toBe(4);
   });
 
-  it('can be asked for again by whoever has missed the answer', () => {
+  it('accepts the same change again from a client that missed the reply', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { ...configure, base: 1 });
     expect(cluster.ask('node-1', { ...configure, base: 1 }).acceptance).toBeDefined();
   });
 
-  it('is kept when another takes its place, also by a node that was away', () => {
+  it('keeps its earlier versions, also on a node that was down during the change', () => {
     const cluster = Scene.started();
     cluster.lose('node-2');
     cluster.ask('node-1', configure);
@@ -142,12 +145,12 @@ describe('the configuration', () => {
     const kept = [...editions(cluster.core('node-2').state)];
     expect(kept.map(({ edition }) => [edition.version, edition.by, edition.origin])).toEqual([
       [2, 'node-1', 'new.yaml'],
-      [1, 'node-2', 'the founding file'],
+      [1, 'node-2', 'the initial configuration file'],
     ]);
     expect(kept.map((each) => each.document)).toEqual([changed, document()]);
   });
 
-  it('with a mistake is refused with its place', () => {
+  it('is rejected with the file name if it is invalid', () => {
     const cluster = Scene.started();
     const { refusal } = cluster.ask('node-1', { ...configure, document: `${document()}nonsense: 1\n` });
     expect(refusal?.code).toBe('NYX_CONFIG_UNKNOWN_KEY');

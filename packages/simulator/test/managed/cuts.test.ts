@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
-describe('a cut between two nodes', () => {
-  it('leaves the service where it is and isolates the other, whoever holds it', () => {
+describe('a partition between two nodes', () => {
+  it('keeps the service in place and fences the other node, whichever node runs the service', () => {
     for (const holder of ['node-1', 'node-2']) {
       const cluster = Scene.started();
       if (holder === 'node-2') {
@@ -12,14 +12,14 @@ describe('a cut between two nodes', () => {
       }
       const other = holder === 'node-1' ? 'node-2' : 'node-1';
       cluster.cut('node-1');
-      cluster.runUntil(() => !cluster.host(other).isPowered, 20_000, `${other} isolated`);
+      cluster.runUntil(() => !cluster.host(other).isPowered, 20_000, `${other} fenced`);
       cluster.runFor(5000);
       cluster.expectService(holder);
       expect(cluster.fenced).toEqual([`fenced ${other} by ${holder}`]);
     }
   });
 
-  it('lets the healthy peer take over from a holder whose own networks are broken', () => {
+  it('lets the healthy peer take over from a service node whose own network is down', () => {
     const cluster = Scene.started();
     cluster.impair('node-1', 'no carrier');
     cluster.cut('node-1');
@@ -27,20 +27,20 @@ describe('a cut between two nodes', () => {
     expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
   });
 
-  it('leaves the service to a holder with broken networks where the peer is dead or no better off', () => {
+  it('keeps the service on a node whose network is down if the peer is dead or has the same problem', () => {
     for (const peerImpaired of [null, 'no carrier']) {
       const cluster = Scene.started();
       cluster.impair('node-1', 'no carrier');
       cluster.impair('node-2', peerImpaired);
       if (peerImpaired === null) cluster.kill('node-2');
       else cluster.cut('node-1');
-      cluster.runUntil(() => cluster.log.includes('fenced node-2 by node-1'), 20_000, 'node-2 isolated');
+      cluster.runUntil(() => cluster.log.includes('fenced node-2 by node-1'), 20_000, 'node-2 fenced');
       cluster.runFor(5000);
       cluster.expectService('node-1');
     }
   });
 
-  it('shows broken networks on every member for as long as they are broken', () => {
+  it("shows a node's network failure on every member for as long as it lasts", () => {
     const cluster = Scene.started();
     const warned = (): boolean[] =>
       ['node-1', 'node-2'].map((name) =>
@@ -57,7 +57,7 @@ describe('a cut between two nodes', () => {
     expect(warned()).toEqual([false, false]);
   });
 
-  it('holds back for as long as the device may need that isolates this node, and says where that comes from', () => {
+  it('delays fencing by the time that the peer needs to fence this node, and reports the reason', () => {
     const cluster = Scene.started({ deviceMs: 2000 });
     cluster.lose('node-2');
     cluster.boot('node-2');
@@ -70,12 +70,12 @@ describe('a cut between two nodes', () => {
     expect(delay.ms - cluster.core('node-2').status().fencing.delay.ms).toBeGreaterThanOrEqual(2000);
     expect(delay.origin).toContain('estimated for power-1');
     cluster.cut('node-1');
-    cluster.runUntil(() => !cluster.host('node-1').isPowered, 20_000, 'node-1 isolated');
+    cluster.runUntil(() => !cluster.host('node-1').isPowered, 20_000, 'node-1 fenced');
     cluster.runFor(5000);
     cluster.expectService('node-2');
   });
 
-  it('that heals as the patience ends fences nobody, though the ring takes its time to form', () => {
+  it('fences no node if it heals as the grace period ends, even if the ring is slow to form', () => {
     const cluster = Scene.started();
     cluster.cut('node-1');
     cluster.runFor(1000);
@@ -90,7 +90,7 @@ describe('a cut between two nodes', () => {
     cluster.expectService('node-1');
   });
 
-  it('that heals before the agent was started fences nobody', () => {
+  it('fences no node if it heals before the fence agent has started', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
@@ -103,8 +103,8 @@ describe('a cut between two nodes', () => {
   });
 });
 
-describe('a peer that the ring refuses', () => {
-  it('is a warning for as long as it is refused', () => {
+describe('a peer that the ring rejects', () => {
+  it('causes a warning for as long as it is rejected', () => {
     const cluster = Scene.started();
     const tell = (refusedPeers: readonly { peer: string; reason: string }[]): void => {
       const time = { nowMs: cluster.nowMs, epochMs: 1_700_000_000_000 + cluster.nowMs };
@@ -115,7 +115,7 @@ describe('a peer that the ring refuses', () => {
     tell([{ peer: '10.1.0.9', reason: 'it has another key' }]);
     const [warning] = cluster.core('node-1').status().warnings;
     expect(warning?.code).toBe('NYX_CLUSTER_SETTINGS_DIFFER');
-    expect(warning?.message).toContain('10.1.0.9: it has another key');
+    expect(warning?.message).toContain('10.1.0.9 is not allowed to join: it has another key');
     tell([]);
     expect(cluster.warnings('node-1')).toEqual([]);
   });

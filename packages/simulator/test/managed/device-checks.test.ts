@@ -25,14 +25,14 @@ function test(scene: Scene, failedFor: string[], onFor: string[]): void {
   scene.runFor(100);
 }
 
-describe('a device that calls a member off', () => {
-  it.each([2, 3])('is named by each of %i members, until it tells the truth', (nodeCount) => {
+describe('a fence device that reports a running member as off', () => {
+  it.each([2, 3])('causes a warning on each of %i members until it reports correctly', (nodeCount) => {
     const { scene, device } = calledOff(nodeCount);
     for (const { name } of scene.cluster.hosts) {
       const { warnings, fencing, takeoverGaps } = scene.core(name).status();
       expect(warnings).toMatchObject([
         {
-          message: expect.stringContaining('power-1 says that node-1 is off, and node-1 runs'),
+          message: expect.stringContaining('power-1 reports node-1 as off while node-1 is running'),
           remedy: expect.stringContaining('nyxctl fence test power-1'),
         },
       ]);
@@ -44,7 +44,7 @@ describe('a device that calls a member off', () => {
     expect(scene.core('node-2').status()).toMatchObject({ warnings: [], takeoverGaps: [] });
   });
 
-  it('is believed at once when it has passed a test with that member on', () => {
+  it('is trusted again as soon as it passes a test that reports the member as on', () => {
     const { scene } = calledOff();
     test(scene, [], []);
     expect(scene.warnings('node-2')).toEqual(FAILS);
@@ -52,7 +52,7 @@ describe('a device that calls a member off', () => {
     expect(scene.warnings('node-2')).toEqual([]);
   });
 
-  it('is believed after a cleanup only where the member is away', () => {
+  it('is trusted again after a cleanup only if the member is down', () => {
     const { scene } = calledOff(3);
     scene.ask('node-2', CLEANUP);
     scene.settle();
@@ -64,7 +64,7 @@ describe('a device that calls a member off', () => {
     scene.runUntil(() => scene.placeOf('web') !== null);
   });
 
-  it('once is believed as before', () => {
+  it('is still trusted if that happens only once', () => {
     let count = 0;
     const scene = Scene.started({ deviceSays: (target) => (target === 'node-1' && ++count === 1 ? 'off' : null) });
     scene.runFor(ROUND_MS);
@@ -73,8 +73,8 @@ describe('a device that calls a member off', () => {
   });
 });
 
-describe('a device that tells the truth', () => {
-  it.each([100, 4000])('in %i ms is believed though its host loses power under each question', (deviceMs) => {
+describe('a fence device that reports correctly', () => {
+  it.each([100, 4000])('stays trusted if its host loses power during each query (reply after %i ms)', (deviceMs) => {
     let count = 0;
     const scene: Scene = Scene.started({
       nodeCount: 3,
@@ -94,7 +94,7 @@ describe('a device that tells the truth', () => {
     }
   });
 
-  it('is asked once a minute about its host, however many members there are', () => {
+  it('is queried once a minute, regardless of the number of members', () => {
     const asked: string[] = [];
     const deviceSays = (target: string): null => {
       asked.push(target);
@@ -108,8 +108,8 @@ describe('a device that tells the truth', () => {
   });
 });
 
-describe('a failed test of a device', () => {
-  it('is shown by every member, whatever checks it passes, until a test is passed', () => {
+describe('a failed fence device test', () => {
+  it('is shown on every member until a test passes, even if routine checks succeed', () => {
     const scene = Scene.started({ devicesTell: false });
     test(scene, ['node-1'], []);
     scene.runFor(ROUND_MS);
@@ -119,7 +119,7 @@ describe('a failed test of a device', () => {
     expect(scene.warnings('node-2')).toEqual([]);
   });
 
-  it('is over once the device answers about that target', () => {
+  it('is cleared once the device reports the power state of that target', () => {
     const scene = Scene.started();
     test(scene, ['node-1'], []);
     expect(scene.warnings('node-2')).toEqual(FAILS);

@@ -12,7 +12,7 @@ describe.each([
   'locate: service, avoid: node = node-3 and from 2000-01-01, score: must, discovery: never',
   'locate: service, prefer: node != node-3, discovery: exclusive',
 ])('with { %s }', (constraint) => {
-  it('the service starts and is taken over, and nobody looks for it on the third node', () => {
+  it('the service starts and fails over without being probed on the third node', () => {
     const cluster = constrained(constraint);
     cluster.expectService('node-1');
     cluster.lose('node-1');
@@ -20,7 +20,7 @@ describe.each([
     expect(cluster.core('node-2').state.history.filter(({ node }) => node === 'node-3')).toEqual([]);
   });
 
-  it('a monitor of what is stopped watches the other nodes alone', () => {
+  it('a monitor for the stopped role does not run on the third node', () => {
     const cluster = constrained(
       `${constraint} }\n  - { ${constraint.replace('service', 'watched')}`,
       '  watched: { agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 7s, role: Stopped } } }\n',
@@ -31,14 +31,14 @@ describe.each([
     expect(history.filter(({ node }) => node === 'node-3')).toEqual([]);
   });
 
-  it('the third node can take leave', () => {
+  it('the third node can shut down gracefully', () => {
     const cluster = constrained(constraint);
     cluster.ask('node-3', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-3').hasLeft, 10_000, 'node-3 gone');
     expect(cluster.fenced).toEqual([]);
   });
 
-  it('what ran on the third node before that was written is found there, and moved', () => {
+  it('a service that ran on the third node before the constraint was added is found and moved', () => {
     const cluster = constrained('locate: service, prefer: node-3, score: must');
     cluster.runFor(2000);
     cluster.expectService('node-3');
@@ -51,8 +51,8 @@ describe.each([
   });
 });
 
-describe('a promotable resource that is not looked for on a node', () => {
-  it('is promoted on another one after a failure', () => {
+describe('a promotable resource with discovery disabled on one node', () => {
+  it('is promoted on another node after a failure', () => {
     const cluster = constrained(
       [
         'locate: data, avoid: node-3, score: must, discovery: never',

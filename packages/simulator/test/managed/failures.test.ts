@@ -23,7 +23,7 @@ const withWeb = (settings: string, extra = ''): string =>
   document(extra).replace(/nginx", operations: .*/, `nginx", ${settings} }`);
 
 describe('a failure', () => {
-  it('that is ignored is named, and the resource is where it was, by every account', () => {
+  it('with on-fail: ignore is reported, and the resource still counts as running in place', () => {
     const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: ignore } }') });
     cluster.crash('web');
     cluster.runUntil(hasFailed(cluster, 'web'), 30_000, 'a failure');
@@ -34,7 +34,7 @@ describe('a failure', () => {
     expect(countOf(cluster, 'web')).toBe(1);
   });
 
-  it('counts once where its monitor first finds remains of the resource, and then nothing', () => {
+  it('counts once if the monitor first reports an error and then "not running"', () => {
     const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: block } }') });
     const monitor = cluster
       .core('node-1')
@@ -74,7 +74,7 @@ describe('a failure', () => {
     cluster.expectService('node-1');
   });
 
-  it('with on-fail: standby keeps everything off the node until it expires', () => {
+  it('with on-fail: standby keeps all resources off the node until the failure expires', () => {
     const cluster = Scene.started({
       document: withWeb(
         'failure-timeout: 5min, operations: { monitor: { interval: 10s, on-fail: standby } }',
@@ -89,7 +89,7 @@ describe('a failure', () => {
     cluster.expectService('node-1');
   });
 
-  it('with on-fail: standby has the node shown in standby, with the cleanup that ends it', () => {
+  it('with on-fail: standby shows the node in standby and names the cleanup that ends it', () => {
     const cluster = Scene.started({
       document: withWeb('operations: { monitor: { interval: 10s, on-fail: standby } }', ''),
     });
@@ -105,7 +105,7 @@ describe('a failure', () => {
     expect(cluster.core('node-2').status()).toMatchObject({ nodes: [{ state: 'online' }, {}], warnings: [] });
   });
 
-  it('counts once, however often the monitor finds it before the resource is stopped', () => {
+  it('counts once, even if the monitor reports it repeatedly before the resource is stopped', () => {
     const cluster = Scene.started({
       document: document('defaults: { migration-threshold: 3 }\n'),
       agent: ({ resource, operation }) => (resource === 'web' && operation === 'stop' ? { durationMs: 15_000 } : null),
@@ -119,7 +119,7 @@ describe('a failure', () => {
     cluster.runUntil(() => countOf(cluster, 'address') === 2, 30_000, 'the second failure');
   });
 
-  it('of what is not managed is shown, and no reason to move it afterwards', () => {
+  it('of an unmanaged resource is shown, but does not move the resource once it is managed again', () => {
     const cluster = Scene.started({ document: document('defaults: { migration-threshold: 1 }\n') });
     const configure = (text: string): void => {
       const command = { type: 'configure', document: text, origin: 'new.yaml', acceptDivergence: false } as const;
@@ -138,7 +138,7 @@ describe('a failure', () => {
     expect(cluster.placeOf('web')).toBe('node-1');
   });
 
-  it('is forgotten with its count where its node has started anew, and nowhere else', () => {
+  it('and its fail count are cleared when its own node reboots, but not when another node does', () => {
     const cluster = Scene.started();
     cluster.crash('web');
     cluster.runUntil(hasFailed(cluster, 'web'), 30_000, 'a failure');

@@ -25,13 +25,13 @@ function backFromTheDead(): Scene {
   return scene;
 }
 
-describe('a device that calls a node off which runs on', () => {
-  it('is named as soon as the node is back, by every member, and what ran twice runs once', () => {
+describe('a fence device that falsely reports successful fencing', () => {
+  it('causes a warning on every member when the node rejoins, and the duplicate resources are stopped', () => {
     const scene = backFromTheDead();
     for (const name of ['node-1', 'node-2', 'node-3']) {
       const { warnings, fencing } = scene.core(name).status();
       expect(warnings).toMatchObject([
-        { code: 'NYX_CLUSTER_FENCING_FAILS', message: expect.stringContaining('power-1 said that node-1 was off') },
+        { code: 'NYX_CLUSTER_FENCING_FAILS', message: expect.stringContaining('power-1 reported node-1 as off') },
       ]);
       expect(fencing.devices[0]?.state).toBe('failing');
     }
@@ -39,7 +39,7 @@ describe('a device that calls a node off which runs on', () => {
     expect(places).toHaveLength(1);
   });
 
-  it('isolates nobody until a cleanup: then a person has seen to it', () => {
+  it('is not used again until an operator runs a cleanup', () => {
     const scene = backFromTheDead();
     scene.ask('node-1', { type: 'move', resource: 'service', node: 'node-1' });
     scene.settle();
@@ -66,7 +66,7 @@ describe.each([
     (text: string) => text.replace('fence_lab, targets: [node-1', 'fence_ipmilan, targets: [node-1, node-2'),
   ],
 ])('a committed configuration with %s', (_, edit) => {
-  it('runs the service, warns of the device, and neither fences through it nor believes its status', () => {
+  it('runs the service, warns about the device, and neither fences through it nor trusts its status', () => {
     const scene = Scene.started({ isUnjudged: true, document: edit(document()), deviceLies: true, devicesTell: true });
     scene.expectService('node-1');
     scene.runFor(5000);
@@ -82,7 +82,7 @@ describe.each([
   });
 });
 
-describe('a disk that tells of another day', () => {
+describe('a disk with outdated state', () => {
   const copyOf = (scene: Scene, name: string): StateDisk => {
     const copy = new StateDisk(scene.cluster.queue, new SeededRandom('copy'));
     copy.replaceBy(scene.host(name).disk);
@@ -95,9 +95,9 @@ describe('a disk that tells of another day', () => {
   };
 
   it.each([
-    ['rolled back', 'node-2'],
-    ['of its peer, rolled back', 'node-1'],
-  ])('%s, undoes nothing that the other disk knows', (_, origin) => {
+    ['restored from an old copy', 'node-2'],
+    ['restored from an old copy of the peer disk', 'node-1'],
+  ])('does not undo changes stored on the other disk when %s', (_, origin) => {
     const scene = Scene.started({ isUnjudged: true });
     const former = copyOf(scene, origin);
     const changed = document('defaults: { stickiness: 7 }\n');

@@ -4,7 +4,7 @@ import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
 describe('fencing', () => {
-  it('that fails is tried again and never taken for a success', () => {
+  it('is retried after a failure and never treated as successful', () => {
     let works = false;
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.kill('node-1');
@@ -21,7 +21,7 @@ describe('fencing', () => {
     cluster.expectService('node-2');
   });
 
-  it('is said to fail by a node that checks its device, and not once nobody does', () => {
+  it('shows a device as failing while a node checks it, and as unknown once no node does', () => {
     let works = true;
     const cluster = Scene.started({ deviceWorks: () => works });
     const stateOf = (id: string) =>
@@ -38,7 +38,7 @@ describe('fencing', () => {
     expect(cluster.warnings('node-2').filter((code) => code === 'NYX_CLUSTER_FENCING_FAILS')).toHaveLength(1);
   });
 
-  it('without a device blocks the takeover, and the status says what is awaited', () => {
+  it('without a device blocks failover, and the status says why', () => {
     const bare = document().replace(/ {2}power-1: .*\n/, '');
     const cluster = Scene.started({ document: bare });
     cluster.expectService('node-1');
@@ -51,26 +51,26 @@ describe('fencing', () => {
     expect(cluster.warnings('node-2')).toContain('NYX_CLUSTER_NO_FENCE_DEVICE');
   });
 
-  it('is warned of beforehand where a node has no device, also one that runs nothing', () => {
+  it('warns in advance about a node without a device, even if the node runs no resources', () => {
     const cluster = Scene.started({ document: document().replace(/ {2}power-2: .*\n/, '') });
     cluster.expectService('node-1');
     expect(cluster.core('node-1').status().warnings).toMatchObject([
-      { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: expect.stringContaining('nothing can switch node-2 off') },
+      { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: expect.stringContaining('node-2 has no fence device') },
     ]);
   });
 
-  it('waits as long as its device is told to, and the peer reckons with that', () => {
+  it('waits for the configured delay of the device', () => {
     const patient = document().replaceAll('action: off }', 'action: off, delay: 10s }');
     const cluster = Scene.started({ document: patient, devicesTell: false });
     cluster.kill('node-1');
     cluster.runFor(9000);
     expect(cluster.fenced).toEqual([]);
-    cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'the isolation');
+    cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'a fenced node');
     cluster.settle();
     cluster.expectService('node-2');
   });
 
-  it('strikes one side alone where both wait', () => {
+  it('powers off only one side of a partition if both devices have a delay', () => {
     const patient = document().replaceAll('action: off }', 'action: off, delay: 3s }');
     const cluster = Scene.started({ document: patient });
     cluster.cut('node-1');
@@ -79,7 +79,7 @@ describe('fencing', () => {
     cluster.expectService('node-1');
   });
 
-  it('goes on when the DC dies in the middle of it', () => {
+  it('continues if the DC crashes while it is in progress', () => {
     const cluster = Scene.started({ nodeCount: 3, deviceMs: 1000, devicesTell: false });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
     cluster.settle();
@@ -91,7 +91,7 @@ describe('fencing', () => {
     expect(cluster.placeOf('web')).not.toBeNull();
   });
 
-  it('waits for the reset of a node by its own watchdog where no device can isolate it', () => {
+  it('waits for the watchdog of a node that has no fence device to reset it', () => {
     const cluster = Scene.started({
       nodeCount: 3,
       watchdogTimeoutMs: 5000,
@@ -105,13 +105,13 @@ describe('fencing', () => {
     expect(cluster.core('node-1').mayRunSomething()).toBe(false);
     cluster.kill('node-3');
     const awaited = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
-    cluster.runUntil(() => awaited().includes('once its watchdog has reset it'), 5000, 'what is awaited');
+    cluster.runUntil(() => awaited().includes('once its watchdog has reset it'), 5000, 'the pending watchdog reset');
     expect(cluster.placeOf('web')).toBeNull();
     cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the service on another node');
     expect(cluster.core('node-1').state.fencing).toEqual([]);
   });
 
-  it('follows a failed stop, and an operator who asks for it', () => {
+  it('is triggered by a failed stop and by an operator command', () => {
     const cluster = Scene.started({
       agent: (operation, node) =>
         operation.operation === 'stop' && operation.resource === 'web' && node === 'node-1'
@@ -136,9 +136,9 @@ describe('fencing', () => {
 
 describe('a node dies', () => {
   it.each([
-    ['is found to have no power, and nobody switches it off once more,', true, []],
-    ['is switched off, where no device tells of its power,', false, ['fencing-started']],
-  ])('%s before anything starts elsewhere, and the service goes on', (_, devicesTell, orders) => {
+    ['is found to be off already and is not powered off again', true, []],
+    ['is powered off, if its device cannot report the power state,', false, ['fencing-started']],
+  ])('%s before its resources start elsewhere', (_, devicesTell, orders) => {
     const cluster = Scene.started({ devicesTell });
     cluster.kill('node-1');
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 20_000, 'the service on node-2');
@@ -150,7 +150,7 @@ describe('a node dies', () => {
     expect(kinds.filter((kind) => kind === 'fencing-started')).toEqual(orders);
   });
 
-  it('comes back and does not take the service away', () => {
+  it('rejoins without taking the service back', () => {
     const cluster = Scene.started();
     cluster.kill('node-1');
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
@@ -167,7 +167,7 @@ describe('a node dies', () => {
 });
 
 describe('a node that dies right after its manager', () => {
-  it('is isolated and taken over, although the group was only told that the manager ended', () => {
+  it('is fenced and failed over, although the group only reported the exit of its manager', () => {
     const cluster = Scene.started();
     cluster.restartManager('node-1');
     cluster.runFor(1);

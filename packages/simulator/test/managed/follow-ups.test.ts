@@ -11,7 +11,7 @@ import { Scene } from './scene.ts';
 
 /** Records which input triggered each start and stop. */
 class Reasons implements ManagedChecker {
-  readonly property = 'nothing: it writes down';
+  readonly property = 'no property: this checker only records';
   evaluations = 0;
   readonly lines: string[] = [];
 
@@ -34,8 +34,8 @@ const observed = (cluster: Scene): Reasons => {
 
 const [first = '', second = '', last = ''] = GROUP;
 
-describe('what follows in a plan', () => {
-  it('begins with the result before it: a group stops on one node and starts on the other', () => {
+describe('the next action of a plan', () => {
+  it('is triggered by the previous result when a group moves to another node', () => {
     const cluster = Scene.started();
     const reasons = observed(cluster);
     cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
@@ -50,7 +50,7 @@ describe('what follows in a plan', () => {
     ]);
   });
 
-  it('is on record as all that is done: who ran it, and which plan led to it', () => {
+  it('is logged with its node and the plan that caused it', () => {
     const cluster = Scene.started();
     cluster.lose('node-1');
     const { journal } = cluster.core('node-2').state;
@@ -61,7 +61,7 @@ describe('what follows in a plan', () => {
     expect(begun.map(({ resource, node }) => `${resource} ${node}`)).toEqual(GROUP.map((id) => `${id} node-2`));
   });
 
-  it('does not begin after a failure', () => {
+  it('does not start after a failure', () => {
     const cluster = Scene.started({
       agent: ({ operation, resource }, node) =>
         node === 'node-2' && operation === 'start' && resource === second ? { exitCode: 1, takesEffect: false } : null,
@@ -72,7 +72,7 @@ describe('what follows in a plan', () => {
     expect(cluster.log).not.toContain(`start ${last} node-2`);
   });
 
-  it('is continued by another DC where the one that decided it dies in the middle', () => {
+  it('is run by the new DC if the DC dies in the middle of the plan', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     const dc = cluster.core('node-1').state.dc ?? '';
     const place = cluster.placeOf(last) ?? '';
@@ -85,11 +85,11 @@ describe('what follows in a plan', () => {
   });
 });
 
-describe('a change of mind', () => {
+describe('an operator command during a plan', () => {
   const commands: readonly (readonly [string, ClusterCommand])[] = [
-    ['to have it stopped', { type: 'stop', resource: last }],
-    ['to have nothing run there', { type: 'standby', nodes: ['node-2'], stopServices: true }],
-    ['to have it left alone', { type: 'maintenance', begins: true, nodes: [], resources: [] }],
+    ['a stop', { type: 'stop', resource: last }],
+    ['standby', { type: 'standby', nodes: ['node-2'], stopServices: true }],
+    ['maintenance mode', { type: 'maintenance', begins: true, nodes: [], resources: [] }],
   ];
   /**
    * Start durations for the preceding group member, chosen so that the start ends just before, at or just after the
@@ -97,7 +97,7 @@ describe('a change of mind', () => {
    */
   const momentsMs = Array.from({ length: 8 }, (_, index) => 28 + 2 * index);
 
-  it.each(commands)('%s holds from the moment on at which it is accepted', (_, command) => {
+  it.each(commands)('%s prevents further starts from the moment it is accepted', (_, command) => {
     for (const durationMs of momentsMs) {
       const cluster = Scene.started({
         agent: ({ operation, resource }, node) =>

@@ -29,8 +29,8 @@ function afterRemoval(): Scene {
   return scene;
 }
 
-describe('a cluster that has taken a node out', () => {
-  it('listens when it begins, and starts nothing for as long as one member hears the quorum of that node', () => {
+describe('a cluster from which a node was removed', () => {
+  it('starts no resources after a full restart while any member sees the removed node with its own quorum', () => {
     const scene = afterRemoval();
     scene.kill(...STAYING);
     scene.boot(...STAYING);
@@ -42,7 +42,7 @@ describe('a cluster that has taken a node out', () => {
     for (const name of STAYING) {
       expect(scene.core(name).status().warnings).toContainEqual({
         code: 'NYX_CLUSTER_FORMER_NODE',
-        message: expect.stringContaining(`${name} waits: node-5 at 10.1.0.5`),
+        message: expect.stringContaining(`${name} is waiting: node-5 at 10.1.0.5`),
         remedy: expect.stringContaining('systemctl disable --now nyxd'),
       });
     }
@@ -51,7 +51,7 @@ describe('a cluster that has taken a node out', () => {
     expect(scene.fenced).toHaveLength(1);
   });
 
-  it('only warns of it once it runs, and fails over all the same', () => {
+  it('only warns about that node if it is already running, and still fails over', () => {
     const scene = afterRemoval();
     for (const name of STAYING) find(scene, name, FORMER);
     expect(scene.warnings('node-2')).toContain('NYX_CLUSTER_FORMER_NODE');
@@ -60,8 +60,8 @@ describe('a cluster that has taken a node out', () => {
   });
 });
 
-describe('the last one of two nodes', () => {
-  it('does not go on once its peer has denied it, although that one is off by then', () => {
+describe('the last survivor of two nodes', () => {
+  it('does not resume alone after seeing its peer with a conflicting node list, even if the peer is now off', () => {
     const scene = Scene.started();
     scene.lose('node-2');
     scene.kill('node-1');

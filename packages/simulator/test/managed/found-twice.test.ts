@@ -18,18 +18,22 @@ function everywhere(settings: string, agent: SceneOptions['agent'] = () => null)
 
 const isTold = (cluster: Scene, words: RegExp): boolean => cluster.told.some((text) => words.test(text));
 
-it.each(['stop-start', 'block'])('people are told, with multiple-active %s', (policy) => {
+it.each(['stop-start', 'block'])('sends an alert with multiple-active %s', (policy) => {
   const cluster = everywhere(`multiple-active: ${policy}`);
   cluster.ask('node-1', CLEANUP);
-  cluster.runUntil(() => isTold(cluster, /^single runs on node-1, node-2 and node-3 at once/), 5000, 'the alert');
+  cluster.runUntil(
+    () => isTold(cluster, /^single is active on node-1, node-2 and node-3 at the same time/),
+    5000,
+    'the alert',
+  );
 });
 
-it('people are told of what a monitor for the stopped role finds', () => {
+it('sends an alert when a monitor for the stopped role finds the extra instances', () => {
   const cluster = everywhere('operations: { monitor: [{ interval: 10s }, { interval: 3s, role: Stopped }] }');
-  cluster.runUntil(() => isTold(cluster, /^single runs on .* at once/), 10_000, 'the alert');
+  cluster.runUntil(() => isTold(cluster, /^single is active on .* at the same time/), 10_000, 'the alert');
 });
 
-it('the copy that is probed last is stopped too, before one is started', () => {
+it('also stops the instance that is probed last before starting the resource again', () => {
   const cluster = everywhere('multiple-active: stop-start', ({ kind }, node) =>
     kind === 'probe' && node === 'node-3' ? { durationMs: 1000 } : null,
   );
@@ -41,7 +45,7 @@ it('the copy that is probed last is stopped too, before one is started', () => {
   expect(done.at(-1)).toMatch(/^start single/);
 });
 
-it('one copy goes on where multiple-active is stop-unexpected', () => {
+it('keeps one instance running with multiple-active stop-unexpected', () => {
   const cluster = everywhere('multiple-active: stop-unexpected');
   const before = cluster.log.length;
   cluster.ask('node-1', CLEANUP);
@@ -52,7 +56,7 @@ it('one copy goes on where multiple-active is stop-unexpected', () => {
   ]);
 });
 
-it('nobody is told of the instances of a clone that is taken out while they are probed', () => {
+it('sends no alert for the instances of a clone that is removed while they are being probed', () => {
   const text = document('  cache: { clone: {}, primitive: { agent: "ocf:heartbeat:Dummy" } }\n', 3);
   const cluster = Scene.started({
     nodeCount: 3,
@@ -62,27 +66,30 @@ it('nobody is told of the instances of a clone that is taken out while they are 
   cluster.ask('node-1', CLEANUP);
   cluster.ask('node-1', { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
   cluster.settle();
-  expect([cluster.placeOf('cache'), isTold(cluster, /at once/)]).toEqual([null, false]);
+  expect([cluster.placeOf('cache'), isTold(cluster, /at the same time/)]).toEqual([null, false]);
 });
 
-it('people are told of what is not managed, where probes find it on several nodes', () => {
+it('sends an alert when probes find a resource in maintenance mode on several nodes', () => {
   const cluster = everywhere('multiple-active: stop-start');
   cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['single'] });
   cluster.ask('node-1', CLEANUP);
-  cluster.runUntil(() => isTold(cluster, /^single runs on .* at once/), 5000, 'the alert');
+  cluster.runUntil(() => isTold(cluster, /^single is active on .* at the same time/), 5000, 'the alert');
 });
 
-it.each(['single', 'its node'])('nobody is told of what was moved by hand, with %s in maintenance', (held) => {
-  const text = document('  single: { agent: "ocf:heartbeat:Dummy" }\n', 3);
-  const cluster = Scene.started({ nodeCount: 3, document: text, isUnjudged: true });
-  const from = cluster.placeOf('single') ?? '';
-  const to = from === 'node-1' ? 'node-2' : 'node-1';
-  const [nodes, resources] = held === 'single' ? [[], [held]] : [[from], []];
-  cluster.ask('node-1', { type: 'maintenance', begins: true, nodes, resources });
-  cluster.settle();
-  cluster.crash('single');
-  cluster.host(to).agents?.startByHand('single');
-  cluster.ask('node-1', { ...CLEANUP, node: to });
-  cluster.settle();
-  expect(cluster.core(to).state.journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
-});
+it.each(['single', 'its node'])(
+  'does not report a manually moved resource as multiple-active, with %s in maintenance mode',
+  (held) => {
+    const text = document('  single: { agent: "ocf:heartbeat:Dummy" }\n', 3);
+    const cluster = Scene.started({ nodeCount: 3, document: text, isUnjudged: true });
+    const from = cluster.placeOf('single') ?? '';
+    const to = from === 'node-1' ? 'node-2' : 'node-1';
+    const [nodes, resources] = held === 'single' ? [[], [held]] : [[from], []];
+    cluster.ask('node-1', { type: 'maintenance', begins: true, nodes, resources });
+    cluster.settle();
+    cluster.crash('single');
+    cluster.host(to).agents?.startByHand('single');
+    cluster.ask('node-1', { ...CLEANUP, node: to });
+    cluster.settle();
+    expect(cluster.core(to).state.journal.filter(({ kind }) => kind === 'multiply-active')).toEqual([]);
+  },
+);

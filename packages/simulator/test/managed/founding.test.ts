@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
-describe('founding', () => {
-  it('refuses files that differ and names both', () => {
+describe('cluster bootstrap', () => {
+  it('is refused if the configuration files differ, and names both nodes', () => {
     const cluster = new Scene({ documents: { 'node-2': document('defaults: { stickiness: 7 }\n') } });
     cluster.boot();
     cluster.runFor(5000);
@@ -18,7 +18,7 @@ describe('founding', () => {
     }
   });
 
-  it('waits for all nodes and says so', () => {
+  it('waits for all nodes and reports which are missing', () => {
     const cluster = new Scene();
     cluster.boot('node-2');
     cluster.runFor(5000);
@@ -28,7 +28,7 @@ describe('founding', () => {
     expect(cluster.log).toEqual([]);
   });
 
-  it('two clusters that were founded apart refuse to merge and say why', () => {
+  it('refuses to merge two separately created clusters and says why', () => {
     const first = Scene.started();
     const other = Scene.started({ document: document('defaults: { stickiness: 7 }\n') });
     first.lose('node-2');
@@ -42,8 +42,8 @@ describe('founding', () => {
   });
 });
 
-describe('a founded cluster of two nodes', () => {
-  it('has version 1 at both, from the file, and one node in charge', () => {
+describe('a newly created two-node cluster', () => {
+  it('has configuration version 1 and the same DC on both nodes', () => {
     const cluster = Scene.started();
     for (const name of ['node-1', 'node-2']) {
       const status = cluster.core(name).status();
@@ -54,7 +54,7 @@ describe('a founded cluster of two nodes', () => {
     expect(cluster.core('node-1').state.version?.digest).toBe(cluster.core('node-2').state.version?.digest);
   });
 
-  it('starts a resource only once its state on every node is known, and the group on one node in order', () => {
+  it('probes each resource on every node before starting it, and starts the group in order on one node', () => {
     const cluster = Scene.started();
     cluster.expectService('node-1');
     const journal = cluster.core('node-2').state.journal;

@@ -21,8 +21,8 @@ const statusOf = (cluster: Scene, id: string) =>
     .status()
     .resources.find((resource) => resource.id === id);
 
-describe('maintenance', () => {
-  it('of the cluster has nothing done about what ends, also after all managers began anew, and then all is looked at', () => {
+describe('maintenance mode', () => {
+  it('for the cluster ignores a crashed resource, even across manager restarts, and recovers it afterward', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', maintenance(true));
     const before = cluster.log.length;
@@ -40,7 +40,7 @@ describe('maintenance', () => {
     expect(statusOf(cluster, 'web')?.state).toBe('started');
   });
 
-  it('that begins and ends leaves what runs as it is', () => {
+  it('does not disturb running resources when it is turned on and off', () => {
     const cluster = Scene.started();
     const before = cluster.log.length;
     cluster.ask('node-1', maintenance(true));
@@ -57,7 +57,7 @@ describe('maintenance', () => {
     ['its resource', { resources: ['web'] }],
     ['its group', { resources: ['service'] }],
     ['its node', { nodes: ['node-1'] }],
-  ])('of %s leaves a member alone, and not the others of the cluster', (_, scope) => {
+  ])('for %s prevents recovery of a group member but does not affect other resources', (_, scope) => {
     const cluster = Scene.started({ document: document('  mail: { agent: "ocf:heartbeat:Dummy" }\n') });
     expect(cluster.placeOf('mail')).toBe('node-2');
     cluster.ask('node-1', maintenance(true, scope));
@@ -72,7 +72,7 @@ describe('maintenance', () => {
     cluster.expectService('node-1');
   });
 
-  it('keeps the resource in the configuration, because nobody would stop it', () => {
+  it('prevents removing or restarting the resource', () => {
     const cluster = Scene.started({ document: document('  mail: { agent: "ocf:heartbeat:Dummy" }\n') });
     const without = { type: 'configure', document: document(), origin: 'new.yaml' } as const;
     cluster.ask('node-1', maintenance(true, { resources: ['mail'] }));
@@ -83,8 +83,8 @@ describe('maintenance', () => {
   });
 });
 
-describe('a stop', () => {
-  it('holds until a start, whatever else is changed, and says who wanted it', () => {
+describe('a stop command', () => {
+  it('lasts until a start command, across configuration changes and reboots, and reports its origin', () => {
     const cluster = Scene.started();
     cluster.ask('node-2', { type: 'stop', resource: 'service' });
     cluster.settle();
@@ -101,13 +101,16 @@ describe('a stop', () => {
     expect(cluster.placeOf('web')).toBeNull();
     expect(statusOf(cluster, 'web')).toMatchObject({ state: 'stopped', why: expect.stringContaining('by node-2') });
     const { refusal } = cluster.ask('node-1', { type: 'start', resource: 'web' });
-    expect(refusal).toMatchObject({ code: 'NYX_CLUSTER_START_REFUSED', remedy: 'Start that: nyxctl start service' });
+    expect(refusal).toMatchObject({
+      code: 'NYX_CLUSTER_START_REFUSED',
+      remedy: 'Start service instead: nyxctl start service',
+    });
     cluster.ask('node-1', { type: 'start', resource: 'service' });
     cluster.settle();
     expect(cluster.placeOf('web')).not.toBeNull();
   });
 
-  it('of a member ends with a start of its group', () => {
+  it('for a group member is undone by starting the group', () => {
     const cluster = Scene.started();
     cluster.ask('node-2', { type: 'stop', resource: 'web' });
     cluster.settle();
@@ -118,11 +121,11 @@ describe('a stop', () => {
   });
 });
 
-describe('a restart', () => {
+describe('a restart command', () => {
   it.each([
     ['web', ['stop web node-1', 'start web node-1']],
     ['address', ['stop web node-1', 'stop address node-1', 'start address node-1', 'start web node-1']],
-  ])('of %s stops it with what follows it and starts it where it was', (resource, done) => {
+  ])('for %s restarts that resource and its dependents on the same node', (resource, done) => {
     const cluster = Scene.started();
     const before = cluster.log.length;
     expect(cluster.ask('node-2', { type: 'restart', resource }).acceptance).toBeDefined();
@@ -130,7 +133,7 @@ describe('a restart', () => {
     expect(doneSince(cluster, before)).toEqual(done);
   });
 
-  it('of the whole service brings it back to its node, though another one is preferred', () => {
+  it('for the whole service keeps it on its node, even if another node is preferred', () => {
     const preference = 'constraints: [{ locate: service, prefer: node-2 }]\ndefaults: { stickiness: 1000 }\n';
     const cluster = Scene.started({ document: document(preference) });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-1' });
@@ -141,7 +144,7 @@ describe('a restart', () => {
     cluster.expectService('node-1');
   });
 
-  it('is settled once the second half is over, and tells what could not be started', () => {
+  it('settles only after the start phase, and reports resources that failed to start', () => {
     let isBroken = false;
     const cluster = Scene.started({
       agent: ({ operation, resource }) =>
@@ -154,7 +157,7 @@ describe('a restart', () => {
     expect(outcome().blocked.map(({ resource }) => resource)).toContain('web');
   });
 
-  it('of what runs nowhere is refused', () => {
+  it('for a stopped resource is refused', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'stop', resource: 'web' });
     cluster.settle();

@@ -29,7 +29,7 @@ const logSince = (cluster: Scene, before: number): readonly string[] =>
 
 describe('a resource that can migrate', () => {
   it.each(['stop-start', 'stop-unexpected', 'stop-only', 'block'])(
-    'goes over without a stop in between, with multiple-active %s',
+    'moves without a restart, with multiple-active %s',
     (setting) => {
       const guest = GUEST.replace('live-migration', `multiple-active: ${setting}, $&`);
       const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
@@ -46,9 +46,9 @@ describe('a resource that can migrate', () => {
   );
 
   it.each([
-    ['all members know the latest rules', undefined, false],
-    ['one member is of an earlier version, which learns of it in no other way', 'node-3', true],
-  ])('is received without or by a plan: %s', (_, older, isByPlan) => {
+    ['no, if all members have the current feature level', undefined, false],
+    ['yes, if one member runs an older version', 'node-3', true],
+  ])('needs a new plan for migrate_from: %s', (_, older, isByPlan) => {
     const dispatched: string[] = [];
     const { step } = ManagerCore.prototype;
     const spy = vi.spyOn(ManagerCore.prototype, 'step').mockImplementation(function (this: ManagerCore, input) {
@@ -67,7 +67,7 @@ describe('a resource that can migrate', () => {
     expect(dispatched.includes('migrate_from')).toBe(isByPlan);
   });
 
-  it('leaves a node that is put into standby in the same manner', () => {
+  it('is also live-migrated off a node that is put in standby', () => {
     const cluster = withGuest();
     const before = cluster.log.length;
     cluster.ask('node-1', { type: 'standby', nodes: [nodeOf(cluster)], stopServices: true });
@@ -76,9 +76,9 @@ describe('a resource that can migrate', () => {
   });
 
   it.each([
-    ['before it had an effect', { takesEffect: false, exitCode: 1 }],
-    ['after it had come over', { takesEffect: true, exitCode: 1 }],
-  ])('is stopped at both ends and started once where the migration failed %s', (_, run) => {
+    ['before it took effect', { takesEffect: false, exitCode: 1 }],
+    ['after the resource had arrived', { takesEffect: true, exitCode: 1 }],
+  ])('is stopped on both nodes and started once if the migration fails %s', (_, run) => {
     const fails = ({ operation }: OperationInFlight) => (operation === 'migrate_to' ? run : null);
     const cluster = withGuest({ agent: fails });
     const before = cluster.log.length;
@@ -91,7 +91,7 @@ describe('a resource that can migrate', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
-  it.each(['source', 'target'] as const)('runs on once the %s was lost on the way', (end) => {
+  it.each(['source', 'target'] as const)('keeps running if the %s is lost during the migration', (end) => {
     const slow = ({ operation }: OperationInFlight) => (operation === 'migrate_to' ? { durationMs: 5000 } : null);
     const cluster = withGuest({ agent: slow });
     const ends = move(cluster);
@@ -103,7 +103,7 @@ describe('a resource that can migrate', () => {
   });
 });
 
-describe('a migration that arrives after its target was seen without the resource', () => {
+describe('a migration that arrives after a probe found nothing on its target', () => {
   type Ends = ReturnType<typeof move>;
   const blink = (cluster: Scene, node: string): void => {
     cluster.cut(node);
@@ -111,27 +111,27 @@ describe('a migration that arrives after its target was seen without the resourc
     cluster.heal();
   };
   const disturbances: Readonly<Record<string, (cluster: Scene, ends: Ends) => void>> = {
-    'the source is cut off for a moment': (cluster, { source }) => blink(cluster, source),
-    'the target is cut off for a moment': (cluster, { target }) => blink(cluster, target),
-    'the source is cut off for a moment, and the target stands by then': (cluster, { source, target }) => {
+    'the source is briefly partitioned': (cluster, { source }) => blink(cluster, source),
+    'the target is briefly partitioned': (cluster, { target }) => blink(cluster, target),
+    'the source is briefly partitioned and the target is then put in standby': (cluster, { source, target }) => {
       blink(cluster, source);
       cluster.ask('node-3', { type: 'standby', nodes: [target], stopServices: true });
     },
-    'the source is cut off for a moment, and then the managers of both ends end': (cluster, { source, target }) => {
+    'the source is briefly partitioned and both managers then restart': (cluster, { source, target }) => {
       blink(cluster, source);
       cluster.runFor(1000);
       cluster.restartManager(target, 8000);
       cluster.restartManager(source);
     },
-    'the manager of the source ends': (cluster, { source }) => cluster.restartManager(source),
-    'the manager of the target ends': (cluster, { target }) => cluster.restartManager(target),
-    'all managers end': (cluster) => {
+    'the manager of the source restarts': (cluster, { source }) => cluster.restartManager(source),
+    'the manager of the target restarts': (cluster, { target }) => cluster.restartManager(target),
+    'all managers restart': (cluster) => {
       for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
     },
-    'somebody cleans up': (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null }),
-    'the target is told to leave': (cluster, { target }) =>
+    'an operator runs a cleanup': (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null }),
+    'the target is asked to shut down': (cluster, { target }) =>
       cluster.submit(target, { type: 'leave', stopServices: true }),
-    'the source is to be isolated': (cluster, { source }) =>
+    'an operator fences the source': (cluster, { source }) =>
       cluster.ask('node-3', { type: 'fence', node: source, confirm: source }),
   };
 
@@ -144,7 +144,7 @@ describe('a migration that arrives after its target was seen without the resourc
     return [cluster, ends];
   }
 
-  it('is followed by its stop where it was taken out of the configuration meanwhile', () => {
+  it('is followed by a stop if the resource was removed from the configuration meanwhile', () => {
     const [cluster, { target }] = migrating();
     cluster.restartManager(target);
     cluster.runFor(2000);
@@ -156,7 +156,7 @@ describe('a migration that arrives after its target was seen without the resourc
   it.each([
     ['meanwhile', 0],
     ['since', 15_000],
-  ])('is restarted without a failure where its parameters have changed %s', (_, afterMs) => {
+  ])('is followed by a restart, without a failure, if the parameters have changed %s', (_, afterMs) => {
     const [cluster] = migrating();
     cluster.runFor(afterMs);
     const changed = GUEST.replace('live-migration', 'parameters: { state: other }, live-migration');
@@ -166,7 +166,7 @@ describe('a migration that arrives after its target was seen without the resourc
     expect(cluster.core('node-3').status().failures).toEqual([]);
   });
 
-  it.each(Object.entries(disturbances))('leaves it running once where %s', (_, disturb) => {
+  it.each(Object.entries(disturbances))('leaves exactly one instance running if %s', (_, disturb) => {
     const [cluster, ends] = migrating();
     disturb(cluster, ends);
     cluster.runFor(15_000);
@@ -181,7 +181,7 @@ describe('a migration that arrives after its target was seen without the resourc
   });
 });
 
-describe('a migration that takes long', () => {
+describe('a slow migration', () => {
   /**
    * Starts a migration. With `isFound`, the target's agent reports a partly received resource as running, as the
    * libvirt agent does.
@@ -203,13 +203,13 @@ describe('a migration that takes long', () => {
   }
 
   it.each<[string, (cluster: Scene, target: string) => unknown]>([
-    ['the manager of the target ends', (cluster, target) => cluster.restartManager(target)],
-    ['somebody cleans up', (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null })],
+    ['the manager of the target restarts', (cluster, target) => cluster.restartManager(target)],
+    ['an operator runs a cleanup', (cluster) => cluster.ask('node-3', { type: 'cleanup', resource: null, node: null })],
     [
-      'somebody cleans up at the target',
+      'an operator runs a cleanup on the target',
       (cluster, node) => cluster.ask('node-3', { type: 'cleanup', resource: null, node }),
     ],
-  ])('is not broken off, nor followed by a restart, where %s', (_, disturb) => {
+  ])('is neither aborted nor followed by a restart if %s', (_, disturb) => {
     const [cluster, { source, target }] = migrating(4000);
     const before = cluster.log.length;
     disturb(cluster, target);
@@ -219,28 +219,28 @@ describe('a migration that takes long', () => {
         .core(source)
         .status()
         .resources.find(({ id }) => id === 'guest')?.why,
-    ).toMatch(/once its migration has ended/);
+    ).toMatch(/after its live migration ends/);
     cluster.runFor(3500);
     cluster.settle();
     expect(logSince(cluster, before).filter((line) => !line.endsWith(source))).not.toContainEqual(
       expect.stringMatching(/^(start|stop) /),
     );
     expect([nodeOf(cluster), cluster.core(source).status().failures]).toEqual([target, []]);
-    expect(cluster.story()).not.toContain(`and on ${source} too`);
+    expect(cluster.story()).not.toContain(`and also on ${source}`);
   });
 
   it.each<[string, (cluster: Scene, ends: ReturnType<typeof move>) => unknown, string]>([
     [
-      'the target stands by',
+      'the target is put in standby',
       (cluster, { target }) => cluster.ask('node-3', { type: 'standby', nodes: [target], stopServices: true }),
       'node-[23]',
     ],
     [
-      'somebody has it move elsewhere',
+      'an operator moves the resource elsewhere',
       (cluster) => cluster.ask('node-3', { type: 'move', resource: 'guest', node: 'node-3' }),
       'node-3',
     ],
-  ])('is finished and followed by another where %s meanwhile', (_, disturb, place) => {
+  ])('completes and is followed by another migration if %s meanwhile', (_, disturb, place) => {
     const [cluster, ends] = migrating(2000, false);
     const before = cluster.log.length;
     disturb(cluster, ends);
@@ -250,7 +250,7 @@ describe('a migration that takes long', () => {
     expect(logSince(cluster, before).filter((line) => line.startsWith('start'))).toEqual([]);
   });
 
-  it('is stopped at its target without a quorum, though its stop at the source is not heard to end', () => {
+  it('is stopped on a target that loses quorum, even if the result of the stop on the source is unknown', () => {
     const cluster = withGuest({
       deviceWorks: () => false,
       agent: ({ kind }) => (kind === 'migrateTo' || kind === 'stop' ? { durationMs: 1000 } : null),
@@ -264,7 +264,7 @@ describe('a migration that takes long', () => {
   });
 
   it.each(['source', 'target'] as const)(
-    'is stopped at its target now and then, not without a pause, while the %s is cut off and nobody is isolated',
+    'is stopped on its target at intervals, not in a tight loop, while the %s is partitioned and fencing fails',
     (end) => {
       const cluster = withGuest({
         deviceWorks: () => false,
@@ -281,7 +281,7 @@ describe('a migration that takes long', () => {
     },
   );
 
-  it('is named in the status with both its ends', () => {
+  it('is shown in the status with its source and target', () => {
     const [cluster, { source, target }] = migrating(4000);
     const guest = cluster
       .core(source)
@@ -291,7 +291,7 @@ describe('a migration that takes long', () => {
   });
 
   it.each([true, false])(
-    'has its remains stopped at the target once its source is isolated (found off: %s)',
+    'is cleaned up with a stop on the target once its source is fenced (source already off: %s)',
     (isOff) => {
       const [cluster, { source, target }] = migrating(15_000);
       const before = cluster.log.length;
@@ -309,18 +309,18 @@ describe('a migration that takes long', () => {
     },
   );
 
-  it('is ended once its target is isolated, and the failure says so', () => {
+  it('fails once its target is fenced, and the failure gives that reason', () => {
     const [cluster, { source, target }] = migrating(15_000);
     cluster.lose(target);
     expect(cluster.core(source).status().failures).toMatchObject([
-      { operation: 'migrate_to', reason: expect.stringContaining(`its target ${target} was isolated`) },
+      { operation: 'migrate_to', reason: expect.stringContaining(`the migration target ${target} was fenced`) },
     ]);
     expect(nodeOf(cluster)).not.toBe('nowhere');
   });
 });
 
-describe('where no migration can have gone', () => {
-  it('a node on which nobody is to look is not asked when all managers end', () => {
+describe('nodes that cannot be a migration target', () => {
+  it('a node with discovery disabled is not probed when all managers restart', () => {
     const never = 'constraints:\n  - { locate: guest, avoid: node-3, score: must, discovery: never }\n';
     const cluster = withGuest({
       document: document(`  ${GUEST}\n${never}`, 3),
@@ -333,7 +333,7 @@ describe('where no migration can have gone', () => {
     expect(cluster.log.slice(before)).toEqual([]);
   });
 
-  it('nothing is put down to a lost node that nobody isolates', () => {
+  it('no resource is attributed to a lost node when fencing is disabled', () => {
     const unfenced = document(`  ${GUEST}\n`, 3).replace(/fencing:\n(?: {2}.*\n)+/, 'fencing: unfenced\n');
     const cluster = withGuest({ document: unfenced, isUnjudged: true });
     cluster.kill('node-3');
@@ -344,7 +344,7 @@ describe('where no migration can have gone', () => {
     expect(starts.filter(({ resource }) => resource === 'guest').map(({ node }) => node)).toEqual([nodeOf(cluster)]);
   });
 
-  it.each(['stop', 'standby'])('on-fail %s holds when the manager of another node ends', (onFail) => {
+  it.each(['stop', 'standby'])('on-fail %s stays in effect when the manager of another node restarts', (onFail) => {
     const guest = GUEST.replace('interval: 10s', `$&, on-fail: ${onFail}`);
     const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
     const failedOn = nodeOf(cluster);

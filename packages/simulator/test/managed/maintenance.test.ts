@@ -19,8 +19,8 @@ const inMaintenance = (): Scene => {
   return cluster;
 };
 
-describe('a cluster in maintenance', () => {
-  it('leaves what ends as it is, and starts it again afterwards', () => {
+describe('a cluster in maintenance mode', () => {
+  it('does not recover a crashed resource until maintenance ends', () => {
     const cluster = inMaintenance();
     cluster.crash('web');
     cluster.runFor(60_000);
@@ -30,14 +30,14 @@ describe('a cluster in maintenance', () => {
     cluster.expectService('node-1');
   });
 
-  it('isolates no lost node unasked', () => {
+  it('does not fence a lost node automatically', () => {
     const cluster = inMaintenance();
     cluster.kill('node-1');
     cluster.runFor(60_000);
     expect(cluster.log.filter((line) => /^(fenced|start|stop).*/.test(line)).slice(3)).toEqual([]);
   });
 
-  it('comes up beside whatever runs, and takes it over without a stop', () => {
+  it('starts no resources when it boots', () => {
     const cluster = new Scene({ document: document(KEPT) });
     cluster.boot();
     cluster.settle();
@@ -46,8 +46,8 @@ describe('a cluster in maintenance', () => {
   });
 });
 
-describe('a node in maintenance', () => {
-  it('keeps what it runs, and the other nodes go on', () => {
+describe('a node in maintenance mode', () => {
+  it('keeps its resources untouched until maintenance ends', () => {
     const cluster = Scene.started();
     apply(cluster, document().replace('node-1: { id: 1,', 'node-1: { maintenance: true, id: 1,'));
     cluster.settle();
@@ -62,13 +62,13 @@ describe('a node in maintenance', () => {
 
 const OVER: ClusterCommand = { type: 'maintenance', begins: false, nodes: [], resources: [] };
 
-describe('the survivor of two nodes, with everything left alone', () => {
+describe('the survivor of two nodes, with all resources unmanaged', () => {
   it.each<readonly [string, ClusterCommand, ClusterCommand]>([
     ['a command for the cluster', { ...OVER, begins: true }, OVER],
-    ['a command for all that there is', { ...OVER, begins: true, resources: [...GROUP] }, OVER],
+    ['a command for all resources', { ...OVER, begins: true, resources: [...GROUP] }, OVER],
     ['the configuration', configuring(document(KEPT)), configuring(document())],
     ['is-managed', configuring(document('defaults: { is-managed: false }\n')), configuring(document())],
-  ])('can end that, which has the lost node isolated first: %s', (_, begin, end) => {
+  ])('fences the lost node first when resources become managed again: %s', (_, begin, end) => {
     const cluster = Scene.started();
     expect(cluster.ask('node-2', begin).refusal).toBeUndefined();
     cluster.settle();
@@ -81,7 +81,7 @@ describe('the survivor of two nodes, with everything left alone', () => {
     cluster.expectService('node-2');
   });
 
-  it('is told how the lost node can be isolated where it asks for another change', () => {
+  it('refuses other changes and explains how to fence the lost node', () => {
     const cluster = inMaintenance();
     cluster.kill('node-1');
     cluster.runFor(60_000);
@@ -95,21 +95,21 @@ describe('the survivor of two nodes, with everything left alone', () => {
     expect(cluster.ask('node-2', { type: 'unstandby', nodes: 'all' }).refusal).toBeUndefined();
   });
 
-  it('outlives it where both end it, each on its side of a cut', () => {
+  it('is the only survivor if both sides of a partition end maintenance mode', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { ...OVER, begins: true });
     cluster.settle();
     cluster.cut('node-1');
     cluster.runFor(10_000);
     for (const name of ['node-1', 'node-2']) cluster.submit(name, OVER);
-    cluster.runUntil(() => cluster.fenced.length > 0, 60_000, 'an isolation');
+    cluster.runUntil(() => cluster.fenced.length > 0, 60_000, 'a fenced node');
     cluster.runFor(10_000);
     expect(cluster.fenced).toHaveLength(1);
     cluster.settle();
     cluster.expectService('node-1');
   });
 
-  it('ends it with the lost node where that comes back before it could be isolated', () => {
+  it('ends maintenance mode on both nodes if the lost node returns before it can be fenced', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.ask('node-1', { ...OVER, begins: true });
     cluster.settle();

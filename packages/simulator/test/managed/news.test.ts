@@ -5,21 +5,21 @@ import { Scene } from './scene.ts';
 
 const ROW_MS = 130_000;
 
-describe('people are told', () => {
-  it('of a death what it meant: the service is back, and nobody could take over; then that somebody could', () => {
+describe('alerts', () => {
+  it('report a failover and the loss of redundancy, and later that redundancy is restored', () => {
     const cluster = Scene.started();
     cluster.kill('node-1');
     cluster.runFor(ROW_MS);
     expect(cluster.told).toEqual([
-      'service is back on node-2. Away for less than a second (estimated).',
-      'No other node could take service over from node-2 now: node-1 is switched off.',
+      'service is running again on node-2. Estimated downtime: less than a second.',
+      'No failover is possible for service on node-2: node-1 is fenced.',
     ]);
     cluster.boot('node-1');
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(2)).toEqual(['Another node could take over again.']);
+    expect(cluster.told.slice(2)).toEqual(['Failover is possible again.']);
   });
 
-  it('once that a chain of services is back, though its last link takes long', () => {
+  it('report the recovery of dependent services once, even if the last one starts slowly', () => {
     let [works, durationMs] = [false, 10];
     const shop =
       '  shop: { agent: "ocf:heartbeat:Dummy" }\nconstraints: [{ colocate: shop, with: service }, { order: [service, shop] }]\n';
@@ -32,12 +32,12 @@ describe('people are told', () => {
     cluster.runFor(ROW_MS);
     [works, durationMs] = [true, 18_000];
     cluster.runFor(2 * ROW_MS);
-    expect(cluster.told.filter((text) => text.includes(' back on '))).toEqual([
-      expect.stringContaining('service and shop are back'),
+    expect(cluster.told.filter((text) => text.includes(' running again on '))).toEqual([
+      expect.stringContaining('service and shop are running again'),
     ]);
   });
 
-  it('that a service is back which has ceased to be critical while it was down', () => {
+  it('report the recovery of a service that was made non-critical while it was down', () => {
     let works = false;
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.kill('node-1');
@@ -47,10 +47,10 @@ describe('people are told', () => {
     const lenient = document('defaults: { critical: false }\n');
     cluster.ask('node-2', { type: 'configure', document: lenient, origin: 'nyx.yaml' });
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toContainEqual(expect.stringContaining('service is back on node-2'));
+    expect(cluster.told).toContainEqual(expect.stringContaining('service is running again on node-2'));
   });
 
-  it('nothing of a move, of a manager that begins anew, or of a ring that does', () => {
+  it('are not sent for a move, a manager restart or an announced ring restart', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
@@ -65,23 +65,23 @@ describe('people are told', () => {
     expect(cluster.told, cluster.story()).toEqual([]);
   });
 
-  it('once that the service may be down and nobody can isolate its node, however long that lasts, and that it is back', () => {
+  it('report once that the service may be down while fencing fails, and later its recovery', () => {
     let works = false;
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.kill('node-1');
     cluster.runFor(10 * ROW_MS);
     expect(cluster.told).toEqual([
-      'service may be down. It ran on node-1, which does not answer and could not be switched off yet. If node-1 is off: nyxctl recover.',
+      'service may be down. It was running on node-1, which is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
     ]);
     works = true;
     cluster.runFor(10 * ROW_MS);
     expect(cluster.told.slice(1)).toEqual([
-      'service is back on node-2. Away for about 22 minutes (estimated).',
-      'No other node could take service over from node-2 now: node-1 is switched off.',
+      'service is running again on node-2. Estimated downtime: about 22 minutes.',
+      'No failover is possible for service on node-2: node-1 is fenced.',
     ]);
   });
 
-  it('why the service runs nowhere, in the words of its agent', () => {
+  it('include the exit reason of the agent when the service cannot start', () => {
     let works = true;
     const cluster = Scene.started({
       document: document('defaults: { failure-timeout: never }\n'),
@@ -91,14 +91,14 @@ describe('people are told', () => {
     works = false;
     cluster.crash('web');
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual(['service is down. web could not start on node-2: exit code 1, it failed.']);
+    expect(cluster.told).toEqual(['service is down. web failed to start on node-2: exit code 1, it failed.']);
     works = true;
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1)).toEqual(['service is back on node-2. Away for about 2 minutes (estimated).']);
+    expect(cluster.told.slice(1)).toEqual(['service is running again on node-2. Estimated downtime: about 2 minutes.']);
   });
 
-  it('by the successor of a DC that dies with the service', () => {
+  it('are sent by the new DC if the DC dies together with the service', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     expect(cluster.core('node-1').state.dc).toBe('node-2');
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
@@ -107,58 +107,60 @@ describe('people are told', () => {
     cluster.kill('node-2');
     cluster.runFor(ROW_MS);
     expect(cluster.told).toEqual([
-      'service is back on node-1. Away for less than a second (estimated).',
-      'No other node could take service over from node-1 now: only node-3 would be left, too few to go on.',
+      'service is running again on node-1. Estimated downtime: less than a second.',
+      'No failover is possible for service on node-1: node-3 alone would not have quorum.',
     ]);
   });
 
-  it('what one side of a cut said is taken back once both are together again', () => {
+  it('correct a false outage report from one side of a partition after the merge', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.cut('node-1');
     cluster.runFor(ROW_MS);
     expect(cluster.told).toEqual([
-      'service may be down. It ran on node-1, which does not answer and could not be switched off yet. If node-1 is off: nyxctl recover.',
-      'No other node could take service over from node-1 now: node-2 does not answer.',
+      'service may be down. It was running on node-1, which is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
+      'No failover is possible for service on node-1: node-2 is not responding.',
     ]);
     cluster.heal();
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(2)).toEqual(['service runs on node-1, and did all the time.']);
+    expect(cluster.told.slice(2)).toEqual(['service is running on node-1. There was no outage.']);
   });
 
-  it('after all hosts were without power how it went on', () => {
+  it('report the recovery after a cluster-wide power loss', () => {
     const cluster = Scene.started();
     cluster.runFor(ROW_MS);
     cluster.kill('node-1', 'node-2');
     cluster.runFor(ROW_MS);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual(['service is back on node-1. For how long it was away is not known.']);
+    expect(cluster.told).toEqual(['service is running again on node-1. The downtime is unknown.']);
   });
 
-  it('by a host that is back alone that it waits for the other, and by both that the service is back', () => {
+  it('report that a node that booted alone is waiting for its peer, and later the recovery', () => {
     const cluster = Scene.started();
     cluster.runFor(ROW_MS);
     cluster.kill('node-1', 'node-2');
     cluster.runFor(ROW_MS);
     cluster.boot('node-1');
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.told).toEqual(['service may be down. node-1 waits for node-2. If node-2 is off: nyxctl recover.']);
+    expect(cluster.told).toEqual([
+      'service may be down. node-1 is waiting for node-2. If node-2 is powered off, run: nyxctl recover.',
+    ]);
     cluster.boot('node-2');
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1)).toEqual(['service is back on node-1. For how long it was away is not known.']);
+    expect(cluster.told.slice(1)).toEqual(['service is running again on node-1. The downtime is unknown.']);
   });
 
-  it('nothing of what somebody has stopped, and of standby that nobody could take over', () => {
+  it('report the loss of redundancy caused by standby, but not a service stopped by an operator', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual(['No other node could take service over from node-1 now: node-2 is in standby.']);
+    expect(cluster.told).toEqual(['No failover is possible for service on node-1: node-2 is in standby.']);
     cluster.ask('node-1', { type: 'stop', resource: 'service' });
     cluster.runFor(ROW_MS);
     expect(cluster.told.slice(1), cluster.story()).toEqual([]);
   });
 
-  it('that the quorum is lost, where one of the last two of three leaves', () => {
+  it('report the loss of quorum when one of the last two of three nodes leaves', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     cluster.lose('node-3');
     cluster.ask('node-2', { type: 'leave', stopServices: true });
@@ -166,7 +168,7 @@ describe('people are told', () => {
     expect(cluster.told).toContainEqual(expect.stringMatching(/service is down.*no quorum/));
   });
 
-  it.each([0, 5000])('by the last node that leaves, %i ms after the other, that the service is down', (apartMs) => {
+  it.each([0, 5000])('report the service as down when the last node leaves, %i ms after the other', (apartMs) => {
     const cluster = Scene.started();
     cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runFor(apartMs);
@@ -177,29 +179,26 @@ describe('people are told', () => {
     cluster.runFor(ROW_MS);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1)).toEqual(['service is back on node-1. Away for about 2 minutes (estimated).']);
+    expect(cluster.told.slice(1)).toEqual(['service is running again on node-1. Estimated downtime: about 2 minutes.']);
   });
 
-  it.each(['node-1', 'node-2'])(
-    'no more by %s that it waits once the wait is over, had the chat been away',
-    (first) => {
-      const cluster = Scene.started();
-      const owed = new Map<string, number>();
-      cluster.cluster.addChecker({
-        property: 'nothing: it counts what each shell is to deliver',
-        evaluations: 0,
-        onStep({ name }, _input, { alerts }) {
-          if (alerts !== null) owed.set(name, alerts.length);
-        },
-      });
-      cluster.runFor(5000);
-      cluster.kill('node-1', 'node-2');
-      cluster.boot(first);
-      cluster.runFor(ROW_MS);
-      expect(owed.get(first)).toBe(1);
-      cluster.boot();
-      cluster.runFor(ROW_MS);
-      expect(owed.get(first)).toBe(0);
-    },
-  );
+  it.each(['node-1', 'node-2'])('about waiting are no longer pending on %s once the wait is over', (first) => {
+    const cluster = Scene.started();
+    const owed = new Map<string, number>();
+    cluster.cluster.addChecker({
+      property: 'no property: this checker only counts pending alerts',
+      evaluations: 0,
+      onStep({ name }, _input, { alerts }) {
+        if (alerts !== null) owed.set(name, alerts.length);
+      },
+    });
+    cluster.runFor(5000);
+    cluster.kill('node-1', 'node-2');
+    cluster.boot(first);
+    cluster.runFor(ROW_MS);
+    expect(owed.get(first)).toBe(1);
+    cluster.boot();
+    cluster.runFor(ROW_MS);
+    expect(owed.get(first)).toBe(0);
+  });
 });

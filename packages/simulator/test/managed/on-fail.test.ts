@@ -42,7 +42,7 @@ const INTERRUPTIONS: Readonly<Record<string, (cluster: Scene, node: string) => v
   'a restart of all managers': (cluster) => {
     for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
   },
-  'a short cut': (cluster, node) => {
+  'a brief partition': (cluster, node) => {
     cluster.cut(node);
     cluster.runUntil(() => cluster.core(node).state.nodes.some(({ condition }) => condition === 'lost'));
     cluster.heal();
@@ -57,7 +57,7 @@ describe.each([
   ['start', 'stop'],
   ['monitor', 'standby'],
 ])('a failed %s with on-fail %s', (operation, policy) => {
-  it.each(Object.entries(INTERRUPTIONS))('outlasts %s, and ends with a cleanup', (_, interrupt) => {
+  it.each(Object.entries(INTERRUPTIONS))('stays in effect across %s, and ends with a cleanup', (_, interrupt) => {
     const { cluster, node } = failed(operation, policy);
     const before = cluster.log.length;
     interrupt(cluster, node);
@@ -71,7 +71,7 @@ describe.each([
   });
 });
 
-it('an instance that is blocked is left alone where another is to be promoted, which waits for the cleanup', () => {
+it('a blocked instance is not touched, and the promotion of another instance waits for the cleanup', () => {
   const text = documentOf({
     ...{ nodes: [1, 2], resources: [DATA], stickiness: 0, variants: {}, unmanaged: [] },
     ...{ failureTimeout: 'never', fencing: 'devices', fenceAction: 'off', onFail: { start: 'block' } },
@@ -92,7 +92,7 @@ it('an instance that is blocked is left alone where another is to be promoted, w
   expect(cluster.log.filter((line) => line.startsWith('promote'))).toHaveLength(1);
 });
 
-it.each(['stop', 'standby'])('on-fail %s holds, and expires, on a node where nobody is to look', (policy) => {
+it.each(['stop', 'standby'])('on-fail %s applies and expires on a node with discovery disabled', (policy) => {
   const operations = `operations: { monitor: { interval: 1s, on-fail: ${policy} } }`;
   const single = `  single: { agent: "ocf:heartbeat:Dummy", stickiness: 0, failure-timeout: 8s, ${operations} }\n`;
   const never = 'constraints:\n  - { locate: single, prefer: node-2, score: 100, discovery: never }\n';
@@ -106,7 +106,7 @@ it.each(['stop', 'standby'])('on-fail %s holds, and expires, on a node where nob
   cluster.runUntil(() => cluster.placeOf('single') === 'node-2', 15_000, 'the end of the failure');
 });
 
-it('a failure goes with its resource, also while the node is away on which it was', () => {
+it('removing a resource clears its failure, even while the manager of the affected node is down', () => {
   const { cluster, node } = failed('monitor', 'stop');
   const other = node === 'node-1' ? 'node-2' : 'node-1';
   const { document: text } = cluster.core(other).state;

@@ -35,7 +35,7 @@ function outcomeOf(cluster: Scene, command: ClusterCommand) {
 }
 
 describe('the outcome of a command', () => {
-  it('names what it took out of the configuration, with where that ran', () => {
+  it('lists removed resources and where they were running', () => {
     const cluster = Scene.started({ document: withMore([CACHE, `single: ${DUMMY}`]) });
     const place = cluster.placeOf('single');
     const removed = { to: null, isPromotion: false, isRemoved: true };
@@ -48,7 +48,7 @@ describe('the outcome of a command', () => {
     });
   });
 
-  it('does not miss the promotion of what is a plain clone from now on', () => {
+  it('reports no move when a promotable clone becomes a plain clone', () => {
     const promotable = withMore(
       [CACHE.replace('clone:', 'promotable:')],
       ['{ locate: promoted cache, prefer: node-1 }'],
@@ -67,7 +67,7 @@ describe('the outcome of a command', () => {
         { type: 'maintenance', begins: false, nodes: [], resources: [] },
       ],
     ],
-  ])('says that nothing moved where what runs %s', (_what, commands) => {
+  ])('reports no move if a running resource %s', (_what, commands) => {
     const cluster = Scene.started({ document: withMore([CACHE]) });
     const before = cluster.log.length;
     const seqs = commands.map((command) => cluster.ask('node-1', command).acceptance?.seq ?? 0);
@@ -77,13 +77,13 @@ describe('the outcome of a command', () => {
     expect(cluster.log.slice(before).filter((line) => !line.startsWith('notify'))).toEqual([]);
   });
 
-  it('names what was restarted in its place', () => {
+  it('lists resources that were restarted in place', () => {
     const cluster = Scene.started({ document: withMore([CACHE]) });
     const restart: ClusterCommand = { type: 'restart', resource: 'web' };
     expect(outcomeOf(cluster, restart)).toEqual({ ...NOTHING, restarted: [{ resource: 'web', on: 'node-1' }] });
   });
 
-  it('tells what was blocked before the command from what it has blocked, or tried in vain', () => {
+  it('distinguishes resources that were already blocked from those that the command blocked or failed to start', () => {
     const never = (resource: string) => `{ locate: ${resource}, avoid: not defined rack, score: must }`;
     const broken = { is: false };
     const cluster = Scene.started({
@@ -111,32 +111,41 @@ describe('the outcome of a command', () => {
 
   it.each([
     [
-      'was found twice',
+      'is active on two nodes',
       'multiple-active: block',
       [],
       'found running on node-1 and node-2, and multiple-active is block',
     ],
     [
-      'is frozen with its ticket',
+      'is frozen by the loss of its ticket',
       'critical: true',
       ['{ ticket: site, allows: single, on-loss: freeze }'],
       'ticket site',
     ],
-  ])('says what blocks a resource that runs and %s, and blames no later command', (_, setting, constraints, reason) => {
-    const single = `single: { agent: "ocf:heartbeat:Dummy", ${setting} }`;
-    const cluster = Scene.started({ document: withMore([single]), isUnjudged: true });
-    const idle = cluster.placeOf('single') === 'node-1' ? 'node-2' : 'node-1';
-    if (constraints.length === 0) cluster.host(idle).agents?.startByHand('single');
-    const change = constraints.length === 0 ? CLEANUP : configure(withMore([single], constraints));
-    const blocked = { resource: 'single', why: expect.stringContaining(reason) };
-    expect(outcomeOf(cluster, change).blocked).toEqual([{ ...blocked, wasBefore: false }]);
-    expect(outcomeOf(cluster, { type: 'unstandby', nodes: 'all' }).blocked).toEqual([{ ...blocked, wasBefore: true }]);
-  });
+  ])(
+    'explains why a running resource that %s is blocked, and does not blame a later command',
+    (_, setting, constraints, reason) => {
+      const single = `single: { agent: "ocf:heartbeat:Dummy", ${setting} }`;
+      const cluster = Scene.started({ document: withMore([single]), isUnjudged: true });
+      const idle = cluster.placeOf('single') === 'node-1' ? 'node-2' : 'node-1';
+      if (constraints.length === 0) cluster.host(idle).agents?.startByHand('single');
+      const change = constraints.length === 0 ? CLEANUP : configure(withMore([single], constraints));
+      const blocked = { resource: 'single', why: expect.stringContaining(reason) };
+      expect(outcomeOf(cluster, change).blocked).toEqual([{ ...blocked, wasBefore: false }]);
+      expect(outcomeOf(cluster, { type: 'unstandby', nodes: 'all' }).blocked).toEqual([
+        { ...blocked, wasBefore: true },
+      ]);
+    },
+  );
 
-  it('of going on without a dead node names what was taken over from it', () => {
+  it('of recover lists the resources taken over from the dead node', () => {
     const cluster = Scene.started({ document: withMore(), deviceWorks: () => false });
     cluster.kill('node-1');
-    cluster.runUntil(() => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1, 60_000, 'a failed isolation');
+    cluster.runUntil(
+      () => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1,
+      60_000,
+      'a failed fencing attempt',
+    );
     const { moved, blocked } = outcomeOf(cluster, { type: 'recover', confirm: ['node-1'] });
     expect(blocked).toEqual([]);
     expect(moved.map(({ resource, from, to }) => [resource, from, to])).toEqual(
@@ -145,7 +154,7 @@ describe('the outcome of a command', () => {
   });
 });
 
-it('the journal says that what is being probed is looked at, not that it is started', () => {
+it('the event log describes a pending probe as a probe, not as a start', () => {
   const cluster = Scene.started({
     document: withMore([CACHE, `single: ${DUMMY}`]),
     agent: ({ kind, resource }) => (kind === 'probe' && resource === 'cache' ? { durationMs: 5000 } : null),
@@ -159,11 +168,11 @@ it('the journal says that what is being probed is looked at, not that it is star
     .core('node-1')
     .state.journal.filter(({ seq, kind }) => seq > (first?.acceptance?.seq ?? 0) && kind === 'transition-started')
     .map(({ message }) => message);
-  expect(told).toEqual([expect.stringMatching(/^start single on node-[12], look at cache$/)]);
+  expect(told).toEqual([expect.stringMatching(/^start single on node-[12], probe cache$/)]);
 });
 
-describe('what goes wrong on the way', () => {
-  it('is named, though the resource has arrived in the end', () => {
+describe('incidents during a command', () => {
+  it('are reported even if the resource reaches its target in the end', () => {
     const cluster = Scene.started({
       document: withMore(['guest: { agent: "ocf:heartbeat:Dummy", live-migration: true }']),
       agent: ({ kind }) => (kind === 'migrateFrom' ? { exitCode: 1, takesEffect: false } : null),
@@ -174,18 +183,18 @@ describe('what goes wrong on the way', () => {
     expect(outcomeOf(cluster, CLEANUP)).toEqual(NOTHING);
   });
 
-  it('is also that two were found promoted, and which of them stays so is remembered', () => {
+  it('include two promoted instances, and the instance that stays promoted is recorded', () => {
     const cluster = Scene.started({ document: withMore(), isUnjudged: true });
     for (const { agents } of cluster.cluster.hosts) agents?.promoted.add(DATA);
     expect(outcomeOf(cluster, CLEANUP).incidents).toEqual([
-      { resource: DATA, message: expect.stringMatching(/it is promoted there, and on node-\d too$/) },
+      { resource: DATA, message: expect.stringMatching(/it is promoted there and also on node-\d$/) },
     ]);
     const promoted = cluster.cluster.hosts.filter(({ agents }) => agents?.promoted.has(DATA));
     expect(promoted.map(({ name }) => name)).toEqual([cluster.core('node-2').state.lastPromoted[DATA]]);
   });
 });
 
-describe('a resource that is left running twice, as multiple-active asks', () => {
+describe('a resource left running on two nodes by multiple-active: block', () => {
   const twice = (): Scene => {
     const blocking = 'single: { agent: "ocf:heartbeat:Dummy", multiple-active: block }';
     const cluster = Scene.started({ document: withMore([blocking]), isUnjudged: true });
@@ -193,15 +202,15 @@ describe('a resource that is left running twice, as multiple-active asks', () =>
     return cluster;
   };
 
-  it('is blocked for that reason, and nobody says that it will be stopped', () => {
+  it('is reported as blocked for that reason, not as about to stop', () => {
     const cluster = twice();
     const why = 'it is left as it is: single was found running on node-1 and node-2, and multiple-active is block';
     expect(outcomeOf(cluster, CLEANUP).blocked).toEqual([{ resource: 'single', why, wasBefore: false }]);
     const { warnings } = cluster.core('node-2').status();
-    expect(warnings.map(({ message }) => message)).toContain('single runs on node-1 and node-2 at once');
+    expect(warnings.map(({ message }) => message)).toContain('single is active on node-1 and node-2 at the same time');
   });
 
-  it('is not laid at the door of the next command', () => {
+  it('is not blamed on the next command', () => {
     const cluster = twice();
     outcomeOf(cluster, CLEANUP);
     expect(outcomeOf(cluster, { type: 'restart', resource: 'web' }).blocked).toMatchObject([{ wasBefore: true }]);

@@ -13,7 +13,7 @@ const DEADLINE_MS = 600_000;
 
 describe('a node that misses the messages of the DC and is then partitioned', () => {
   it.each(['replanned-switchover-2', 'replanned-restart-2'])(
-    'starts nothing that the DC has started: %s',
+    'starts no resource that the DC has already started: %s',
     (scenario) => {
       const cases = systematicCases(scenario).filter(
         ({ dc, fault }) => fault.type === 'message-loss' && fault.node !== dc,

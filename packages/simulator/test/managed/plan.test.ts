@@ -36,17 +36,17 @@ function saidAndDone(cluster: Scene, command: ClusterCommand) {
   return { said: changes.map(({ sentence }) => sentence), done: done.toSorted() };
 }
 
-describe('the plan of a change', () => {
+describe('the dry run of a configuration change', () => {
   it.each<[string, Partial<DocumentTerms>, readonly string[], readonly string[]]>([
-    ['nothing that matters', { stickiness: 7 }, [], []],
+    ['an irrelevant setting', { stickiness: 7 }, [], []],
     [
-      'a resource taken out',
+      'a removed resource',
       { resources: SERVICE_MEMBERS },
       ['stop mail on node-2: it is not configured any more'],
       ['stop mail'],
     ],
     [
-      'a parameter',
+      'a changed parameter',
       { variants: { address: 2 } },
       [
         'restart address on node-1: its parameters have changed',
@@ -55,12 +55,12 @@ describe('the plan of a change', () => {
       ['start address', 'start web', 'stop address', 'stop web'],
     ],
     ['a new resource', { resources: [...TERMS.resources, 'queue'] }, ['start queue on node-2'], ['start queue']],
-  ])('says what is done: %s', (_, terms, said, done) => {
+  ])('predicts the real operations: %s', (_, terms, said, done) => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     expect(saidAndDone(cluster, change(terms))).toEqual({ said, done });
   });
 
-  it('says what of other commands is done, too', () => {
+  it('also predicts the moves caused by a standby command', () => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     const { said } = saidAndDone(cluster, { type: 'standby', nodes: ['node-1'], stopServices: true });
     expect(said).toEqual(
@@ -69,7 +69,7 @@ describe('the plan of a change', () => {
     cluster.expectService('node-2');
   });
 
-  it('changes nothing, and refuses what the cluster would refuse, in the same words', () => {
+  it('changes nothing, and returns the same error as the real command', () => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     cluster.ask('node-1', change({ unmanaged: ['mail'] }));
     const removal = change({ resources: SERVICE_MEMBERS });
@@ -79,7 +79,7 @@ describe('the plan of a change', () => {
   });
 });
 
-describe('the plan of a command', () => {
+describe('the dry run of a command', () => {
   const maintenance = (begins: boolean): ClusterCommand => ({ type: 'maintenance', begins, nodes: [], resources: [] });
   const RECOVER: ClusterCommand = { type: 'recover', confirm: ['node-1'] };
   const startsOn = (node: string) => ({
@@ -87,7 +87,7 @@ describe('the plan of a command', () => {
     done: SERVICE_MEMBERS.map((id) => `start ${id}`).toSorted(),
   });
 
-  it('starts nothing at the end of a maintenance but what was asked for meanwhile', () => {
+  it('predicts only the starts requested during maintenance mode when it ends', () => {
     const cluster = Scene.started();
     for (const begins of [true, false])
       expect(saidAndDone(cluster, maintenance(begins))).toEqual({ said: [], done: [] });
@@ -97,20 +97,24 @@ describe('the plan of a command', () => {
     expect(saidAndDone(cluster, maintenance(false))).toEqual(startsOn('node-1'));
   });
 
-  it('names what is taken over from a node that a person calls off', () => {
+  it('lists the resources taken over from a node that an operator confirms is off', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.kill('node-1');
-    cluster.runUntil(() => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1, 60_000, 'a failed isolation');
+    cluster.runUntil(
+      () => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1,
+      60_000,
+      'a failed fencing attempt',
+    );
     const { consequences } = rehearsed(cluster, RECOVER);
     expect(consequences?.changes.map(({ sentence }) => sentence)).toEqual(startsOn('node-2').said);
   });
 
-  it('does not say that nothing follows where the node waits for its peer and cannot know', () => {
+  it('says that it cannot predict the result while the node is waiting for its peer', () => {
     const cluster = Scene.started();
     cluster.lose('node-2');
     cluster.kill('node-1');
     cluster.boot('node-2');
     cluster.runFor(20_000);
-    expect(rehearsed(cluster, RECOVER).refusal?.message).toContain('is not known yet');
+    expect(rehearsed(cluster, RECOVER).refusal?.message).toContain('cannot predict which resources would start');
   });
 });

@@ -35,7 +35,7 @@ const workSince = (cluster: Scene, from: number): readonly string[] =>
   cluster.log.slice(from).filter((line) => !line.startsWith('notify'));
 
 describe('a promotable resource', () => {
-  it('runs on every node, is promoted on one, and is followed by what needs its promotion', () => {
+  it('runs on every node and is promoted on one before its dependents start', () => {
     const cluster = started({ nodeCount: 3 });
     expect(nodesWith(cluster, 'active')).toEqual(['node-1', 'node-2', 'node-3']);
     const [promoted = ''] = nodesWith(cluster, 'promoted');
@@ -45,7 +45,7 @@ describe('a promotable resource', () => {
     );
   });
 
-  it('is no mistake on two nodes, and the status tells each instance with its role', () => {
+  it('causes no warning when active on two nodes, and the status shows the role of each instance', () => {
     const cluster = started();
     const status = cluster.core('node-2').status();
     expect(status.warnings).toEqual([]);
@@ -60,7 +60,7 @@ describe('a promotable resource', () => {
     });
   });
 
-  it('is promoted elsewhere only after the isolation of the node where it was', () => {
+  it('is promoted elsewhere only after the node of the promoted instance is fenced', () => {
     const cluster = started();
     const before = cluster.log.length;
     cluster.lose('node-1');
@@ -72,7 +72,7 @@ describe('a promotable resource', () => {
     ]);
   });
 
-  it('waits for a dead node that has the latest data, and is promoted there once its disk is attached again', () => {
+  it('waits for a dead node with the only up-to-date data, and is promoted there once its disk is attached', () => {
     const cluster = Scene.started({
       document: onData().replace('"ocf:linbit:drbd"', '$&, parameters: { drbd_resource: r0 }'),
     });
@@ -96,7 +96,7 @@ describe('a promotable resource', () => {
     cluster.expectService('node-1');
   });
 
-  it('stays promoted while the other node is lost and cannot be isolated', () => {
+  it('stays promoted while the other node is lost and cannot be fenced', () => {
     let works = true;
     const cluster = started({ deviceWorks: () => works });
     works = false;
@@ -114,12 +114,12 @@ describe('a promotable resource', () => {
   });
 
   it.each([
-    ['the manager of its node begins anew', (cluster: Scene) => cluster.restartManager('node-1')],
+    ['the manager of its node restarts', (cluster: Scene) => cluster.restartManager('node-1')],
     [
-      'its failures are forgotten',
+      'an operator runs a cleanup',
       (cluster: Scene) => cluster.ask('node-2', { type: 'cleanup', resource: null, node: null }),
     ],
-  ])('keeps what runs with it while it is looked at again, however slowly: %s', (_, lookAgain) => {
+  ])('keeps its dependents running during a slow probe: %s', (_, lookAgain) => {
     const isProbe = ({ resource, operation, intervalMs }: OperationInFlight): boolean =>
       resource === DATA && operation === 'monitor' && intervalMs === 0;
     const cluster = started({ agent: (operation) => (isProbe(operation) ? { durationMs: 5000 } : null) });
@@ -131,12 +131,12 @@ describe('a promotable resource', () => {
   });
 
   it.each<readonly [string, (cluster: Scene) => void]>([
-    ['a person stops it', (cluster) => cluster.ask('node-2', { type: 'stop', resource: 'service' })],
+    ['an operator stops the service', (cluster) => cluster.ask('node-2', { type: 'stop', resource: 'service' })],
     [
-      'its node is to run nothing',
+      'its node is put in standby',
       (cluster) => cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false }),
     ],
-  ])('has stopped at once what must stop whatever is found, while it is looked at again: %s', (_, end) => {
+  ])('does not let a slow probe delay a stop that is needed regardless of the result: %s', (_, end) => {
     let isSlow = false;
     const isProbe = ({ resource, operation, intervalMs }: OperationInFlight): boolean =>
       isSlow && resource === DATA && operation === 'monitor' && intervalMs === 0;
@@ -150,21 +150,21 @@ describe('a promotable resource', () => {
     expect(workSince(cluster, before)).toContain('stop disk node-1');
   });
 
-  it('of two nodes that lose each other leaves the one alone on which it is promoted, whichever id that has', () => {
+  it('makes the node of the promoted instance win the two-node fence race, regardless of node ID', () => {
     const cluster = started();
     cluster.ask('node-1', { type: 'move', resource: DATA, node: 'node-2' });
     cluster.settle();
     cluster.cut('node-1');
-    cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'an isolation');
+    cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'a fenced node');
     expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
     cluster.expectService('node-2');
   });
 
-  it('moves its promotion with all that follows it, is demoted before, and stays there', () => {
+  it('moves its promotion together with its dependents, demotes first, and stays on the new node', () => {
     const cluster = started();
     const before = cluster.log.length;
     const { acceptance } = cluster.ask('node-2', { type: 'move', resource: DATA, node: null });
-    expect(acceptance?.summary).toBe(`${DATA} is to move away from node-1`);
+    expect(acceptance?.summary).toBe(`${DATA} will move away from node-1`);
     cluster.settle();
     expect(workSince(cluster, before)).toEqual([
       'stop web node-1',
@@ -184,7 +184,7 @@ describe('a promotable resource', () => {
     expect(nodesWith(cluster, 'promoted')).toEqual(['node-2']);
   });
 
-  it('is promoted where a service is moved that needs it there', () => {
+  it('is promoted on the node to which a dependent service is moved', () => {
     const cluster = started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
@@ -192,7 +192,7 @@ describe('a promotable resource', () => {
     cluster.expectService('node-2');
   });
 
-  it('leaves a node in standby altogether, and is promoted on the other', () => {
+  it('stops on a node in standby and is promoted on the other node', () => {
     const cluster = started();
     expect(cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false }).refusal).toBeUndefined();
     cluster.settle();
@@ -204,7 +204,7 @@ describe('a promotable resource', () => {
     expect([nodesWith(cluster, 'active'), nodesWith(cluster, 'promoted')]).toEqual([['node-1', 'node-2'], ['node-2']]);
   });
 
-  it('is recovered in place where its promoted instance dies, and forgets failures by a cleanup', () => {
+  it('is recovered in place if its promoted instance crashes, and a cleanup clears the fail count', () => {
     const cluster = started();
     cluster.host('node-1').agents?.crashResource(DATA);
     cluster.runUntil(() => cluster.core('node-1').state.failures.length > 0, 30_000, 'a failure');
@@ -227,7 +227,7 @@ describe('a promotable resource', () => {
     cluster.expectService('node-1');
   });
 
-  it('says why it is promoted nowhere where nothing speaks for any node', () => {
+  it('explains why it is not promoted if no node has a promotion score', () => {
     const document = onData().replace(/ {2}- \{ locate: promoted.*\n/g, '');
     const cluster = Scene.started({ document });
     expect(nodesWith(cluster, 'promoted')).toEqual([]);
@@ -240,7 +240,7 @@ describe('a promotable resource', () => {
   });
 });
 
-describe('instances', () => {
+describe('clone instances', () => {
   /** The notifications sent to agents, in order, such as `node-1 pre promote`. */
   const told: string[] = [];
   const listening: SceneOptions = {
@@ -251,7 +251,7 @@ describe('instances', () => {
     },
   };
 
-  it('are told of each step before and after it, and of a switchover who is promoted in place of whom', () => {
+  it('are notified before and after each step of a switchover, with the old promoted node', () => {
     const seen: (readonly [string, unknown, unknown])[] = [];
     const cluster = started({
       agent(operation, node) {
@@ -275,7 +275,7 @@ describe('instances', () => {
     expect(seen).toEqual([['node-2', ['node-1'], ['node-1']]]);
   });
 
-  it('are told of the end of one that was isolated with its node, before another is promoted', () => {
+  it('are notified of the stop of a fenced instance before another is promoted', () => {
     const cluster = started(listening);
     told.splice(0);
     cluster.lose('node-1');
@@ -283,13 +283,13 @@ describe('instances', () => {
     cluster.expectService('node-2');
   });
 
-  it('that cannot take a notification are no hindrance', () => {
+  it('whose notify operation fails do not block other operations', () => {
     const cluster = started({ agent: ({ kind }) => (kind === 'notify' ? { exitCode: 1 } : null) });
     cluster.expectService('node-1');
     expect(cluster.core('node-1').status().failures).toEqual([]);
   });
 
-  it('are restarted with changed parameters, the promoted one too', () => {
+  it('are all restarted when parameters change, including the promoted one', () => {
     const cluster = started();
     const before = cluster.log.length;
     cluster.ask('node-1', { type: 'configure', document: onData({ variants: { [DATA]: 7 } }), origin: 'changed.yaml' });

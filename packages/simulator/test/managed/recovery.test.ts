@@ -48,8 +48,8 @@ function threeNodes(): Scene {
   return Scene.started({ nodeCount: 3, deviceWorks: () => false });
 }
 
-describe('a lost node that cannot be isolated', () => {
-  it('is taken over from once a person has seen that it is off, and the way there is shown', () => {
+describe('a lost node that cannot be fenced', () => {
+  it('is failed over once an operator confirms that it is off, and the status explains how', () => {
     const cluster = deadWithItsDevice();
     expect(remedies(cluster, 'node-2')).toContain(
       'If you have verified that node-1 is powered off, run: nyxctl recover.',
@@ -77,7 +77,7 @@ describe('a lost node that cannot be isolated', () => {
     cluster.expectService('node-2');
   });
 
-  it('must be named, and nobody else', () => {
+  it('must be the only node named in the confirmation', () => {
     const cluster = deadWithItsDevice();
     expect(refusalOf(cluster, 'node-2')).toBe('NYX_CLUSTER_CONFIRMATION');
     expect(refusalOf(cluster, 'node-2', 'node-1', 'node-2')).toBe('NYX_CLUSTER_PEER_ANSWERS');
@@ -86,8 +86,8 @@ describe('a lost node that cannot be isolated', () => {
   });
 });
 
-describe('a majority', () => {
-  it('takes the word on one of two lost nodes, and goes on isolating the other', () => {
+describe('a majority partition', () => {
+  it('accepts a confirmation for one of two lost nodes and keeps trying to fence the other', () => {
     const cluster = Scene.started({ nodeCount: 5, deviceWorks: () => false });
     cluster.kill('node-1');
     cluster.kill('node-2');
@@ -99,8 +99,8 @@ describe('a majority', () => {
   });
 });
 
-describe('one of two nodes that comes back alone', () => {
-  it('says what it waits for, what it risks to go on, and how', () => {
+describe('one of two nodes that boots alone', () => {
+  it('reports which node it is waiting for, how to proceed without it, and the risk', () => {
     const cluster = backAlone();
     const { warnings } = cluster.core('node-2').status();
     const { blockedBy, absent, disks, risk } = cluster.core('node-2').recovery();
@@ -118,7 +118,7 @@ describe('one of two nodes that comes back alone', () => {
     expect(disks[0]?.lastEventAt).toMatch(/^\d{4}-/);
   });
 
-  it('goes on by the word of a person alone, and only for the node that is named', () => {
+  it('proceeds only after an operator confirms the correct node', () => {
     const cluster = backAlone();
     expect(refusalOf(cluster, 'node-2')).toBe('NYX_CLUSTER_CONFIRMATION');
     expect(refusalOf(cluster, 'node-2', 'node-3')).toBe('NYX_CLUSTER_UNKNOWN_NODE');
@@ -129,8 +129,8 @@ describe('one of two nodes that comes back alone', () => {
   });
 });
 
-describe('a minority', () => {
-  it('goes on once a person has seen that all others are off, and not for less', () => {
+describe('a minority partition', () => {
+  it('takes over only after an operator confirms that all other nodes are off', () => {
     const cluster = threeNodes();
     cluster.kill('node-1');
     cluster.kill('node-2');
@@ -146,7 +146,7 @@ describe('a minority', () => {
     expect(cluster.core('node-3').status()).toMatchObject({ quorum: { quorate: true } });
   });
 
-  it('that has begun anew goes on in the same way', () => {
+  it('can be recovered in the same way after a reboot', () => {
     const cluster = threeNodes();
     cluster.kill('node-1', 'node-2', 'node-3');
     cluster.runFor(2000);
@@ -160,7 +160,7 @@ describe('a minority', () => {
 });
 
 describe('a lone survivor', () => {
-  it('goes on after a restart of its manager and after a boot, because its disk names it as the last one', () => {
+  it('resumes after a manager restart and after a reboot, because its disk records it as the last member', () => {
     const cluster = Scene.started();
     cluster.lose('node-2');
     cluster.restartManager('node-1');
@@ -173,7 +173,7 @@ describe('a lone survivor', () => {
     cluster.expectService('node-1');
   });
 
-  it('that is not the last one waits for its peer, or for a person who knows that it is off', () => {
+  it('that was not the last member waits for its peer, or for an operator to confirm that the peer is off', () => {
     const cluster = Scene.started();
     cluster.lose('node-2');
     cluster.kill('node-1');
@@ -189,8 +189,8 @@ describe('a lone survivor', () => {
   });
 });
 
-describe('the survivor of two, after its reboot', () => {
-  it('claims no service while it waits, and then has the reboot in the journal as the cause of what follows', () => {
+describe('the survivor of two nodes, after its reboot', () => {
+  it('reports that it is not a member while it waits, then logs the reboot as the cause of its join', () => {
     const cluster = Scene.started();
     cluster.kill('node-1');
     cluster.runFor(30_000);

@@ -8,14 +8,14 @@ import { Scene } from './scene.ts';
 
 const rehearse = { type: 'rehearse', node: 'node-1' } as const;
 
-describe('a rehearsal', () => {
-  it('has the others take over, switches the node on again, and is remembered', () => {
+describe('a failover test', () => {
+  it('fails over to the other node, powers the tested node back on, and is recorded', () => {
     const cluster = Scene.started();
     cluster.runFor(5000);
-    expect(cluster.ask('node-2', rehearse).acceptance?.summary).toContain('node-1 is switched off and on again');
+    expect(cluster.ask('node-2', rehearse).acceptance?.summary).toContain('node-1 will be power-cycled');
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 30_000, 'the takeover');
     expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
-    cluster.runUntil(() => cluster.host('node-1').isPowered, 30_000, 'the node that is switched on again');
+    cluster.runUntil(() => cluster.host('node-1').isPowered, 30_000, 'the node powered on again');
     cluster.settle();
     cluster.expectService('node-2');
     cluster.ask('node-2', { type: 'report-rehearsal', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
@@ -26,7 +26,7 @@ describe('a rehearsal', () => {
     });
   });
 
-  it('does not enable a switch port again behind which the node still runs', () => {
+  it('does not re-enable the switch port of a fabric-fenced node that is still running', () => {
     const cluster = Scene.started({ document: document().replace('fence_lab', 'fence_brocade') });
     cluster.runFor(5000);
     cluster.ask('node-2', rehearse);
@@ -36,10 +36,10 @@ describe('a rehearsal', () => {
     expect(fenced?.data.action).toBe('off');
   });
 
-  it('is refused where a service would run nowhere, and by the node that would be switched off', () => {
+  it('is refused on the node under test, and if a service would have no node to run on', () => {
     const cluster = Scene.started();
     cluster.runFor(5000);
-    expect(cluster.ask('node-1', rehearse).refusal?.message).toContain('this command with it');
+    expect(cluster.ask('node-1', rehearse).refusal?.message).toContain('the node that runs the command');
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
     cluster.runFor(5000);
     expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
@@ -48,7 +48,7 @@ describe('a rehearsal', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
-  it('is given up once each device has failed: the service is repaired again, and nobody loses power later', () => {
+  it('is aborted once every device has failed: recovery resumes, and no node is powered off later', () => {
     let works = true;
     const levels = document().replace('alerts:', '  outlet: { agent: fence_lab, targets: [node-1] }\nalerts:');
     const cluster = Scene.started({ document: levels, deviceWorks: () => works });
@@ -65,7 +65,7 @@ describe('a rehearsal', () => {
     expect(cluster.fenced).toEqual([]);
   });
 
-  it('is refused in the very moment after the other node went into standby', () => {
+  it('is refused immediately after the other node is put in standby', () => {
     const cluster = Scene.started();
     cluster.runFor(5000);
     cluster.ask('node-2', { type: 'standby', nodes: ['node-2'], stopServices: false });
@@ -73,15 +73,17 @@ describe('a rehearsal', () => {
     expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
   });
 
-  it('is refused with a node that runs nothing, and whose vote is needed', () => {
+  it('is refused for an idle node whose vote is needed for quorum', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     cluster.lose('node-3');
     cluster.runFor(5000);
-    expect(cluster.ask('node-1', { type: 'rehearse', node: 'node-2' }).refusal?.message).toContain('too few');
+    expect(cluster.ask('node-1', { type: 'rehearse', node: 'node-2' }).refusal?.message).toContain(
+      'would not have quorum',
+    );
   });
 });
 
-describe('a device that passes its checks and does not switch', () => {
+describe('a fence device that passes its checks but cannot power a node off', () => {
   /** Reports a successful check of node-1's device and returns the device's resulting state. */
   function afterCheck(cluster: Scene): string | undefined {
     cluster
@@ -91,7 +93,7 @@ describe('a device that passes its checks and does not switch', () => {
     return cluster.core('node-2').state.devices['power-1']?.state;
   }
 
-  it('counts as failing from a rehearsal until a cleanup, and the rehearsal is remembered', () => {
+  it('is marked as failing from a failover test until a cleanup, and the failed test is recorded', () => {
     let works = true;
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.runFor(5000);
@@ -99,12 +101,12 @@ describe('a device that passes its checks and does not switch', () => {
     cluster.ask('node-2', rehearse);
     cluster.settle();
     expect(afterCheck(cluster)).toBe('failing');
-    expect(cluster.core('node-1').status().lastFailoverTest?.failure).toContain('could not be switched off');
+    expect(cluster.core('node-1').status().lastFailoverTest?.failure).toContain('could not be powered off');
     cluster.ask('node-2', { type: 'cleanup', resource: null, node: null });
     expect(afterCheck(cluster)).toBe('working');
   });
 
-  it('is still tried on a lost node, and counts as failing until it has isolated that', () => {
+  it('is still tried on a lost node, and is marked as failing until it has fenced that node', () => {
     let works = false;
     const cluster = Scene.started({ deviceWorks: () => works, devicesTell: false });
     cluster.kill('node-1');

@@ -6,7 +6,7 @@ import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
 describe('commands', () => {
-  it('standby moves the service away, unstandby does not bring it back', () => {
+  it('standby moves the service away, and unstandby does not move it back', () => {
     const cluster = Scene.started();
     const { acceptance } = cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
     expect(acceptance?.version).toBe(2);
@@ -29,14 +29,14 @@ describe('commands', () => {
     expect(refusal?.code).toBe('NYX_CLUSTER_SERVICE_STOPS');
   });
 
-  it('so is a leave of the last node that could run it, which says so and goes on once it is told to', () => {
+  it('shutting down the last node that can run the service is refused unless stopping it is allowed', () => {
     const cluster = Scene.started();
     expect(cluster.ask('node-2', { type: 'standby', nodes: ['node-2'], stopServices: false }).refusal).toBeUndefined();
     cluster.settle();
     const { refusal } = cluster.ask('node-1', { type: 'leave', stopServices: false });
     expect(refusal).toMatchObject({
       code: 'NYX_CLUSTER_SERVICE_STOPS',
-      message: `${GROUP.join(', ')} would run nowhere without node-1`,
+      message: `${GROUP.join(', ')} could not run on any node without node-1`,
     });
     cluster.expectService('node-1');
     cluster.ask('node-1', { type: 'leave', stopServices: true });
@@ -49,7 +49,7 @@ describe('commands', () => {
     ['standby', 'leave'],
     ['leave', 'standby'],
     ['leave', 'leave'],
-  ] as const)('so is one of a %s and a %s that both nodes are given at the same moment', (...types) => {
+  ] as const)('of a simultaneous %s and %s on the two nodes, one is refused', (...types) => {
     const cluster = Scene.started();
     const requests = types.map((type, index) => {
       const node = `node-${index + 1}`;
@@ -62,9 +62,9 @@ describe('commands', () => {
   });
 
   it.each([
-    [null, 'service cannot move: it would run nowhere'],
-    ['node-2', 'service cannot move to node-2'],
-  ])('so is a move to %s where the other node may not run the service, which goes on', (node, message) => {
+    [null, 'cannot move service: it could not run on any other node'],
+    ['node-2', 'cannot move service to node-2'],
+  ])('a move to %s is refused if no other node may run the service, which keeps running', (node, message) => {
     const cluster = Scene.started({
       document: document('constraints:\n  - { locate: service, avoid: node-2, score: must }\n'),
     });
@@ -74,34 +74,41 @@ describe('commands', () => {
     expect(cluster.log.slice(before)).toEqual([]);
   });
 
-  it.each([null, 'node-2'])('so is a move to %s that a preference would undo at once, and no other', (node) => {
-    const moveWith = (stickiness: number) => {
-      const more = `constraints:\n  - { locate: service, prefer: node-1 }\ndefaults: { stickiness: ${stickiness} }\n`;
-      return Scene.started({ document: document(more) }).ask('node-1', { type: 'move', resource: 'service', node });
-    };
-    expect(moveWith(1).refusal?.message).toContain('service would not stay on node-2: node-1 counts for more');
-    expect(moveWith(100).refusal).toBeUndefined();
-  });
+  it.each([null, 'node-2'])(
+    'a move to %s is refused only if a location preference would undo it immediately',
+    (node) => {
+      const moveWith = (stickiness: number) => {
+        const more = `constraints:\n  - { locate: service, prefer: node-1 }\ndefaults: { stickiness: ${stickiness} }\n`;
+        return Scene.started({ document: document(more) }).ask('node-1', { type: 'move', resource: 'service', node });
+      };
+      expect(moveWith(1).refusal?.message).toContain(
+        'service would not stay on node-2: its preference for node-1 outweighs',
+      );
+      expect(moveWith(100).refusal).toBeUndefined();
+    },
+  );
 
-  it('so is a leave of a node that runs nothing, where the others need its vote', () => {
+  it('shutting down an idle node is refused if its vote is needed for quorum', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     const leave = { type: 'leave', stopServices: false } as const;
     expect(cluster.ask('node-3', leave).refusal).toBeUndefined();
     cluster.runUntil(() => cluster.host('node-3').hasLeft);
     cluster.runFor(5000);
-    expect(cluster.ask('node-2', leave).refusal?.message).toContain('would run nowhere without the vote of node-2');
+    expect(cluster.ask('node-2', leave).refusal?.message).toContain(
+      'could not run on any node without the vote of node-2',
+    );
   });
 
-  it('so is one of two leaves at the same moment, of which each alone leaves votes enough', () => {
+  it('of two simultaneous shutdowns that together would lose quorum, one is refused', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     const requests = ['node-2', 'node-3'].map((node) => cluster.submit(node, { type: 'leave', stopServices: false }));
     cluster.runFor(10_000);
     const refusals = requests.flatMap(({ answer }) => (answer && 'refusal' in answer ? [answer.refusal.message] : []));
-    expect(refusals).toEqual([expect.stringContaining('would run nowhere without the vote of')]);
+    expect(refusals).toEqual([expect.stringContaining('could not run on any node without the vote of')]);
     expect(cluster.placeOf('web')).not.toBeNull();
   });
 
-  it('move ends and leaves nothing behind', () => {
+  it('a completed move leaves no constraint behind', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
@@ -109,7 +116,7 @@ describe('commands', () => {
     expect(cluster.core('node-1').state.moves).toEqual([]);
   });
 
-  it('what is not managed is neither moved nor said to leave a node', () => {
+  it('an unmanaged resource cannot be moved, and standby reports that it stays', () => {
     const cluster = Scene.started();
     const text = document('defaults: { is-managed: false }\n');
     cluster.ask('node-1', { type: 'configure', document: text, origin: 'new.yaml' });
@@ -117,13 +124,13 @@ describe('commands', () => {
     const { refusal } = cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     expect(refusal).toMatchObject({
       code: 'NYX_CLUSTER_MOVE_REFUSED',
-      message: expect.stringContaining('not managed'),
+      message: expect.stringContaining('unmanaged'),
     });
     const { acceptance } = cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
-    expect(acceptance?.summary).toBe(`node-1 may run no resources; ${GROUP.join(', ')} stay there, not being managed`);
+    expect(acceptance?.summary).toBe(`node-1 is now in standby; ${GROUP.join(', ')} are unmanaged and stay there`);
   });
 
-  it('a cleanup of what has stopped does not say that it moves away', () => {
+  it('a cleanup of a stopped resource does not report it as moved', () => {
     let isBroken = false;
     const cluster = Scene.started({
       agent: ({ operation, resource }) =>
@@ -140,7 +147,7 @@ describe('commands', () => {
   });
 });
 
-describe('a request that was acknowledged', () => {
+describe('an acknowledged request', () => {
   const failedOnce = (): Scene => {
     const cluster = Scene.started();
     cluster.crash('web');
@@ -150,7 +157,7 @@ describe('a request that was acknowledged', () => {
     return cluster;
   };
 
-  it('is on the disk of every present member', () => {
+  it('is on the disk of every current member', () => {
     const cluster = failedOnce();
     expect(cluster.onDisk('node-2')?.failCounts).toHaveLength(1);
     for (const command of [
@@ -168,7 +175,7 @@ describe('a request that was acknowledged', () => {
     }
   });
 
-  it('is carried out and acknowledged although a disk is broken: it may be what is wanted because of that', () => {
+  it('is executed even if a disk is full, because it may be the response to that problem', () => {
     const cluster = failedOnce();
     cluster.host('node-2').disk.condition = 'full';
     expect(cluster.ask('node-1', { type: 'cleanup', resource: null, node: null }).acceptance).toBeDefined();
@@ -176,7 +183,7 @@ describe('a request that was acknowledged', () => {
     cluster.runUntil(() => !cluster.host('node-2').isPowered, 10_000, 'node-2 without power');
   });
 
-  it('is followed by a warning on every member about a disk that is broken, until it is mended', () => {
+  it('causes a warning on every member about a full disk until the disk is repaired', () => {
     const cluster = failedOnce();
     const warned = (name: string) =>
       cluster
@@ -201,7 +208,7 @@ describe('a request that was acknowledged', () => {
     expect(cluster.core('node-1').state.revision - revision).toBeLessThan(50);
   });
 
-  it('does not wait for a member that is gone', () => {
+  it('stops waiting for the disk of a member once that member is gone', () => {
     const cluster = Scene.started();
     cluster.host('node-2').disk.hungUntilMs = Number.POSITIVE_INFINITY;
     const request = cluster.submit('node-1', { type: 'cleanup', resource: null, node: null });
@@ -213,7 +220,7 @@ describe('a request that was acknowledged', () => {
   });
 });
 
-describe('a leave while a start hangs', () => {
+describe('a graceful shutdown during a start operation', () => {
   const HOURS_MS = 7_200_000;
   const hanging = (resource: string): Scene => {
     const cluster = new Scene({
@@ -227,7 +234,7 @@ describe('a leave while a start hangs', () => {
     return cluster;
   };
 
-  it('ends the start, stops what it may have left, and holds nothing against the resource', () => {
+  it('cancels a hung start, stops the resource, and records no failure', () => {
     for (const resource of ['address', 'web']) {
       const cluster = hanging(resource);
       cluster.ask('node-1', { type: 'leave', stopServices: true });
@@ -243,7 +250,7 @@ describe('a leave while a start hangs', () => {
     }
   });
 
-  it('that ends by itself in the time that a leave gives it is not cut short', () => {
+  it('does not cancel a start that finishes within the grace period', () => {
     const cluster = Scene.started({ agent: ({ kind }) => (kind === 'start' ? { durationMs: 3000 } : null) });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     const isStarting = () => cluster.core('node-2').state.operations.some((entry) => entry.kind === 'start');
@@ -256,12 +263,12 @@ describe('a leave while a start hangs', () => {
   });
 });
 
-describe('words for what is not possible', () => {
-  it('say that nodes are in standby, and of a group which member keeps the others back', () => {
+describe('explanations for blocked resources', () => {
+  it('name the nodes in standby, and the group member that blocks the others', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
     const { refusal } = cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
-    expect(refusal?.message).toBe('service cannot move: node-2 is in standby');
+    expect(refusal?.message).toBe('cannot move service: node-2 is in standby');
     expect(refusal?.remedy).toContain('nyxctl unstandby node-2');
     cluster.ask('node-1', { type: 'standby', nodes: 'all', stopServices: true });
     cluster.settle();
@@ -272,7 +279,7 @@ describe('words for what is not possible', () => {
     ]);
   });
 
-  it('name the node that left with the service running, for which its start waits', () => {
+  it('name the node that left while the service was still running on it', () => {
     const cluster = Scene.started();
     const configure = (text: string) =>
       cluster.ask('node-2', { type: 'configure', document: text, origin: 'new.yaml' });
@@ -284,7 +291,7 @@ describe('words for what is not possible', () => {
     cluster.runUntil(() => cluster.core('node-2').state.settled, 10_000, 'a settled cluster');
     const { state } = cluster.core('node-2');
     expect(state.blocked).toHaveLength(GROUP.length);
-    for (const { why } of state.blocked) expect(why).toMatch(/^it may run on node-1, .*nyxctl recover$/);
+    for (const { why } of state.blocked) expect(why).toMatch(/^it may be running on node-1, .*nyxctl recover$/);
   });
 
   it('name a failure that keeps a resource off a node', () => {

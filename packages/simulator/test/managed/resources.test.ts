@@ -5,7 +5,7 @@ import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
 
 describe('resources', () => {
-  it('that fail are recovered in place, then moved after the threshold, and cleaned up', () => {
+  it('that fail are restarted in place, moved at the migration threshold, and reset by a cleanup', () => {
     const cluster = Scene.started({ document: document('defaults: { migration-threshold: 2 }\n') });
     cluster.crash('web');
     cluster.runUntil(
@@ -26,17 +26,20 @@ describe('resources', () => {
     cluster.expectService('node-2');
   });
 
-  it.each([8, 191])('without roles just run where their agent calls them promoted: exit code %i', (exitCode) => {
-    const cluster = Scene.started({
-      agent: ({ intervalMs, resource }) => (intervalMs > 0 && resource === 'web' ? { exitCode } : null),
-    });
-    cluster.runFor(60_000);
-    cluster.settle();
-    expect(cluster.log.filter((line) => /^(demote|stop) web/.test(line))).toEqual([]);
-    expect(cluster.core('node-1').status().failures).toEqual([]);
-  });
+  it.each([8, 191])(
+    'that are not promotable count as running if their agent reports them as promoted: exit code %i',
+    (exitCode) => {
+      const cluster = Scene.started({
+        agent: ({ intervalMs, resource }) => (intervalMs > 0 && resource === 'web' ? { exitCode } : null),
+      });
+      cluster.runFor(60_000);
+      cluster.settle();
+      expect(cluster.log.filter((line) => /^(demote|stop) web/.test(line))).toEqual([]);
+      expect(cluster.core('node-1').status().failures).toEqual([]);
+    },
+  );
 
-  it('have not moved for being cleaned up and probed again where they run', () => {
+  it('are not reported as moved after a cleanup probes them again', () => {
     const cluster = Scene.started();
     const answer = cluster.ask('node-1', { type: 'cleanup', resource: null, node: null });
     cluster.settle();
@@ -55,7 +58,7 @@ describe('resources', () => {
     expect(cluster.log).toContain('stop web node-2');
   });
 
-  it.each([60, 2000])('that are found on three nodes end up on one, though the last probe takes %i ms', (ms) => {
+  it.each([60, 2000])('that are found on three nodes end up on one, even if the last probe takes %i ms', (ms) => {
     const cluster = Scene.started({
       nodeCount: 3,
       agent: ({ kind }, node) => (kind === 'probe' && node === 'node-3' ? { durationMs: ms } : null),
@@ -69,7 +72,7 @@ describe('resources', () => {
     ).toHaveLength(1);
   });
 
-  it('that a probe finds on a second node are said to run twice, and not to have moved', () => {
+  it('that a probe finds on a second node are logged as multiple-active, not as a failover', () => {
     const cluster = Scene.started();
     cluster.host('node-2').agents?.active.add('web');
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: 'node-2' });
@@ -79,11 +82,11 @@ describe('resources', () => {
     expect(journal.filter(({ kind }) => kind === 'failover')).toEqual([]);
     const causeOf = (entry?: JournalEntry) => journal.find(({ seq }) => seq === entry?.cause);
     const [stop, start] = journal.filter(({ kind }) => kind === 'transition-started').slice(-2);
-    expect(causeOf(stop)?.message).toBe('probe of web on node-2 done: it runs there, and on node-1 too');
+    expect(causeOf(stop)?.message).toBe('probe of web on node-2 succeeded; it is active there and also on node-1');
     expect(causeOf(causeOf(start))?.kind).toBe('multiply-active');
   });
 
-  it('go on undisturbed while the manager of their node is away and comes back', () => {
+  it('keep running while the manager of their node restarts', () => {
     const cluster = Scene.started();
     const before = cluster.log.length;
     cluster.restartManager('node-1', 3000);
@@ -94,7 +97,7 @@ describe('resources', () => {
     cluster.expectService('node-1');
   });
 
-  it('move away from a node that takes leave, which is then not fenced', () => {
+  it('move away from a node that shuts down gracefully, and the node is not fenced', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-1').hasLeft, 10_000, 'node-1 gone');
@@ -141,7 +144,7 @@ describe('a slow probe', () => {
       operation.kind === 'probe' && operation.resource === resource && where === node ? { durationMs: 15_000 } : null,
   });
 
-  it('holds back every first start, also of what it does not look at', () => {
+  it('delays the first start of every resource, not only of the probed one', () => {
     const cluster = new Scene({ document: document(), ...slowly('web', 'node-2') });
     cluster.boot('node-1');
     cluster.boot('node-2');
@@ -155,11 +158,11 @@ describe('a slow probe', () => {
     expect(probes.filter((at) => at < firstStart)).toHaveLength(2 * GROUP.length);
   });
 
-  it('of an unrelated resource does not hold back a recovery', () => {
+  it('of an unrelated resource does not delay a recovery', () => {
     const withUnrelated = document('  unrelated: { agent: "ocf:heartbeat:Dummy" }\n');
     const cluster = Scene.started({ ...slowly('unrelated', 'node-2'), document: withUnrelated });
     cluster.kill('node-2');
-    cluster.runUntil(() => cluster.log.includes('fenced node-2 by node-1'), 20_000, 'node-2 isolated');
+    cluster.runUntil(() => cluster.log.includes('fenced node-2 by node-1'), 20_000, 'node-2 fenced');
     const isProbed = (node: string): boolean =>
       cluster.core('node-1').state.history.some((entry) => entry.node === node && entry.resource === 'unrelated');
     cluster.boot('node-2');

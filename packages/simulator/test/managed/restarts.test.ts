@@ -11,11 +11,11 @@ describe('an announced restart', () => {
     return cluster;
   };
 
-  it('leaves everything where it is, and nobody is isolated', () => {
+  it('moves no resource and fences no node', () => {
     const cluster = announced();
     const before = cluster.log.length;
     cluster.restartRing('node-1', 5000);
-    cluster.runUntil(() => cluster.core('node-2').status().fencing.pending.length > 0, 3000, 'a fencing held back');
+    cluster.runUntil(() => cluster.core('node-2').status().fencing.pending.length > 0, 3000, 'delayed fencing');
     expect(cluster.core('node-2').status().fencing.pending[0]?.reason).toContain('announced a restart');
     cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state === 'online', 20_000, 'node-1 back');
     cluster.settle();
@@ -23,7 +23,7 @@ describe('an announced restart', () => {
     expect(cluster.log.slice(before)).toEqual([]);
   });
 
-  it('that is not kept is a death, once its time is over', () => {
+  it('is treated as a node failure if the node does not return in time', () => {
     const cluster = announced(4000);
     cluster.kill('node-1');
     const died = cluster.nowMs;
@@ -32,7 +32,7 @@ describe('an announced restart', () => {
     expect(cluster.nowMs - died).toBeGreaterThanOrEqual(3000);
   });
 
-  it('does not hold for the next start of the node', () => {
+  it('does not apply to the next incarnation of the node', () => {
     const cluster = announced(600_000);
     cluster.restartRing('node-1', 1000);
     cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state === 'lost', 3000, 'node-1 lost');
@@ -42,15 +42,15 @@ describe('an announced restart', () => {
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 20_000, 'the service on node-2');
   });
 
-  it('does not make an operator wait who asks for the fencing', () => {
+  it('does not delay fencing that an operator requests', () => {
     const cluster = announced(600_000);
     cluster.kill('node-1');
-    cluster.runUntil(() => cluster.core('node-2').status().fencing.pending.length > 0, 3000, 'a fencing held back');
+    cluster.runUntil(() => cluster.core('node-2').status().fencing.pending.length > 0, 3000, 'delayed fencing');
     cluster.ask('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 20_000, 'the service on node-2');
   });
 
-  it('is refused while another node is away for one, and accepted once that is back', () => {
+  it('is refused while another node is restarting, and accepted once that node is back', () => {
     const cluster = announced();
     const askAgain = (): string | undefined =>
       cluster.ask('node-2', { type: 'announce-restart', withinMs: 5000 }).refusal?.code;
@@ -63,7 +63,7 @@ describe('an announced restart', () => {
     expect(askAgain()).toBeUndefined();
   });
 
-  it('is refused where peers do not isolate before they take over', () => {
+  it('is refused if fencing is disabled', () => {
     const cluster = Scene.started({ document: document().replace(/fencing:\n.*\n.*\n/, 'fencing: unfenced\n') });
     expect(cluster.ask('node-1', { type: 'announce-restart', withinMs: 5000 }).refusal?.code).toBe(
       'NYX_CLUSTER_RESTART_REFUSED',
@@ -73,7 +73,7 @@ describe('an announced restart', () => {
   it.each([
     ['node-1', 'node-2'],
     ['node-2', 'node-1'],
-  ])('of %s has %s stay until it is over, and then hand over', (restarted, other) => {
+  ])('of %s keeps %s from shutting down until the restart is over', (restarted, other) => {
     const cluster = Scene.started();
     const leave = () => cluster.ask(other, { type: 'leave', stopServices: false }).refusal?.code;
     cluster.ask(restarted, { type: 'announce-restart', withinMs: 10_000 });
@@ -98,13 +98,16 @@ describe('an announced restart', () => {
 it.each([
   ['node-1', false],
   ['node-2', true],
-])('a restart of %s, one of the last two of three, says whether it interrupts the service', (node, interrupts) => {
-  const cluster = Scene.started({ nodeCount: 3 });
-  cluster.lose('node-3');
-  const { acceptance } = cluster.ask(node, { type: 'announce-restart', withinMs: 15_000 });
-  expect(acceptance?.interruptsServices).toBe(interrupts);
-  cluster.restartRing(node, 3000);
-  cluster.runFor(15_000);
-  expect(cluster.log.includes('stop web node-1')).toBe(interrupts);
-  cluster.expectService('node-1');
-});
+])(
+  'a restart of %s, one of the last two of three nodes, reports whether it interrupts the service',
+  (node, interrupts) => {
+    const cluster = Scene.started({ nodeCount: 3 });
+    cluster.lose('node-3');
+    const { acceptance } = cluster.ask(node, { type: 'announce-restart', withinMs: 15_000 });
+    expect(acceptance?.interruptsServices).toBe(interrupts);
+    cluster.restartRing(node, 3000);
+    cluster.runFor(15_000);
+    expect(cluster.log.includes('stop web node-1')).toBe(interrupts);
+    cluster.expectService('node-1');
+  },
+);

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
-describe('the node that does not hold the service', () => {
-  it('waits only where its peer has power', () => {
+describe('the node that does not run the service', () => {
+  it('delays its takeover only if the peer still has power', () => {
     const took = (end: (cluster: Scene) => void): number => {
       const cluster = Scene.started();
       const beganMs = cluster.nowMs;

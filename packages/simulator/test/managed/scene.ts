@@ -68,7 +68,7 @@ const PATIENCE_MS = 120_000;
 
 /** Records resource operations and fencing, one line each. */
 class Diary implements ManagedChecker {
-  readonly property = 'nothing: it writes down';
+  readonly property = 'no property: this checker only records';
   evaluations = 0;
   readonly lines: string[] = [];
   readonly diverged: Extract<Write, { type: 'diverged' }>[] = [];
@@ -157,7 +157,7 @@ export class Scene {
     while (this.cluster.queue.runNext(endMs));
   }
 
-  runUntil(done: () => boolean, limitMs = PATIENCE_MS, what = 'the awaited state'): void {
+  runUntil(done: () => boolean, limitMs = PATIENCE_MS, what = 'the expected state'): void {
     const endMs = this.nowMs + limitMs;
     while (!done()) {
       if (this.nowMs >= endMs) throw new Error(`${what} was not reached in ${limitMs} ms\n${this.story()}`);
@@ -192,7 +192,7 @@ export class Scene {
   }
 
   kill(...names: readonly string[]): void {
-    for (const name of names) this.cluster.cutPower(this.host(name), 'the test wants it');
+    for (const name of names) this.cluster.cutPower(this.host(name), 'test action');
   }
 
   /** Reports that a node's configuration file was rewritten. `digest` is the digest of the new content. */

@@ -25,7 +25,7 @@ function granted({ nodeCount = 2, ...options }: SceneOptions = {}): Scene {
 /** Calls `then` right after a manager answers a command or an attribute write, with the error code or `null`. */
 function onAnswer(cluster: Scene, then: (refusal: string | null) => void): void {
   cluster.cluster.addChecker({
-    property: 'nothing: it hears answers',
+    property: 'no property: this checker only listens for replies',
     evaluations: 0,
     onStep(_host, _input, { replies, attributesWritten }) {
       for (const answer of [...replies, ...attributesWritten]) {
@@ -44,22 +44,25 @@ function tellAsBooth(cluster: Scene, name: string, state: TicketState): void {
 const isGranted = (cluster: Scene, name: string): boolean =>
   cluster.read(name, { scope: 'ticket', owner: 'site', name: 'granted' }) === 'true';
 
-describe('what booth says of a ticket', () => {
-  it.each(['revoked', 'standby'] as const)('outlives all managers once it is answered: %s', (state) => {
-    const cluster = granted();
-    const answers: (string | null)[] = [];
-    onAnswer(cluster, (refusal) => {
-      answers.push(refusal);
-      for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
-    });
-    tellAsBooth(cluster, 'node-2', state);
-    cluster.runUntil(() => answers.length > 0);
-    cluster.settle();
-    expect(answers).toEqual([null]);
-    expect(cluster.placeOf('disk')).toBeNull();
-  });
+describe('a ticket change from booth', () => {
+  it.each(['revoked', 'standby'] as const)(
+    'survives a restart of all managers once it is acknowledged: %s',
+    (state) => {
+      const cluster = granted();
+      const answers: (string | null)[] = [];
+      onAnswer(cluster, (refusal) => {
+        answers.push(refusal);
+        for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
+      });
+      tellAsBooth(cluster, 'node-2', state);
+      cluster.runUntil(() => answers.length > 0);
+      cluster.settle();
+      expect(answers).toEqual([null]);
+      expect(cluster.placeOf('disk')).toBeNull();
+    },
+  );
 
-  it('holds in a minority too, which does not answer as if the cluster knew', () => {
+  it('applies locally in a minority partition, which replies that the change is not durable', () => {
     const cluster = granted({ nodeCount: 3, deviceWorks: () => false });
     cluster.cut('node-3');
     cluster.runUntil(() => cluster.core('node-3').state.dc === 'node-3');
@@ -72,8 +75,8 @@ describe('what booth says of a ticket', () => {
   });
 });
 
-describe('a revocation of which a node has not heard', () => {
-  it('is not acknowledged by one of two, whom the other may isolate', () => {
+describe('a revocation that one node has not received', () => {
+  it('is not acknowledged by one of two nodes, because its peer may fence it', () => {
     const cluster = granted({ deviceWorks: (target) => target === 'node-1' });
     // The token of an idle ring rests at node-1, so node-1 delivers its own message before any other node does.
     cluster.runFor(2000);
@@ -85,7 +88,7 @@ describe('a revocation of which a node has not heard', () => {
     expect(request.answer ?? {}).not.toHaveProperty('acceptance');
   });
 
-  it('is acknowledged once the disks of the others know that they have gone on without it', () => {
+  it('is acknowledged once the other nodes have stored on disk that they continue without that node', () => {
     const cluster = granted({ nodeCount: 3, deviceWorks: () => false });
     let isAnswered = false;
     onAnswer(cluster, () => {

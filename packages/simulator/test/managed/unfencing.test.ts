@@ -15,7 +15,7 @@ const started = (options: SceneOptions = {}): Scene => Scene.started({ document:
 
 const unfencings = ({ log }: Scene): readonly string[] => log.filter((line) => line.startsWith('unfenced'));
 
-it('a node is unfenced after each boot, and before anything starts there', () => {
+it('a node is unfenced after each boot, before any resource starts on it', () => {
   const cluster = started();
   expect(unfencings(cluster).toSorted()).toEqual(['unfenced node-1', 'unfenced node-2']);
   expect(cluster.log.indexOf('unfenced node-1')).toBeLessThan(cluster.log.indexOf('start disk node-1'));
@@ -29,7 +29,7 @@ it('a node is unfenced after each boot, and before anything starts there', () =>
   cluster.expectService('node-1');
 });
 
-it('a manager that begins anew learns who was unfenced, and where all do each node is once more, beside what runs', () => {
+it('nodes are unfenced again only if all managers restart, and resources keep running', () => {
   const cluster = started();
   cluster.restartManager('node-1');
   cluster.settle();
@@ -41,10 +41,10 @@ it('a manager that begins anew learns who was unfenced, and where all do each no
   expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
 });
 
-it('a node that was cut off while it ran stops all that first, and nothing of it disturbs who has taken over', () => {
+it('a fabric-fenced node that kept running is unfenced on its return without disturbing the service', () => {
   const cluster = started();
   cluster.cut('node-1');
-  cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'one of them cut off');
+  cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'one node fenced');
   cluster.runFor(20_000);
   expect(cluster.fenced).toEqual(['fenced node-2 by node-1']);
   cluster.heal();
@@ -54,24 +54,24 @@ it('a node that was cut off while it ran stops all that first, and nothing of it
   expect(cluster.core('node-1').state.devices.reservation?.disproof ?? null).toBeNull();
 });
 
-it('a node that was let in again and is lost once more is isolated once more', () => {
+it('a node that was unfenced and is lost again is fenced again', () => {
   const cluster = started();
   cluster.cut('node-2');
-  cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'node-2 cut off');
+  cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'node-2 fenced');
   cluster.heal();
   cluster.runUntil(() => unfencings(cluster).length === 3, 60_000, 'node-2 unfenced');
   cluster.settle();
   cluster.cut('node-2');
-  cluster.runUntil(() => cluster.fenced.length > 1, 30_000, 'node-2 cut off again');
+  cluster.runUntil(() => cluster.fenced.length > 1, 30_000, 'node-2 fenced again');
   expect(cluster.fenced).toEqual(['fenced node-2 by node-1', 'fenced node-2 by node-1']);
 });
 
-it('a node that may have been cut off restarts nothing in place: others may have taken it over', () => {
+it('a node that may have been fabric-fenced restarts no resource, because another node may have taken over', () => {
   let works = true;
   const cluster = started({ deviceWorks: (target) => works || target !== 'node-2' });
   works = false;
   cluster.cut('node-1');
-  cluster.runUntil(() => cluster.fenced.includes('fenced node-1 by node-2'), 30_000, 'the holder cut off');
+  cluster.runUntil(() => cluster.fenced.includes('fenced node-1 by node-2'), 30_000, 'the service node fenced');
   cluster.runUntil(() => runsOn(cluster, 'web', 'node-2'), 30_000, 'the service on node-2');
   const before = cluster.log.length;
   cluster.host('node-1').agents?.crashResource('web');
@@ -79,7 +79,7 @@ it('a node that may have been cut off restarts nothing in place: others may have
   expect(cluster.log.slice(before).filter((line) => /^start .* node-1$/.test(line))).toEqual([]);
 });
 
-it('copies that run on where a node was cut off end there alone', () => {
+it('resources left running on a fabric-fenced node are stopped on that node only', () => {
   const cluster = started({ nodeCount: 3, document: threeNodes() });
   cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
   cluster.settle();
@@ -97,7 +97,7 @@ it('copies that run on where a node was cut off end there alone', () => {
   cluster.expectService('node-1');
 });
 
-it('what an agent says who could not unfence a node is told, and the service goes elsewhere', () => {
+it('a failed unfencing reports the error of the agent, and the service runs elsewhere', () => {
   let works = false;
   const cluster = started({ deviceWorks: (target) => works || target !== 'node-1' });
   cluster.expectService('node-2');
@@ -111,17 +111,17 @@ it('what an agent says who could not unfence a node is told, and the service goe
   expect(cluster.warnings('node-2')).not.toContain('NYX_CLUSTER_UNFENCING_FAILS');
 });
 
-it('another disk has every node unfenced anew, and stops nothing', () => {
+it('changing the disk list unfences every node again and stops no resource', () => {
   const cluster = started();
   const changed = sharedDisk.replace('/dev/sdc', '"/dev/sdc,/dev/sdd"');
   cluster.ask('node-1', { type: 'configure', document: changed, origin: 'test' });
-  cluster.runUntil(() => unfencings(cluster).length === 4, 30_000, 'both unfenced anew');
+  cluster.runUntil(() => unfencings(cluster).length === 4, 30_000, 'both unfenced again');
   cluster.settle();
   expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
   cluster.expectService('node-1');
 });
 
-it('a node that was cut off and cannot stop what it ran waits for a reboot, and the service goes on elsewhere', () => {
+it('a fabric-fenced node that cannot stop its resources needs a reboot, and the service keeps running elsewhere', () => {
   const cluster = started({
     nodeCount: 3,
     document: threeNodes(),
@@ -135,7 +135,7 @@ it('a node that was cut off and cannot stop what it ran waits for a reboot, and 
   cluster.runUntil(() => runsOn(cluster, 'web', 'node-1'), 30_000, 'the service on node-1');
   cluster.heal();
   const awaited = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
-  cluster.runUntil(() => awaited().includes('reboot node-3'), 120_000, 'the word that only a reboot helps');
+  cluster.runUntil(() => awaited().includes('Reboot node-3'), 120_000, 'the advice to reboot');
   expect(unfencings(cluster)).toHaveLength(3);
   expect(cluster.warnings('node-1')).toContain('NYX_CLUSTER_UNFENCING_FAILS');
   for (const resource of GROUP) expect(runsOn(cluster, resource, 'node-1'), cluster.story()).toBe(true);
@@ -146,10 +146,10 @@ it('a node that was cut off and cannot stop what it ran waits for a reboot, and 
   cluster.expectService('node-1');
 });
 
-it('a node that was cut off by a device that is gone since takes part once it has stopped everything', () => {
+it('a node fenced by a device that was since removed rejoins once it has stopped all resources', () => {
   const cluster = started({ nodeCount: 3, document: threeNodes() });
   cluster.cut('node-3');
-  cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'node-3 cut off');
+  cluster.runUntil(() => cluster.fenced.length > 0, 30_000, 'node-3 fenced');
   cluster.settle();
   cluster.ask('node-1', { type: 'configure', document: document('', 3), origin: 'test' });
   cluster.heal();
@@ -160,7 +160,7 @@ it('a node that was cut off by a device that is gone since takes part once it ha
   cluster.expectService('node-3');
 });
 
-it('a node that was cut off does not turn to the power of the one that has gone on', () => {
+it('a fabric-fenced node does not power off the surviving node', () => {
   const cluster = started({ document: document().replace('fencing:', `fencing:\n  ${DISK}`) });
   cluster.cut('node-2');
   cluster.runFor(30_000);

@@ -19,10 +19,10 @@ interface Change {
 
 export const DOCUMENT = 'the configuration';
 const CLUSTER = 'the cluster';
-const holdOf = (name: string): string => `the maintenance of ${name}`;
+const holdOf = (name: string): string => `maintenance mode of ${name}`;
 
 export class AcknowledgedChangesStay implements ManagedChecker {
-  readonly property = 'what was acknowledged is neither lost nor undone, and what was refused is not in force';
+  readonly property = 'acknowledged changes are never lost or undone, and rejected changes are never applied';
   readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -77,12 +77,15 @@ export class AcknowledgedChangesStay implements ManagedChecker {
       ...causes.map(({ request }) => (isUnknown(request) ? Number.POSITIVE_INFINITY : (request.answeredMs ?? 0))),
     );
     if (value !== first && causes.length === 0) {
-      throw new Violation(this.property, `${of} is ${JSON.stringify(value)}, and whoever asked for that was refused`);
+      throw new Violation(
+        this.property,
+        `${of} is ${JSON.stringify(value)}, but every request for that value was rejected`,
+      );
     }
     const undone = acknowledged.find(({ to, request }) => to !== value && request.askedMs > lastEndMs);
     if (!undone) return;
     const { id, command, host } = undone.request;
-    throw new Violation(this.property, `${host} acknowledged ${id} (${command.type}), and ${of} is not as it said`);
+    throw new Violation(this.property, `${host} acknowledged ${id} (${command.type}), but ${of} has a different value`);
   }
 
   #changesOf(request: OperatorRequest): readonly Change[] {

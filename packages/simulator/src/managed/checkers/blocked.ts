@@ -25,7 +25,7 @@ const TOUCHES: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migra
 const ON_ITS_WAY_MS = 20;
 
 export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
-  readonly property = 'a blocked resource is not touched, and not started elsewhere';
+  readonly property = 'a blocked resource is neither touched nor started elsewhere';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #blocks: (operation: string) => boolean;
@@ -86,8 +86,8 @@ export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
       if (block.resource !== resource || !TOUCHES.includes(operation) || !this.#cluster.canWrite(block.host)) continue;
       if (startedSeq < block.seq || queue.nowMs - block.atMs < ON_ITS_WAY_MS) continue;
       if (block.host !== host && (operation !== 'start' || nodesAllowedFor(resource) > 1)) continue;
-      const since = `whose ${block.operation} has failed on ${block.host.name} at ${(block.atMs / 1000).toFixed(3)}`;
-      throw new Violation(this.property, `${host.name} is to ${operation} ${resource}, ${since}`);
+      const since = `whose ${block.operation} failed on ${block.host.name} at ${(block.atMs / 1000).toFixed(3)} s`;
+      throw new Violation(this.property, `${host.name} is about to ${operation} ${resource}, ${since}`);
     }
   }
 }

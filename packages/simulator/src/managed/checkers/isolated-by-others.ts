@@ -5,11 +5,11 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
 export class NodesAreIsolatedByOthers implements ManagedChecker {
-  readonly property = 'no node isolates itself';
+  readonly property = 'no node fences itself';
   evaluations = 0;
 
   onIsolation({ name }: ManagedHost, { target }: FenceOrder): void {
     this.evaluations++;
-    if (name === target) throw new Violation(this.property, `${name} asks its own device to isolate it`);
+    if (name === target) throw new Violation(this.property, `${name} asked its own fence device to fence it`);
   }
 }

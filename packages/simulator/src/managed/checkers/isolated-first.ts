@@ -10,7 +10,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
 export class LostNodesAreIsolatedFirst implements ManagedChecker {
-  readonly property = 'nothing that a lost node may run is started or promoted before the node was isolated';
+  readonly property = 'a lost node is fenced before its resources are started or promoted elsewhere';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** By resource: the host on which it last ran or was promoted. */
@@ -44,7 +44,7 @@ export class LostNodesAreIsolatedFirst implements ManagedChecker {
       if (other.manager.core.state.lastNode[resource] === host.name) continue;
       throw new Violation(
         this.property,
-        `${host.name} is to ${operation} ${resource}, and ${other.name}, which it has lost, is on`,
+        `${host.name} is about to ${operation} ${resource}, but the lost node ${other.name} is still running`,
       );
     }
   }

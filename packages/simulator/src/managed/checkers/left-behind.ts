@@ -4,13 +4,14 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, managedResources } from './checker.ts';
 
 export class NothingIsLeftBehind implements ManagedChecker {
-  readonly property = 'a node that takes leave has stopped all that it should';
+  readonly property = 'a node stops all managed resources before it shuts down gracefully';
   evaluations = 0;
 
   onLeave({ name, agents, manager }: ManagedHost): void {
     if (!manager?.core.configuration || !agents) return;
     this.evaluations++;
     const running = managedResources(manager.core, name).filter((resource) => agents.active.has(resource));
-    if (running.length > 0) throw new Violation(this.property, `${name} leaves, and ${running.join(', ')} runs there`);
+    if (running.length > 0)
+      throw new Violation(this.property, `${name} shut down while still running ${running.join(', ')}`);
   }
 }

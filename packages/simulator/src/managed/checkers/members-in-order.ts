@@ -7,7 +7,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, managedResources } from './checker.ts';
 
 export class MembersStartInOrder implements ManagedChecker {
-  readonly property = 'a member of a group is started after the one before it';
+  readonly property = 'a group member starts only after the preceding member';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** By host and resource: the last operation since the host booted. */
@@ -31,6 +31,6 @@ export class MembersStartInOrder implements ManagedChecker {
     this.evaluations++;
     // The preceding member may have just crashed after its start. Its monitor will detect that.
     if (host.agents?.active.has(before) || this.#latest.get(`${host.name} ${before}`) === 'start') return;
-    throw new Violation(this.property, `${host.name} starts ${resource}, and ${before} does not run there`);
+    throw new Violation(this.property, `${host.name} is starting ${resource}, but ${before} is not running there`);
   }
 }

@@ -25,7 +25,7 @@ const asksForIsolation = (
   command.type === 'fence' || command.type === 'rehearse';
 
 export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
-  readonly property = 'no node is isolated that can be talked to and has stopped all that it should';
+  readonly property = 'a reachable node without a failed stop is never fenced';
   readonly needsLenience = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -73,7 +73,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   onIsolation(host: ManagedHost, { target }: FenceOrder): void {
     this.evaluations++;
     const reason = this.#needless(host, this.#cluster.host(target));
-    if (reason !== null) throw new Violation(this.property, `${host.name} isolates ${target}, ${reason}`);
+    if (reason !== null) throw new Violation(this.property, `${host.name} is fencing ${target}, ${reason}`);
   }
 
   #areTogether(host: ManagedHost, other: ManagedHost): boolean {
@@ -90,20 +90,20 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     if (target.hasLeft && target.agents?.stopFailed.size === 0) {
       const absent = host.ring.body?.membership.view().absent;
       const isKnown = absent?.some(({ node, state }) => node === target.id && state === 'left');
-      return isKnown ? 'which it knows to have taken leave in order' : null;
+      return isKnown ? 'which it knows has shut down gracefully' : null;
     }
     if (!target.ring.isUp) {
       const isBooting = !target.hasStartedRing && nowMs - target.poweredSinceMs < BOOT_MS;
       // A node that saw the target fail cannot know that the target is already booting.
       const isMissed = (this.#powerLossMs.get(target) ?? 0) > this.#nobodyMs;
-      return isBooting && !isMissed ? 'which was switched on a moment ago' : null;
+      return isBooting && !isMissed ? 'which has only just been powered on' : null;
     }
     if (!this.#areTogether(host, target)) return null;
     const sinceMs = this.#togetherSinceMs.get(`${host.name} ${target.name}`) ?? nowMs;
     if (nowMs - sinceMs < SETTLED_MS || target.agents?.stopFailed.size !== 0) return null;
-    if (target.answers) return 'which is in its ring and answers';
+    if (target.answers) return 'which is in its ring and responding';
     const awayMs = nowMs - (target.awaySinceMs ?? target.manager?.stalledSinceMs ?? nowMs);
-    return awayMs < MANAGER_RETURNS_MS ? `whose manager has been away for ${awayMs.toFixed(0)} ms` : null;
+    return awayMs < MANAGER_RETURNS_MS ? `whose manager has been down for only ${awayMs.toFixed(0)} ms` : null;
   }
 
   #wasAskedFor(target: ManagedHost): boolean {

@@ -13,7 +13,7 @@ const TIMES_MAX = 100;
 const WITHIN_MS = 10_000;
 
 export class NothingGoesInCircles implements ManagedChecker {
-  readonly property = 'no operation is begun over and over';
+  readonly property = 'no operation is repeated in an endless loop';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** By operation, resource and host: the operation IDs seen in the current time window. */
@@ -39,6 +39,6 @@ export class NothingGoesInCircles implements ManagedChecker {
     const begun = known && nowMs - known.sinceMs < WITHIN_MS ? known : { sinceMs: nowMs, ids: new Set<string>() };
     this.#begun.set(what, begun);
     if (begun.ids.add(operationId).size > TIMES_MAX)
-      throw new Violation(this.property, `${what} was begun ${begun.ids.size} times within ${WITHIN_MS / 1000} s`);
+      throw new Violation(this.property, `${what} was run ${begun.ids.size} times within ${WITHIN_MS / 1000} s`);
   }
 }

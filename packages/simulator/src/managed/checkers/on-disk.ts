@@ -27,7 +27,7 @@ const ANSWERED_ONCE_WRITTEN: readonly string[] = ['move', 'cleanup', 'restart'];
 type Acceptance = { readonly seq: number; readonly version: number; readonly summary: string };
 
 export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
-  readonly property = 'what is acknowledged is on disk';
+  readonly property = 'acknowledged changes are on disk';
   readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -47,7 +47,7 @@ export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
       const members = nodes.filter(({ condition }) => condition === 'member').map((node) => node.name);
       const without = hosts.filter((host) => members.includes(host.name) && lacking(host));
       if (without.length > 0)
-        this.#fail(name, id, `${without.map((host) => host.name).join(' and ')} has it not on disk`);
+        this.#fail(name, id, `it is not on the disk of ${without.map((host) => host.name).join(' and ')}`);
     } else if (ANSWERED_ONCE_WRITTEN.includes(command.type)) {
       this.evaluations++;
       const isWritten = ({ disk }: ManagedHost): boolean =>
@@ -55,7 +55,7 @@ export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
         false;
       const count = hosts.filter(isWritten).length;
       const isEnough = hosts.length === 2 ? count > 0 : 2 * count > this.#nodeCount(name);
-      if (!isEnough) this.#fail(name, id, `${count} of ${hosts.length} disks have it`);
+      if (!isEnough) this.#fail(name, id, `it is on only ${count} of ${hosts.length} disks`);
     }
   }
 
@@ -71,6 +71,6 @@ export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
   }
 
   #fail(host: string, id: string, words: string): never {
-    throw new Violation(this.property, `${host} acknowledges ${id}, and ${words}`);
+    throw new Violation(this.property, `${host} acknowledged ${id}, but ${words}`);
   }
 }

@@ -9,7 +9,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
 export class TheJournalOnlyGrows implements ManagedChecker {
-  readonly property = 'the journal is one sequence that only grows';
+  readonly property = 'the event log is a single append-only sequence';
   readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -50,14 +50,14 @@ export class TheJournalOnlyGrows implements ManagedChecker {
       const journal = new Map(entries.map((entry) => [entry.seq, textOf(entry)]));
       const [oldest = Number.POSITIVE_INFINITY] = journal.keys();
       const orphan = entries.find(({ cause }) => cause !== null && cause >= oldest && !journal.has(cause));
-      if (orphan) throw new Violation(this.property, `${host.name} has no cause of ${textOf(orphan)}`);
+      if (orphan) throw new Violation(this.property, `${host.name} lacks the entry that caused ${textOf(orphan)}`);
       for (const [seq, agreed] of this.#agreed) {
         // A full event log drops its oldest entries.
         if (seq < oldest) continue;
         this.evaluations++;
         const found = journal.get(seq);
         if (found === agreed) continue;
-        throw new Violation(this.property, `${host.name} has ${found ?? 'nothing'} where a majority had ${agreed}`);
+        throw new Violation(this.property, `${host.name} has ${found ?? 'no entry'} where a majority had ${agreed}`);
       }
     }
   }

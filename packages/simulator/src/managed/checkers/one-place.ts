@@ -6,7 +6,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
 export class ExclusiveResourcesRunOnce implements ManagedChecker {
-  readonly property = 'an exclusive resource runs on one node at most, but for nodes that can write nothing';
+  readonly property = 'an exclusive resource runs on one node at most, not counting fabric-fenced nodes';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
 
@@ -38,7 +38,7 @@ export class ExclusiveResourcesRunOnce implements ManagedChecker {
 }
 
 export class ResourcesArePromotedOnce implements ManagedChecker {
-  readonly property = 'a resource is promoted on as many nodes as allowed, which is one';
+  readonly property = 'a resource is promoted on one node at most';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
 

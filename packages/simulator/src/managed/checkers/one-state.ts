@@ -10,7 +10,7 @@ import type { ManagedChecker } from './checker.ts';
 const AGREEMENT_MS = 15_000;
 
 export class ARingHasOneState implements ManagedChecker {
-  readonly property = 'one DC acts in a ring, and its managers have one state';
+  readonly property = 'the managers of a ring have one DC and the same state';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   /** By ring and set of managers: since when they have been together. */
@@ -82,7 +82,7 @@ export class ARingHasOneState implements ManagedChecker {
       // Different revisions mean that a message is still in flight.
       const part = other?.revision === state.revision ? differingPart(state, other) : null;
       if (part === null) continue;
-      throw new Violation(this.property, `${first.name} and ${name} have heard as much, and differ in "${part}"`);
+      throw new Violation(this.property, `${first.name} and ${name} have the same revision but differ in "${part}"`);
     }
   }
 }
@@ -101,5 +101,5 @@ function markOf({ manager }: ManagedHost): string {
   if (!state) return 'nothing';
   const nodes = state.nodes.map(({ name, condition, caughtUp }) => `${name} ${condition}${caughtUp ? '' : ', behind'}`);
   const attributes = JSON.stringify(state.agentAttributes);
-  return `revision ${state.revision}, entry ${state.lastSeq}, ${state.dc ?? 'nobody'} as DC, ${nodes.join(', ')}, ${attributes}`;
+  return `revision ${state.revision}, entry ${state.lastSeq}, DC ${state.dc ?? 'none'}, ${nodes.join(', ')}, ${attributes}`;
 }

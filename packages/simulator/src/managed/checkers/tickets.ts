@@ -41,8 +41,7 @@ const LOOKS_TO_PLAN = 2;
 const STARTS: readonly string[] = ['start', 'migrate_to'];
 
 export class TicketsAreHeeded implements ManagedChecker {
-  readonly property =
-    'a ticket that was taken away stays away, and what needs it stops, and is not started or promoted';
+  readonly property = 'a withheld ticket stays withheld, and dependent resources stop and are not started or promoted';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #needs: readonly TicketTerms[];
@@ -113,7 +112,10 @@ export class TicketsAreHeeded implements ManagedChecker {
       this.evaluations++;
       const aspect = ASPECTS.find((each) => this.#isSurelyWithheld(ticket, each, manager));
       if (aspect)
-        throw new Violation(this.property, `${name} is to ${operation} ${resource}, and ${stateWords(ticket, aspect)}`);
+        throw new Violation(
+          this.property,
+          `${name} is about to ${operation} ${resource}, but ${stateWords(ticket, aspect)}`,
+        );
     }
   }
 
@@ -143,7 +145,7 @@ export class TicketsAreHeeded implements ManagedChecker {
         if (manager === null || resource === undefined) continue;
         const isFrozen = onLoss === 'freeze' && isWithheldFor(manager, ticket, 'granted');
         const aspect = ASPECTS.find((each) => this.#isSurelyWithheld(ticket, each, manager));
-        if (aspect && !isFrozen) return `${resource} goes on on ${name}, and ${stateWords(ticket, aspect)}`;
+        if (aspect && !isFrozen) return `${resource} is still active on ${name}, but ${stateWords(ticket, aspect)}`;
       }
     }
     return null;
@@ -156,7 +158,10 @@ export class TicketsAreHeeded implements ManagedChecker {
         for (const aspect of ASPECTS.filter((each) => this.#isSurelyWithheld(ticket, each, manager))) {
           this.evaluations++;
           if (!isWithheldFor(manager, ticket, aspect))
-            throw new Violation(this.property, `${stateWords(ticket, aspect)}, and ${name} decides as if it were not`);
+            throw new Violation(
+              this.property,
+              `${stateWords(ticket, aspect)}, but the state of ${name} does not show that`,
+            );
         }
       }
     }

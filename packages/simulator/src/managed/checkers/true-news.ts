@@ -17,7 +17,7 @@ interface Reading {
 }
 
 export class PeopleAreToldTheTruth implements ManagedChecker {
-  readonly property = 'people are told what is so, and once';
+  readonly property = 'alerts are true and sent once';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #read = new Map<string, Reading>();
@@ -68,11 +68,11 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
     // A node that is partitioned from the first sender cannot know of the alert. A duplicate is better than no alert.
     const isInTouch = before?.from === host || (before && host.manager?.sees(before.from.id)) === true;
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
-      throw new Violation(this.property, `${host.name} says again what people know: ${news.text}`);
+      throw new Violation(this.property, `${host.name} sent a duplicate alert: ${news.text}`);
     this.#read.set(name, { atMs: nowMs, from: host, text: news.text });
     const isOfCopies = news.event === 'multiply-active';
     if (isOfCopies && !this.#twice.has(news.resource ?? ''))
-      throw new Violation(this.property, `${host.name} says what never was so: ${news.text}`);
+      throw new Violation(this.property, `${host.name} sent a false alert: ${news.text}`);
     if (before || isOfCopies) return;
     const services = typeof news.data.services === 'string' ? news.data.services.split(', ') : ['redundancy'];
     for (const service of services) this.#last.set(service, { event: news.event, from: host });
@@ -88,7 +88,7 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
       if ((event === 'service-down' || event === 'redundancy-lost') && !isAmiss)
         throw new Violation(
           this.property,
-          `people were last told of ${subject}: ${event}, and nobody will correct that`,
+          `the last alert about ${subject} was ${event}, and no recovery alert is pending`,
         );
     }
   }

@@ -12,7 +12,7 @@ const NOTICED_MS = 35_000;
 const LOOKS_BETWEEN = 8;
 
 export class WhatIsSaidIsSo implements ManagedChecker {
-  readonly property = 'what a manager says of nodes and resources is true';
+  readonly property = 'the reported status of nodes and resources is true';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #sinceMs = new Map<string, number>();
@@ -44,7 +44,7 @@ export class WhatIsSaidIsSo implements ManagedChecker {
   #refuseAccusations({ name, manager }: ManagedHost): void {
     for (const [device, { disproof, callsOff = [] }] of Object.entries(manager?.core.state.devices ?? {})) {
       if (callsOff.length > 0 && callsOff.every((node) => this.#cluster.behaviour.calledOff?.has(node))) continue;
-      if (disproof !== null) throw new Violation(this.property, `${name} believes ${device} no more: ${disproof}`);
+      if (disproof !== null) throw new Violation(this.property, `${name} no longer trusts ${device}: ${disproof}`);
     }
   }
 
@@ -62,7 +62,7 @@ export class WhatIsSaidIsSo implements ManagedChecker {
     if (!other || state !== 'fenced' || !this.#cluster.canWrite(other)) return [];
     this.evaluations++;
     const active = [...(other.agents?.active ?? [])];
-    return active.length > 0 ? [`${host.name} says that ${name} is fenced, and ${active.join(', ')} runs there`] : [];
+    return active.length > 0 ? [`${host.name} reports ${name} as fenced, but it is running ${active.join(', ')}`] : [];
   }
 
   #resourceMistake(host: ManagedHost, id: string, state: string, activeOn: readonly string[]): readonly string[] {
@@ -73,10 +73,10 @@ export class WhatIsSaidIsSo implements ManagedChecker {
       .filter(({ agents }) => [...(agents?.active ?? [])].some(isOwn))
       .map(({ name }) => name);
     if (state === 'stopped' && places.length > 0) {
-      return [`${host.name} says that ${id} is stopped, and it runs on ${places.join(' and ')}`];
+      return [`${host.name} reports ${id} as stopped, but it runs on ${places.join(' and ')}`];
     }
     if (state === 'started' && places.length === 0) {
-      return [`${host.name} says that ${id} is started on ${activeOn.join(' and ')}, and it runs nowhere`];
+      return [`${host.name} reports ${id} as started on ${activeOn.join(' and ')}, but it is not running`];
     }
     return [];
   }

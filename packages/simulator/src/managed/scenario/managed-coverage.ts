@@ -32,14 +32,14 @@ export const REQUIRED_MANAGED_COVERAGE: readonly string[] = [
   'accepted: start',
   'accepted: restart',
   'refused requests',
-  'state taken over from another manager',
-  'a wait for the absent ends',
+  'snapshots sent to another manager',
+  'wait-for-all ended by a manager',
   'agents that hang',
   'agents that fail',
   'writes that fail',
   'devices that fail',
-  'isolations',
-  'resources started again in place',
+  'fencing operations',
+  'resources restarted in place',
   'promotions',
   'promotions that move',
   'demotions',
@@ -61,9 +61,9 @@ export class ManagedCoverage implements ManagedChecker {
 
   onStep(_host: ManagedHost, input: InputBody, effects: Effects): void {
     for (const { kind } of effects.journal) this.count(`journal: ${kind}`);
-    if (effects.endWaitForAll) this.count('a wait for the absent ends');
-    if (effects.restart !== null) this.count('a manager begins anew');
-    if (effects.send.some(({ type }) => type === 'snapshot')) this.count('state taken over from another manager');
+    if (effects.endWaitForAll) this.count('wait-for-all ended by a manager');
+    if (effects.restart !== null) this.count('managers that restart themselves');
+    if (effects.send.some(({ type }) => type === 'snapshot')) this.count('snapshots sent to another manager');
     if (input.type === 'persist-failed') this.count('writes that fail');
     if (input.type === 'fence-ended' && !input.succeeded) this.count('devices that fail');
     if (input.type !== 'operation-ended') return;
@@ -83,16 +83,16 @@ export class ManagedCoverage implements ManagedChecker {
     if (operation === 'notify') this.count('notifications');
     if (operation === 'migrate_from') this.count('live migrations');
     if (operation !== 'start') return;
-    if (this.#startedOn.get(resource) === host) this.count('resources started again in place');
+    if (this.#startedOn.get(resource) === host) this.count('resources restarted in place');
     this.#startedOn.set(resource, host);
   }
 
   onIsolation(_host: ManagedHost, _order: FenceOrder): void {
-    this.count('isolations');
+    this.count('fencing operations');
   }
 
   onWritten(_host: ManagedHost, { type }: Write): void {
-    if (type === 'diverged') this.count('histories kept apart');
+    if (type === 'diverged') this.count('diverged histories saved');
   }
 
   onRecovered(_host: ManagedHost, tornBytes: number): void {

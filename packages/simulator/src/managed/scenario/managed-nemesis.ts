@@ -121,11 +121,11 @@ export class ManagedNemesis {
     const host = random.pick(hosts);
     switch (name) {
       case 'losePower':
-        this.#cluster.cutPower(host, 'a fault');
-        return `${host.name} loses its power`;
+        this.#cluster.cutPower(host, 'injected fault');
+        return `${host.name} loses power`;
       case 'losePowerEverywhere':
-        for (const each of random.shuffled(hosts)) this.#cluster.cutPower(each, 'a fault');
-        return 'all hosts lose their power';
+        for (const each of random.shuffled(hosts)) this.#cluster.cutPower(each, 'injected fault');
+        return 'all hosts lose power';
       case 'crashRing':
         this.#cluster.crashRing(host);
         return `the ring process of ${host.name} crashes`;
@@ -167,13 +167,13 @@ export class ManagedNemesis {
   #stallRing(host: ManagedHost, random: SeededRandom): string {
     const durationMs = random.pick([100, 500, 3000]) * (0.5 + random.unit());
     host.ring.stall(durationMs);
-    return `the ring process of ${host.name} stands still for ${durationMs.toFixed(0)} ms`;
+    return `the ring process of ${host.name} stalls for ${durationMs.toFixed(0)} ms`;
   }
 
   #stallManagers(hosts: readonly ManagedHost[], random: SeededRandom): string {
     const durationMs = random.pick([100, 1000, 8000]) * (0.5 + random.unit());
     for (const host of hosts) host.manager?.stall(durationMs);
-    return `managers stand still for ${durationMs.toFixed(0)} ms: ${hosts.map(({ name }) => name).join(' ')}`;
+    return `managers stall for ${durationMs.toFixed(0)} ms: ${hosts.map(({ name }) => name).join(' ')}`;
   }
 
   /**
@@ -189,7 +189,7 @@ export class ManagedNemesis {
     const durationMs = random.pick([300, 1200, 4000, 15_000]) * (0.7 + 0.6 * random.unit());
     const { agents } = host;
     if (name === 'cyclePower') {
-      this.#cluster.cutPower(host, 'somebody resets it');
+      this.#cluster.cutPower(host, 'manual reset');
       const offMs = durationMs / 10;
       queue.after(offMs, () => this.#cluster.boot(host, random.pick([0, 500, 6000])));
       return `${host.name} is off for ${offMs.toFixed(0)} ms`;
@@ -197,7 +197,7 @@ export class ManagedNemesis {
     this.#cluster.stall(host, durationMs, name === 'hangHost');
     if (name === 'panicHost') {
       queue.after(durationMs, () => {
-        if (host.agents === agents) this.#cluster.cutPower(host, 'its kernel had panicked, and resets it');
+        if (host.agents === agents) this.#cluster.cutPower(host, 'reset after a kernel panic');
       });
     }
     const words = { freezeHost: 'is frozen', hangHost: 'hangs', panicHost: 'panics' }[name];
@@ -225,8 +225,8 @@ export class ManagedNemesis {
     }
     const words =
       name === 'blackout'
-        ? 'nobody reaches anybody'
-        : `${host.name} does not reach ${cut.map((each) => each.name).join(' ')}`;
+        ? 'all links are down'
+        : `${host.name} cannot reach ${cut.map((each) => each.name).join(' ')}`;
     return `${words} for ${durationMs.toFixed(0)} ms`;
   }
 
@@ -234,14 +234,14 @@ export class ManagedNemesis {
     const active = [...(host.agents?.active ?? [])];
     const resource = active.length > 0 ? random.pick(active) : null;
     if (resource !== null) host.agents?.crashResource(resource);
-    return `${resource ?? 'nothing'} dies on ${host.name}`;
+    return `${resource ?? 'no resource'} crashes on ${host.name}`;
   }
 
   #breakDevice(host: ManagedHost, random: SeededRandom): string {
     const durationMs = random.pick([2000, 20_000]) * (0.5 + random.unit());
     this.#behaviour.brokenDevices.add(host.name);
     this.#cluster.queue.after(durationMs, () => this.#behaviour.brokenDevices.delete(host.name));
-    return `the device of ${host.name} is broken for ${durationMs.toFixed(0)} ms`;
+    return `the fence device of ${host.name} is broken for ${durationMs.toFixed(0)} ms`;
   }
 
   #spoilDisk(

@@ -48,8 +48,8 @@ export class Operators {
   act(name: OperatorAct, random: SeededRandom): string {
     const host = random.pick(this.#cluster.hosts);
     const command = this.#command(name, random);
-    const words = `${host.name} is asked for ${name}${describe(command)}`;
-    return this.#cluster.ask(host, command) === null ? `${words}, and has no manager` : words;
+    const words = `an operator sends ${name}${describe(command)} to ${host.name}`;
+    return this.#cluster.ask(host, command) === null ? `${words}, which has no manager` : words;
   }
 
   #command(name: OperatorAct, random: SeededRandom): ClusterCommand {
@@ -103,7 +103,7 @@ export class Operators {
     for (const host of hosts.filter(({ answers }) => answers)) {
       const confirm = host.manager?.core.recovery().absent.map(({ name }) => name) ?? [];
       if (confirm.length === 0 || confirm.some((name) => this.#cluster.host(name).isPowered)) continue;
-      this.#cluster.say(`${host.name} is told that these are off: ${confirm.join(' ')}`);
+      this.#cluster.say(`an operator confirms to ${host.name} that these nodes are off: ${confirm.join(' ')}`);
       this.#cluster.ask(host, { type: 'recover', confirm });
       return;
     }

@@ -144,7 +144,7 @@ function runPhases(
   keepers?.begin(scenario.firstBootsMs + scenario.faultPhaseMs, () => nemesis.strikeNow());
   runUntil(scenario.firstBootsMs + scenario.faultPhaseMs);
   nemesis.healAll();
-  cluster.say('everything works again');
+  cluster.say('all faults are repaired');
   const missing = (): string | null =>
     keepers?.tidyUp() ?? whatIsMissing(cluster, (document) => operators.termsOf(document));
   const endMs = queue.nowMs + RECOVERY_MS;
@@ -156,7 +156,7 @@ function runPhases(
     if (words !== null) wholeSinceMs = null;
     else wholeSinceMs ??= queue.nowMs;
     if (words !== null && queue.nowMs > endMs)
-      throw new Violation('once everything works again, whatever can run does', words);
+      throw new Violation('every runnable resource runs once all faults are repaired', words);
   }
   cluster.rest();
 }

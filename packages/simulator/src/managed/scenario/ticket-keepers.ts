@@ -27,7 +27,7 @@ const WORDS: readonly TicketState[] = [
 const REPEAT_MS = 5000;
 
 export class TicketKeepers implements ManagedChecker {
-  readonly property = 'nothing: they hear answers';
+  readonly property = 'no property: this checker only listens for replies';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #needs: readonly TicketTerms[];
@@ -68,7 +68,9 @@ export class TicketKeepers implements ManagedChecker {
 
   #say(host: ManagedHost, ticket: string, state: TicketState, isBooth: boolean): string | null {
     const writeId = `ticket-${++this.#count}`;
-    this.#cluster.say(`${host.name} is told by ${isBooth ? `booth (${writeId})` : 'a person'}: ${ticket} ${state}`);
+    this.#cluster.say(
+      `${isBooth ? `booth (${writeId})` : 'an operator'} sets ticket ${ticket} to ${state} on ${host.name}`,
+    );
     if (!isBooth) return this.#cluster.ask(host, { type: 'ticket', ticket, state })?.id ?? null;
     host.manager?.take({ type: 'write-attributes', writeId, changes: ticketChanges(ticket, state, 0) });
     return writeId;
@@ -95,12 +97,12 @@ export class TicketKeepers implements ManagedChecker {
     const { hosts, queue } = this.#cluster;
     const host = hosts.find(({ answers }) => answers);
     const core = host?.manager?.core;
-    if (!host || !core) return 'no manager answers';
+    if (!host || !core) return 'no manager is responding';
     const isDue = queue.nowMs >= this.#repeatMs;
     if (isDue) this.#repeatMs = queue.nowMs + REPEAT_MS;
     if (core.state.failures.length > 0) {
       if (isDue) this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
-      return 'failures are not forgotten';
+      return 'failures have not been cleaned up';
     }
     const { tickets = [] } = core.status();
     const withheld = this.#needs.flatMap((need) => {
@@ -118,7 +120,7 @@ export class TicketKeepers implements ManagedChecker {
       this.#say(host, need.ticket, 'active', false);
       if (!granted) this.#say(host, need.ticket, 'granted', false);
     }
-    return withheld.length === 0 ? null : 'a ticket cannot be given';
+    return withheld.length === 0 ? null : 'a ticket could not be granted';
   }
 
   #stillRuns({ ticket, resources, isForPromotion }: TicketTerms): readonly string[] {

@@ -35,11 +35,11 @@ function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): strin
   for (const { name, agents } of cluster.hosts) {
     for (const resource of agents?.active ?? []) {
       if (![...terms.resources, ...addedResources(terms)].includes(resource))
-        return `${resource} runs on ${name} and is not configured`;
+        return `${resource} runs on ${name} but is not configured`;
       if (untouchable(terms).includes(resource)) continue;
       const wanted = wayIn(terms, resource);
       const other = agents?.waysOf(resource).find((way) => way !== wanted);
-      if (other !== undefined) return `${resource} runs on ${name} as ${other}, and is configured as ${wanted}`;
+      if (other !== undefined) return `${resource} runs on ${name} as ${other} but is configured as ${wanted}`;
     }
   }
   return null;
@@ -50,7 +50,7 @@ function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { i
   for (const resource of addedResources(terms)) {
     const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
     if (count < Math.min(nodesAllowedFor(resource), terms.nodes.length))
-      return { id: resource.replace(/:\d+$/, ''), words: `${resource} runs on ${count} nodes` };
+      return { id: resource.replace(/:\d+$/, ''), words: `${resource} runs on only ${count} nodes` };
   }
   return null;
 }
@@ -59,12 +59,12 @@ function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { i
 export function whatIsUnsettled(cluster: ManagedCluster): string | null {
   const states = cluster.hosts.map((host) => ({ host, state: host.answers ? host.manager?.core.state : undefined }));
   const silent = states.find(({ state }) => state === undefined);
-  if (silent) return `${silent.host.name} has no manager that answers`;
+  if (silent) return `${silent.host.name} has no responding manager`;
   for (const { host, state } of states) {
-    if (state?.dc === null) return `${host.name} knows no DC`;
+    if (state?.dc === null) return `${host.name} has no DC`;
     const away = state?.nodes.find(({ condition, caughtUp }) => condition !== 'member' || !caughtUp);
-    if (away) return `for ${host.name} ${away.name} is ${away.condition}${away.caughtUp ? '' : ' and not caught up'}`;
-    if (!state?.settled) return `${host.name} knows of work that is not done`;
+    if (away) return `${host.name} sees ${away.name} as ${away.condition}${away.caughtUp ? '' : ' and not caught up'}`;
+    if (!state?.settled) return `${host.name} has pending work`;
   }
   return null;
 }
@@ -82,8 +82,8 @@ export function whatIsMissing(
   const state = cluster.hosts[0]?.manager?.core.state;
   const terms = state ? termsOf(state.document) : null;
   const [hold] = state?.holds ?? [];
-  if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} is held still`;
-  if (!state || !terms) return 'the configuration in force is none that anybody wrote';
+  if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
+  if (!state || !terms) return 'the current configuration was never submitted by an operator';
   const foreign = terms.unmanaged === 'all' ? null : whatRunsOtherwise(cluster, terms);
   if (foreign !== null) return foreign;
   const standby = (id: number): boolean => state.attributes[nameOfNode(id)]?.standby === true;
@@ -92,7 +92,7 @@ export function whatIsMissing(
   const missing = terms.resources.find((resource) => !untouchable(terms).includes(resource) && !runs(resource));
   const why = (id: string): string | undefined =>
     cluster.hosts[0]?.manager?.core.status().resources.find((resource) => resource.id === id)?.why;
-  if (missing !== undefined) return `${missing} runs nowhere: ${why(missing)}`;
+  if (missing !== undefined) return `${missing} is not running: ${why(missing)}`;
   const short = whatRunsTooSeldom(cluster, terms);
   if (short !== null) return `${short.words}: ${why(short.id)}`;
   // An unmanaged resource may still run with its old parameters, in which case no monitor finds it.
@@ -106,10 +106,12 @@ export function whatIsMissing(
       ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
   const told = state.troubles.find(({ subject, isTold }) => subject !== null && isTold && isThere(subject));
-  if (told) return `people were told that ${told.subject} is away, and it runs`;
+  if (told) return `the last alert reported ${told.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;
   const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));
   const without = places.find(({ agents }) => !agents?.active.has(DATA));
   if (without) return `${DATA} does not run on ${without.name}: ${why(DATA)}`;
-  return places.some(({ agents }) => agents?.promoted.has(DATA)) ? null : `${DATA} is promoted nowhere: ${why(DATA)}`;
+  return places.some(({ agents }) => agents?.promoted.has(DATA))
+    ? null
+    : `${DATA} is not promoted on any node: ${why(DATA)}`;
 }

@@ -21,7 +21,7 @@ const SCOPES = ['transient', 'private', 'permanent'] as const;
 const PATIENCE_MS = 5000;
 
 export class WritingAgents implements ManagedChecker {
-  readonly property = 'an agent reads what it has written';
+  readonly property = 'an agent reads its own attribute writes';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #random: SeededRandom;
@@ -105,6 +105,9 @@ export class WritingAgents implements ManagedChecker {
     const value = findAttribute(manager.core.state.agentAttributes, change)?.value ?? null;
     if (value === change.value) return;
     const { name, owner } = change;
-    throw new Violation(this.property, `${reader.name} has ${value} as ${name} of ${owner}, which was ${change.value}`);
+    throw new Violation(
+      this.property,
+      `${reader.name} reads ${value} for attribute ${name} of ${owner}, but ${change.value} was written`,
+    );
   }
 }

@@ -23,12 +23,14 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
     case 'no':
       return standby(cluster, []);
     case 'access':
-      return cluster.canWrite(cluster.host(nameOfNode(Number(second)))) ? null : 'it is cut off from the disk';
+      return cluster.canWrite(cluster.host(nameOfNode(Number(second))))
+        ? null
+        : 'the node has no access to the shared disk';
     case 'one':
       return oneDc(cluster);
-    case 'lost':
+    case 'none':
       return told(cluster, 'node-lost');
-    case 'untold':
+    case 'unlogged':
       return told(cluster, second);
     case 'status':
       return status(cluster, Number(second), others);
@@ -48,7 +50,7 @@ function unsettled({ hosts }: ManagedCluster): string | null {
     const { manager, settled } = host.manager.core.status();
     if (manager.state !== 'member' && manager.state !== 'dc')
       return `${host.name} is ${manager.state}: ${manager.reason}`;
-    if (!settled) return `${host.name} knows of work that is not done`;
+    if (!settled) return `${host.name} has pending work`;
   }
   return null;
 }
@@ -57,15 +59,17 @@ function power({ hosts }: ManagedCluster, expected: readonly string[]): string |
   const powered = hosts.filter(({ isPowered }) => isPowered).map(({ id }) => String(id));
   return powered.join() === expected.filter((word) => word !== '').join()
     ? null
-    : `${powered.join(' ') || 'nobody'} is on`;
+    : `the powered hosts are: ${powered.join(' ') || 'none'}`;
 }
 
 function answer(latest: OperatorRequest | null, expected: 'accepted' | 'refused'): string | null {
-  assert(latest, 'an answer is expected of somebody who was asked');
-  if (latest.answer === null) return 'nobody has answered';
+  assert(latest, 'a script sends a request before it expects a reply');
+  if (latest.answer === null) return 'the request has no reply yet';
   const isAccepted = 'acceptance' in latest.answer;
   if (isAccepted === (expected === 'accepted')) return null;
-  return 'refusal' in latest.answer ? `it was refused: ${latest.answer.refusal.message}` : 'it was accepted';
+  return 'refusal' in latest.answer
+    ? `the request was refused: ${latest.answer.refusal.message}`
+    : 'the request was accepted';
 }
 
 function standby({ hosts }: ManagedCluster, expected: readonly string[]): string | null {
@@ -73,14 +77,15 @@ function standby({ hosts }: ManagedCluster, expected: readonly string[]): string
     if (!manager) continue;
     const { attributes } = manager.core.state;
     const inForce = Object.keys(attributes).filter((node) => attributes[node]?.standby);
-    if (inForce.join() !== expected.join()) return `for ${name} ${inForce.join(' ') || 'nobody'} is on standby`;
+    if (inForce.join() !== expected.join())
+      return `${name} sees these nodes in standby: ${inForce.join(' ') || 'none'}`;
   }
   return null;
 }
 
 function oneDc({ hosts }: ManagedCluster): string | null {
   const inCharge = hosts.filter(({ manager }) => manager?.core.status().manager.state === 'dc');
-  return inCharge.length === 1 ? null : `${inCharge.map(({ name }) => name).join(' ') || 'nobody'} is in charge`;
+  return inCharge.length === 1 ? null : `the DCs are: ${inCharge.map(({ name }) => name).join(' ') || 'none'}`;
 }
 
 function told({ hosts }: ManagedCluster, what: string): string | null {
@@ -92,7 +97,7 @@ function status({ hosts }: ManagedCluster, id: number, [resource, ...expected]: 
   const view = hosts.find((host) => host.id === id)?.manager?.core.status();
   const state = view?.resources.find((each) => each.id === resource)?.state ?? 'not known';
   const isDenied = expected[0] === 'not';
-  return (state === expected.at(-1)) !== isDenied ? null : `it says that ${resource} is ${state}`;
+  return (state === expected.at(-1)) !== isDenied ? null : `the status shows ${resource} as ${state}`;
 }
 
 function place({ hosts }: ManagedCluster, resource: string, word: string, id: string | undefined): string | null {

@@ -36,7 +36,7 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
     case 'recover':
       return { type: 'recover', confirm: [first, ...others].map((each) => nameOfNode(Number(each))) };
     default:
-      assert(false, `nobody can be asked for ${verb}`);
+      assert(false, `unknown request in script: ${verb}`);
   }
 }
 

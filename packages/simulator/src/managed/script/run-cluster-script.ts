@@ -1,39 +1,53 @@
 /**
- * Scripts of whole clusters: what happens to a cluster, and what must hold. All properties that random worlds are checked for hold at each step too.
+ * Runs cluster scripts: a sequence of events and expectations for a whole cluster. The checkers of the random
+ * simulations also apply at every step. Durations are written as `250ms` or `10s`.
  *
- *     nodes 3                         how many; all of them boot, and the service runs when the next line begins
- *     nodes 3 off                     the same, and nobody boots
- *     nodes 3 promotable              the service runs where `data` is promoted, which runs on every node
- *     nodes 3 sharing                 isolated nodes are cut off from the disk that all share, and run on
- *     boot 1 [10s]                    switches a host on; its ring starts after so long
- *     power off 1 | dc | all          cuts the power; `dc` is the host whose manager is in charge, here as elsewhere
- *     crash manager|ring 1 | all      ends a process; the ring starts its manager again, nobody starts a ring
- *     start ring 1                    starts a ring process that has ended
- *     managers rest 20s               from now on a manager that ended is started after so long
- *     stall managers 1s               all managers stand still
- *     cut 1 2 3 | heal                the first does not reach the others | everybody reaches everybody
- *     disk 1 well|full|read-only      what the disk of a host's manager is like
- *     disk 1 hangs 5s                 its writes end after that time
- *     disk 1 takes 300ms              each of its writes takes so long
- *     agent web stop fails|hangs 1    what an agent does on a host, or how long it takes (`4s`); `agent web stop works 1` ends it
- *     device 1 fails|works|4s         what the fence device of a host does, or how long it takes; the power is gone after half of that
- *     device 1 answers 8s             it cuts the power at once, and answers after so long
- *     device 1 says on|off|nothing    what it says when it is asked whether the host has power; `device 1 says so`: what is so
- *     freeze 1 5s | hang 1 5s         the whole host stands still for so long | its processes do, and its kernel answers
- *     scheduler hurries starts        in its plans they wait for nothing from now on; or `promotions`
- *     kill web                        a resource ends by itself, where it runs
- *     ask 1 standby 2                 asks a manager: standby, unstandby, move RESOURCE, cleanup, fence, leave, announce-restart 60s, recover NODE...
- *     ask 1 configure KEY VALUE ...   a new document: `unmanaged web`, `unmanaged all`, `unmanaged none`, `nodes 1 2`, `failure-timeout 30s`
- *     run 5s                          lets time pass
- *     until CONDITION [30s]           lets it pass until something holds, for so long at most (60s)
- *     expect CONDITION                it holds now
- *     always CONDITION                it holds from now on, whatever happens, until `no more always`
- *     repeat 20 | end                 does so often what stands between these two lines
+ * Commands:
  *
- * Conditions: `settled`; `web on 2`, `web anywhere`, `web nowhere`, `data promoted 2`; `power 1 2`: these hosts are on, and no others; `accepted`, `refused`: the answer
- * to the latest request; `standby 2`, `no standby`; `one dc`; `access 1`: it can write to the shared disk; `lost nobody`;
- * `untold service-down`: no journal has such an entry; `status 1 web stopped`: what a manager says.
- * Durations are written `250ms` and `10s`.
+ *     nodes 3                         boots that many nodes and waits until the service runs
+ *     nodes 3 off                     creates the nodes without booting them
+ *     nodes 3 promotable              adds the clone `data`; the service runs where it is promoted
+ *     nodes 3 sharing                 uses fabric fencing: a fenced node loses the shared disk but keeps running
+ *     boot 1 [10s]                    powers a host on; its ring daemon starts after the delay
+ *     power off 1 | dc | all          cuts the power; `dc` means the current DC, also in other commands
+ *     crash manager|ring 1 | all      crashes a process; a manager is restarted automatically, a ring daemon is not
+ *     start ring 1                    starts a ring daemon that has exited
+ *     managers rest 20s               sets the delay before an exited manager is restarted
+ *     stall managers 1s               stalls all managers
+ *     cut 1 2 3 | heal                cuts the first node's links to the others | restores all links
+ *     disk 1 well|full|read-only      sets the condition of a host's state disk
+ *     disk 1 hangs 5s                 blocks its writes for that long
+ *     disk 1 takes 300ms              sets the duration of each write
+ *     agent web stop fails|hangs 1    makes an operation on a host fail, hang or take a time (`4s`); `works` resets it
+ *     device 1 fails|works|4s         sets the result or duration of fencing a host; the power is cut halfway through
+ *     device 1 answers 8s             makes the fence device cut the power promptly but reply after the delay
+ *     device 1 says on|off|nothing    forces the reply to power status queries; `says so` restores true replies
+ *     freeze 1 5s | hang 1 5s         stalls the whole host | stalls its processes while its kernel still answers
+ *     scheduler hurries starts        removes the ordering dependencies of starts (or `promotions`) from all plans
+ *     kill web                        crashes a resource wherever it runs
+ *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE, cleanup,
+ *                                     fence, leave, announce-restart 60s, recover NODE...
+ *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
+ *                                     `nodes 1 2`, `failure-timeout 30s`
+ *     run 5s                          advances virtual time
+ *     until CONDITION [30s]           advances time until the condition holds, with a timeout (default: 60s)
+ *     expect CONDITION                asserts that the condition holds now
+ *     always CONDITION                asserts the condition continuously, until `no more always`
+ *     repeat 20 | end                 repeats the lines between `repeat` and `end`
+ *
+ * Conditions:
+ *
+ *     settled                         every powered host is a member and has no pending work
+ *     web on 2 | anywhere | nowhere   where a resource runs
+ *     data promoted 2                 where a resource is promoted
+ *     power 1 2                       exactly these hosts are powered on
+ *     accepted | refused              the reply to the last request
+ *     standby 2 | no standby          which nodes are in standby
+ *     one dc                          exactly one manager is the DC
+ *     access 1                        the host can write to the shared disk
+ *     none lost                       no event log reports a lost node
+ *     unlogged service-down           no event log has an entry of that kind
+ *     status 1 web stopped            the state of a resource as reported by a manager
  */
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
@@ -108,7 +122,7 @@ class ClusterScript {
   }
 
   get #present(): ManagedCluster {
-    assert(this.#cluster, 'a script begins with its nodes');
+    assert(this.#cluster, 'a script begins with a "nodes" line');
     return this.#cluster;
   }
 
@@ -151,7 +165,7 @@ class ClusterScript {
     if (word === 'all') return hosts;
     if (word === 'dc') return hosts.filter(({ manager }) => manager?.core.status().manager.state === 'dc');
     const host = hosts.find(({ id }) => id === Number(word));
-    assert(host, `there is no node ${word}; say its number, "all" or "dc"`);
+    assert(host, `unknown node ${word}; use a node number, "all" or "dc"`);
     return [host];
   }
 
@@ -163,7 +177,7 @@ class ClusterScript {
         for (const host of this.#hosts(first)) cluster.boot(host, durationOf(second) ?? 0);
         return;
       case 'power':
-        for (const host of this.#hosts(second)) cluster.cutPower(host, 'the script wants it');
+        for (const host of this.#hosts(second)) cluster.cutPower(host, 'script command');
         return;
       case 'crash':
         for (const host of this.#hosts(second)) this.#crash(first, host);
@@ -206,7 +220,7 @@ class ClusterScript {
       case 'ask':
         return this.#ask(cluster, words);
       default:
-        assert(false, `a script knows its commands, and not ${verb}`);
+        assert(false, `unknown script command: ${verb}`);
     }
   }
 
@@ -243,7 +257,7 @@ class ClusterScript {
   }
 
   #ask(cluster: ManagedCluster, [asked, ...words]: readonly string[]): void {
-    assert(this.#terms, 'a script begins with its nodes');
+    assert(this.#terms, 'a script begins with a "nodes" line');
     const { command, terms } = commandOf(words, this.#terms);
     this.#terms = terms;
     for (const host of this.#hosts(asked)) this.#latest = cluster.ask(host, command);
@@ -268,7 +282,7 @@ class ClusterScript {
 
   #expect(words: string): void {
     const wrong = this.#wrong(words);
-    if (wrong !== null) throw new Violation('the script is as it should be', `expected "${words}", but ${wrong}`);
+    if (wrong !== null) throw new Violation('the expectations of the script hold', `expected "${words}", but ${wrong}`);
   }
 
   #wrong(words: string): string | null {

@@ -88,7 +88,7 @@ export const TRANSITIONS: Readonly<Record<string, Transition>> = {
   },
   join: {
     resources: [SINGLE],
-    prepare: ({ cluster, standby }) => cluster.cutPower(standby, 'it is to join later'),
+    prepare: ({ cluster, standby }) => cluster.cutPower(standby, 'the host must join later'),
     begin: ({ cluster, standby }) => cluster.boot(standby),
   },
 };

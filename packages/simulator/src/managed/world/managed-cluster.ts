@@ -70,7 +70,7 @@ const FIRST_CLIENT = 100;
 const SWEEP_POLL_MS = 50;
 
 export class ManagedCluster implements Checker {
-  readonly property = 'managers are told what their ring delivers';
+  readonly property = 'managers receive the deliveries of their ring';
   evaluations = 0;
   readonly ring: ClusterWorld;
   readonly hosts: readonly ManagedHost[];
@@ -123,7 +123,7 @@ export class ManagedCluster implements Checker {
 
   host(name: string): ManagedHost {
     const host = this.hosts.find((each) => each.name === name);
-    if (!host) throw new Error(`there is no host ${name}`);
+    if (!host) throw new Error(`unknown host ${name}`);
     return host;
   }
 
@@ -165,7 +165,7 @@ export class ManagedCluster implements Checker {
 
   cutPower(host: ManagedHost, reason: string): void {
     if (!host.isPowered) return;
-    this.#say(`${host.name} loses its power: ${reason}`);
+    this.#say(`${host.name} loses power: ${reason}`);
     this.#endManager(host);
     host.disk.losePower();
     host.agents?.losePower();
@@ -320,7 +320,7 @@ export class ManagedCluster implements Checker {
       },
       leave: () => this.ring.leave(host.ring),
       restart: (reason) => {
-        this.#say(`the manager of ${host.name} begins anew: ${reason}`);
+        this.#say(`the manager of ${host.name} restarts itself: ${reason}`);
         this.crashManager(host);
       },
       onStep: (input, effects) => this.#onStep(host, input, effects),
@@ -335,7 +335,7 @@ export class ManagedCluster implements Checker {
     host.connection = null;
     host.awaySinceMs ??= this.queue.nowMs;
     host.agents?.orphan();
-    this.#say(`the manager of ${host.name} has ended`);
+    this.#say(`the manager of ${host.name} has exited`);
   }
 
   #silence(host: ManagedHost, names: readonly string[]): Readonly<Record<string, number>> {
@@ -378,7 +378,7 @@ export class ManagedCluster implements Checker {
         for (const checker of this.#checkers) checker.onActive?.(host, resource, isActive);
       },
       onPromoted: (resource, isPromoted) => {
-        this.#say(`${resource} is ${isPromoted ? '' : 'not '}promoted on ${host.name}${isPromoted ? '' : ' any more'}`);
+        this.#say(`${resource} is ${isPromoted ? '' : 'no longer '}promoted on ${host.name}`);
         for (const checker of this.#checkers) checker.onPromoted?.(host, resource, isPromoted);
       },
       agentsOf: (name) => this.hosts.find((each) => each.name === name)?.agents ?? null,
@@ -442,14 +442,14 @@ export class ManagedCluster implements Checker {
       isAskerPowered: () => host.agents === agents,
       answer: (answer) => manager.take({ type: 'fence-ended', run, target, ...answer }),
     };
-    this.#say(`${host.name} asks the device of ${target} to isolate it`);
+    this.#say(`${host.name} runs the fence agent against ${target}`);
     for (const checker of this.#checkers) checker.onIsolation?.(host, order);
     isolate(order, {
       queue: this.queue,
       draw: (name) => this.behaviour.device(name),
       cut: () => {
         const isolated = this.host(target);
-        this.cutPower(isolated, `its device was asked by ${host.name}`);
+        this.cutPower(isolated, `fenced by ${host.name}`);
         if (action === 'reboot') this.queue.after(this.behaviour.bootMs(), () => this.boot(isolated));
       },
     });
@@ -478,7 +478,10 @@ export class ManagedCluster implements Checker {
       const succeeded = succeeds && answerMs <= timeoutMs && (action === 'on' || this.registered.has(host.name));
       if (succeeded && action === 'on') this.registered.add(target);
       else if (succeeded) this.registered.delete(target);
-      if (succeeded) this.#say(`${host.name} ${action === 'on' ? 'registers at' : `cuts ${target} off from`} the disk`);
+      if (succeeded)
+        this.#say(
+          `${host.name} ${action === 'on' ? 'registers with' : `revokes the access of ${target} to`} the shared disk`,
+        );
       if (succeeded && action === 'on') for (const checker of this.#checkers) checker.onRegistered?.(host);
       const reason = succeeded ? '' : 'reservation conflict';
       manager.take({ type: 'fence-ended', run, target, succeeded, reason, durationMs });

@@ -147,7 +147,7 @@ export class ManagerProcess {
     const { event } = delivery;
     if (event.type === 'message') {
       const decoded = decodeMessage(event.payload);
-      if (!decoded.ok) throw new Error(`a manager sent what no manager can read: ${decoded.reason}`);
+      if (!decoded.ok) throw new Error(`a manager sent a message that cannot be decoded: ${decoded.reason}`);
       return this.take({ type: 'message', sender: event.sender, sentEpochMs: decoded.epochMs, body: decoded.body });
     }
     const lost = this.#members.filter(
@@ -184,7 +184,7 @@ export class ManagerProcess {
     if (effects.alerts !== null) this.#courier.owe(effects.alerts);
     if (effects.replies.length > 0) onReplies(effects.replies);
     if (effects.planWanted) this.#queuePlan();
-    if (effects.endWaitForAll) ring.send({ type: 'end-wait-for-all', reason: 'the manager may go on alone' });
+    if (effects.endWaitForAll) ring.send({ type: 'end-wait-for-all', reason: 'the manager may run without its peers' });
     if (effects.leave) this.#ports.leave();
     if (effects.restart !== null) this.#ports.restart(effects.restart);
   }
