@@ -1,5 +1,5 @@
 description: A rebooted node keeps the failures of its previous incarnation.
-caught-by: --script packages/simulator/test/clusters/failures-end-with-the-boot.txt
+caught-by: --script packages/simulator/test/clusters/reboot-clears-failures.txt
 edits:
   - file: packages/crm/src/controller/replica/manager-restart.ts
     find: |

@@ -1,5 +1,5 @@
 description: A node shuts down before its resources have stopped.
-caught-by: --script packages/simulator/test/clusters/leaves-in-order.txt
+caught-by: --script packages/simulator/test/clusters/graceful-shutdown.txt
 edits:
   - file: packages/crm/src/controller/planning/next-steps.ts
     find: |

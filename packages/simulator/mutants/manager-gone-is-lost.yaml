@@ -1,5 +1,5 @@
 description: A node counts as lost as soon as its manager exits.
-caught-by: --script packages/simulator/test/clusters/all-managers-end-at-once.txt
+caught-by: --script packages/simulator/test/clusters/all-managers-crash-at-once.txt
 edits:
   - file: packages/crm/src/controller/replica/presence.ts
     find: |

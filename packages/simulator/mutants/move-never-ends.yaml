@@ -1,5 +1,5 @@
 description: A move stays in effect after it completes, so the resource can never return to its original node.
-caught-by: --script packages/simulator/test/clusters/move-has-ended.txt
+caught-by: --script packages/simulator/test/clusters/failback-after-move.txt
 edits:
   - file: packages/crm/src/controller/replica/operations.ts
     find: |

@@ -1,5 +1,5 @@
 description: A node counts as powered off although it has responded since the power status query.
-caught-by: --script packages/simulator/test/clusters/off-and-heard-since.txt
+caught-by: --script packages/simulator/test/clusters/device-says-off-but-kernel-answers.txt
 edits:
   - file: packages/crm/src/controller/fencing/power-duty.ts
     find: |

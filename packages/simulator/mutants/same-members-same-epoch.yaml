@@ -1,5 +1,5 @@
 description: The same members in the same ring get the same epoch, even if another manager joined and left in between.
-caught-by: --script packages/simulator/test/clusters/comes-and-goes-while-managers-stand-still.txt
+caught-by: --script packages/simulator/test/clusters/manager-joins-and-exits-during-stall.txt
 edits:
   - file: packages/crm/src/controller/sync/epoch.ts
     find: |

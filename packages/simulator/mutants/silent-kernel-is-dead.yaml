@@ -1,5 +1,5 @@
 description: A member whose kernel does not answer is evicted without checking its power state.
-caught-by: --script packages/simulator/test/clusters/a-blink-changes-no-member.txt
+caught-by: --script packages/simulator/test/clusters/brief-partition-keeps-membership.txt
 edits:
   - file: packages/crm/src/controller/fencing/silence-duty.ts
     find: |

@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Violation } from './checkers/checker.ts';
-import { minimise } from './command-line/minimise.ts';
+import { minimise } from './command-line/minimize.ts';
 import { runMutants, runWithMutant } from './command-line/mutants.ts';
 import { type CommandOptions, readSimulationOptions, USAGE } from './command-line/options.ts';
 import { addTallies, runMany, type Tally } from './command-line/run-many.ts';

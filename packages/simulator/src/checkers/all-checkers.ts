@@ -13,21 +13,20 @@ import { ExpectedVotesAreDurableBeforeTheyCount } from './expected-votes.ts';
 import { WatchdogsAreFedWithAQuorum } from './fed-watchdogs.ts';
 import { FlowControlHolds } from './flow-control.ts';
 import { FramesArriveWhole } from './frames-arrive-whole.ts';
+import { OnlyTheLivingAreBelieved } from './fresh-sessions.ts';
 import { GroupConfigurationsFollowFromEachOther } from './group-changes.ts';
 import { GroupsTellTheirMembersAlone } from './group-clients.ts';
 import { GroupViewsAgree } from './group-views.ts';
-import { WhatWasToldOfTheOldRingStaysTrue } from './holdings-stay.ts';
-import { LinksRiseAfterSeveralAnswers } from './links-rise.ts';
-import { OnlyTheLivingAreBelieved } from './living-sessions.ts';
-import { ProcessesThatMoveTogetherDeliverTheSame } from './moving-together.ts';
+import { LinksRiseAfterSeveralAnswers } from './link-hysteresis.ts';
 import { NoNonceIsUsedTwice } from './nonces-once.ts';
+import { WhatWasToldOfTheOldRingStaysTrue } from './old-ring-frozen.ts';
 import { OneMemberSetPerRingId } from './one-member-set.ts';
 import { NoTwoProcessesDeliverInOppositeOrders } from './one-order.ts';
 import { AtMostOnePartitionIsQuorate } from './one-quorate-partition.ts';
 import { WithTwoNodesOneSideActs } from './one-side-acts.ts';
 import { OwnStallsAccuseNobody } from './own-stall.ts';
-import { OnlyPeersInReachAreListenedTo } from './present-peers.ts';
 import { QuorumFollowsTheRule } from './quorum-rule.ts';
+import { OnlyPeersInReachAreListenedTo } from './reachable-peers.ts';
 import { WhoReceivesIsNotGivenUp } from './reception.ts';
 import { RepeatedDatagramsAreTurnedAway } from './replay-window.ts';
 import { RingIdsOnlyGrowAtANode } from './ring-ids-grow.ts';
@@ -39,8 +38,9 @@ import { MembersHaveTheSameSettings } from './settings-agree.ts';
 import { SilenceIsNoticedInTime } from './silence-is-noticed.ts';
 import { JoinsOfThePastEndNoRing } from './stale-joins.ts';
 import { SuspicionWidensWithOwnStalls } from './suspicion-widens.ts';
-import { TokensAreWaitedFor } from './token-patience.ts';
+import { TokensAreWaitedFor } from './token-timeout.ts';
 import { TransitionalMembersComeFromOneOldRing } from './transitional-members.ts';
+import { ProcessesThatMoveTogetherDeliverTheSame } from './virtual-synchrony.ts';
 
 export const allCheckers = (truth: WorldTruth): readonly Checker[] => [
   new AbsentPeersAreWhatTheyAreToldToBe(truth),

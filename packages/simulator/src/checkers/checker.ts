@@ -17,7 +17,7 @@ import type { RingFrame } from '@nyx/membership/core/ring/frames';
 import type { RingInput } from '@nyx/membership/core/ring/inputs';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { BodyEffects, Packet } from '../world/body.ts';
-import type { ProcessLife } from '../world/life-book.ts';
+import type { ProcessLife } from '../world/process-records.ts';
 
 /** One incarnation of a node: its ring daemon from start to exit. */
 export interface SimulatedProcess {

@@ -14,7 +14,7 @@ import {
   survive,
   type Trial,
   type TrialGround,
-} from './trial-ground.ts';
+} from './trial-context.ts';
 
 /**
  * The time limit for a stalled node to rejoin after the others have formed a ring without it. No timeout is involved.

@@ -1,6 +1,6 @@
 /** Timed trials of the link layer: key rotation and late replies. */
 import { areOneRing, hasConverged, runFor } from './convergence.ts';
-import { comeBack, FORMATION_MS, SETTLED_MS, survive, type Trial, type TrialGround } from './trial-ground.ts';
+import { comeBack, FORMATION_MS, SETTLED_MS, survive, type Trial, type TrialGround } from './trial-context.ts';
 
 /** The time for all nodes to start using a new key. */
 const KEY_MS = 50;

@@ -13,7 +13,7 @@ import {
   survive,
   type Trial,
   type TrialGround,
-} from './trial-ground.ts';
+} from './trial-context.ts';
 
 /** How many token visits a long message takes, and the maximum delay from its start until a member crashes. */
 const LONG_VISITS = 12;

@@ -6,7 +6,7 @@ import type { NodeId } from '@nyx/foundation';
 import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
 import { type ClientsTruth, entryOf, type SimulatedProcess, type WorkloadMessage } from '../checkers/checker.ts';
 import type { CheckerPanel } from './checker-panel.ts';
-import type { LifeBook } from './life-book.ts';
+import type { LifeBook } from './process-records.ts';
 import type { SimulatedNode } from './simulated-node.ts';
 import { GROUP, GUEST, GUEST_GROUP, makePayload, readMessageId, WITNESS } from './workload.ts';
 

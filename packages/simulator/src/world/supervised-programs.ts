@@ -11,7 +11,7 @@ import type {
   SupervisionWork,
 } from '@nyx/membership/core/supervision/terms';
 import type { EventQueue } from './event-queue.ts';
-import { Pace } from './pace.ts';
+import { Pace } from './livelock-detector.ts';
 import type { SeededRandom } from './seeded-random.ts';
 
 /** The true state of one supervised program. */

@@ -2,18 +2,18 @@
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { AcknowledgedChangesStay } from './acknowledged.ts';
 import type { ManagedChecker } from './checker.ts';
-import { NodesAreIsolatedByOthers } from './isolated-by-others.ts';
-import { LostNodesAreIsolatedFirst } from './isolated-first.ts';
-import { NothingIsLeftBehind } from './left-behind.ts';
+import { NodesAreIsolatedByOthers } from './fenced-by-others.ts';
+import { LostNodesAreIsolatedFirst } from './fenced-first.ts';
 import { MembersStartInOrder } from './members-in-order.ts';
-import { OnlyTheUnreachableAreIsolated } from './needless-isolation.ts';
-import { NothingGoesInCircles } from './no-circles.ts';
+import { OnlyTheUnreachableAreIsolated } from './needless-fencing.ts';
+import { NothingGoesInCircles } from './no-loops.ts';
 import { WhatIsAcknowledgedIsOnDisk } from './on-disk.ts';
 import { TheJournalOnlyGrows } from './one-journal.ts';
 import { ExclusiveResourcesRunOnce, ResourcesArePromotedOnce } from './one-place.ts';
 import { ARingHasOneState } from './one-state.ts';
-import { PeopleAreToldTheTruth } from './true-news.ts';
-import { WhatIsSaidIsSo } from './true-words.ts';
+import { NothingIsLeftBehind } from './stopped-before-shutdown.ts';
+import { PeopleAreToldTheTruth } from './true-alerts.ts';
+import { WhatIsSaidIsSo } from './true-status.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new AcknowledgedChangesStay(cluster),

@@ -2,9 +2,9 @@
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import type { DrawnBehaviour } from './drawn-behaviour.ts';
 import { MANAGED_FAULTS, type ManagedFaultWeights, type ManagedScenario } from './managed-scenario.ts';
 import type { Operators } from './operators.ts';
+import type { DrawnBehaviour } from './random-behavior.ts';
 
 type FaultName = keyof ManagedFaultWeights;
 

@@ -11,14 +11,14 @@ import { TicketsAreHeeded } from '../checkers/tickets.ts';
 import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { isolatesForFailures } from '../world/rare-settings.ts';
-import { DrawnBehaviour } from './drawn-behaviour.ts';
+import { whatIsMissing } from './full-recovery.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
 import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
 import { Operators } from './operators.ts';
+import { DrawnBehaviour } from './random-behavior.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
-import { TicketKeepers } from './ticket-keepers.ts';
-import { whatIsMissing } from './wholeness.ts';
+import { TicketKeepers } from './ticket-operators.ts';
 import { WritingAgents } from './writing-agents.ts';
 
 /**

@@ -62,7 +62,7 @@ import type { DiskCondition, StateDisk } from '../world/state-disk.ts';
 import { conditionOf } from './conditions.ts';
 import { durationOf } from './duration.ts';
 import { commandOf } from './requests.ts';
-import { isolationBy, ScriptedBehaviour } from './scripted-behaviour.ts';
+import { isolationBy, ScriptedBehaviour } from './scripted-behavior.ts';
 
 const PATIENCE_MS = 60_000;
 const LOOK_MS = 20;

@@ -1,7 +1,7 @@
 /** The transitions that the systematic mode interrupts: each takes a settled cluster through one ordinary change. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
-import type { ScriptedBehaviour } from '../script/scripted-behaviour.ts';
+import type { ScriptedBehaviour } from '../script/scripted-behavior.ts';
 import { DATA, type DocumentTerms, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';

@@ -14,7 +14,7 @@ import {
 import type { EstrangedPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { EventQueue } from '../../world/event-queue.ts';
-import { AlertCourier } from './alert-courier.ts';
+import { AlertCourier } from './alert-sender.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateWriter } from './state-writer.ts';
 

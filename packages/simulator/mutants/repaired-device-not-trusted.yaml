@@ -1,5 +1,5 @@
 description: A fence device that reported a running member as off is not trusted again when it reports correctly.
-caught-by: --script packages/simulator/test/clusters/off-of-a-host-that-runs.txt
+caught-by: --script packages/simulator/test/clusters/device-reports-running-host-as-off.txt
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts
     find: |

@@ -1,5 +1,5 @@
 description: The final safety check before a promotion is skipped.
-caught-by: --script packages/simulator/test/clusters/the-last-look-before-a-promotion.txt
+caught-by: --script packages/simulator/test/clusters/final-check-before-promotion.txt
 edits:
   - file: packages/crm/src/controller/planning/safety.ts
     find: |

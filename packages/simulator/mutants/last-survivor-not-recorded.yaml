@@ -1,5 +1,5 @@
 description: The record of the primary partition lists the previous members instead of the new ones.
-caught-by: --script packages/simulator/test/clusters/sole-last-one-returns.txt
+caught-by: --script packages/simulator/test/clusters/last-survivor-returns-alone.txt
 edits:
   - file: packages/crm/src/controller/sync/primary-component.ts
     find: |

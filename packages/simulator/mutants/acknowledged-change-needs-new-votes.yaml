@@ -1,5 +1,5 @@
 description: An acknowledged but uncommitted change must be confirmed again by members that joined later.
-caught-by: --script packages/simulator/test/clusters/acknowledged-then-met-by-a-full-disk.txt
+caught-by: --script packages/simulator/test/clusters/acknowledged-change-survives-full-peer-disk.txt
 edits:
   - file: packages/crm/src/controller/replica/enter-component.ts
     find: |

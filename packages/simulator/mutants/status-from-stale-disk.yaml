@@ -1,5 +1,5 @@
 description: A lone node reports the resource states from its disk as current.
-caught-by: --script packages/simulator/test/clusters/nothing-seen-nothing-said.txt
+caught-by: --script packages/simulator/test/clusters/no-status-from-stale-disk.txt
 edits:
   - file: packages/crm/src/controller/status/resource-status.ts
     find: |

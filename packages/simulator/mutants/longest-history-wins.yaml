@@ -1,6 +1,6 @@
 description: >-
   When two states merge, the one with more messages wins instead of the one from the latest primary partition.
-caught-by: --script packages/simulator/test/clusters/alive-and-behind.txt
+caught-by: --script packages/simulator/test/clusters/partitioned-node-has-older-state.txt
 edits:
   - file: packages/crm/src/controller/sync/primary-component.ts
     find: |

@@ -1,5 +1,5 @@
 description: A node is fenced after its manager has been down for only a few seconds.
-caught-by: --script packages/simulator/test/clusters/removed-while-its-manager-is-away.txt
+caught-by: --script packages/simulator/test/clusters/node-removed-while-manager-is-down.txt
 edits:
   - file: packages/crm/src/controller/planning/absence-watch.ts
     find: |

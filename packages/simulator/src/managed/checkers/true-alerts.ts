@@ -4,7 +4,7 @@
  */
 import type { AlertEffect, Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
-import { ON_ITS_WAY_MS } from '../world/alert-courier.ts';
+import { ON_ITS_WAY_MS } from '../world/alert-sender.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';

@@ -1,5 +1,5 @@
 description: The cluster keeps waiting for a fencing result from a member that has died.
-caught-by: --script packages/simulator/test/clusters/isolator-dies.txt
+caught-by: --script packages/simulator/test/clusters/fencing-node-dies.txt
 edits:
   - file: packages/crm/src/controller/replica/presence.ts
     find: |

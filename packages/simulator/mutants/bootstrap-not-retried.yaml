@@ -1,5 +1,5 @@
 description: A cluster bootstrap that failed on a disk write is not retried.
-caught-by: --script packages/simulator/test/clusters/founded-once-the-disks-work.txt
+caught-by: --script packages/simulator/test/clusters/bootstrap-retried-after-disk-error.txt
 edits:
   - file: packages/crm/src/controller/founding.ts
     find: |

@@ -1,5 +1,5 @@
 description: A start does not wait for the fencing of a node that may run the same resource.
-caught-by: --script packages/simulator/test/clusters/the-last-look.txt
+caught-by: --script packages/simulator/test/clusters/final-check-before-start.txt
 edits:
   - file: packages/crm/src/controller/planning/controller.ts
     find: |

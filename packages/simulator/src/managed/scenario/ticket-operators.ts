@@ -10,7 +10,7 @@ import type { ManagedChecker } from '../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { TicketTerms } from '../world/tickets.ts';
-import { whatIsUnsettled } from './wholeness.ts';
+import { whatIsUnsettled } from './full-recovery.ts';
 
 /** The ticket states to draw from. Grants outnumber revocations, or resources would rarely run. */
 const WORDS: readonly TicketState[] = [

@@ -1,5 +1,5 @@
 description: A host is powered off while a power status query for it is still pending.
-caught-by: --script packages/simulator/test/clusters/off-needs-no-off.txt
+caught-by: --script packages/simulator/test/clusters/no-power-off-during-status-query.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts
     find: |

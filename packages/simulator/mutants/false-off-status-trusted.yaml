@@ -1,5 +1,5 @@
 description: A fence device stays trusted after it reports a running member as off.
-caught-by: --script packages/simulator/test/clusters/off-of-a-host-that-runs.txt
+caught-by: --script packages/simulator/test/clusters/device-reports-running-host-as-off.txt
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts
     find: |

@@ -1,5 +1,5 @@
 description: Hosts that boot together get six seconds to join instead of a minute.
-caught-by: --script packages/simulator/test/clusters/one-boots-more-slowly.txt
+caught-by: --script packages/simulator/test/clusters/one-node-boots-slowly.txt
 edits:
   - file: packages/crm/src/controller/planning/absence-watch.ts
     find: |

@@ -1,5 +1,5 @@
 description: The final safety check before a start assumes that a lost node runs no resources.
-caught-by: --script packages/simulator/test/clusters/the-last-look.txt
+caught-by: --script packages/simulator/test/clusters/final-check-before-start.txt
 edits:
   - file: packages/crm/src/controller/planning/safety.ts
     find: |

@@ -1,5 +1,5 @@
 description: An "off" power status is also applied to the node's next incarnation.
-caught-by: --script packages/simulator/test/clusters/off-in-a-former-start.txt
+caught-by: --script packages/simulator/test/clusters/off-status-of-earlier-incarnation.txt
 edits:
   - file: packages/crm/src/controller/fencing/power-duty.ts
     find: |

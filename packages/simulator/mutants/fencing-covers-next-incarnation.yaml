@@ -1,5 +1,5 @@
 description: A fencing result is applied to a node that has since returned as a new incarnation.
-caught-by: --script packages/simulator/test/clusters/back-before-the-device-answers.txt
+caught-by: --script packages/simulator/test/clusters/node-returns-before-fence-reply.txt
 edits:
   - file: packages/crm/src/controller/replica/fencing.ts
     find: |

@@ -1,5 +1,5 @@
 description: The node with the lower ID wins the two-node fence race, whichever node runs the service.
-caught-by: --script packages/simulator/test/clusters/holder-with-the-higher-id.txt
+caught-by: --script packages/simulator/test/clusters/active-node-with-higher-id.txt
 edits:
   - file: packages/crm/src/controller/fencing/delay.ts
     find: |

@@ -1,5 +1,5 @@
 description: After a power loss, a majority trusts the record on its disks that a node is fenced or has left.
-caught-by: --script packages/simulator/test/clusters/majority-was-overruled.txt
+caught-by: --script packages/simulator/test/clusters/majority-overridden-by-recover.txt
 edits:
   - file: packages/crm/src/controller/replica/enter-component.ts
     find: |

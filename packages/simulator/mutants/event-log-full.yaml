@@ -1,5 +1,5 @@
 description: Once the event log is full, new entries are dropped instead of old ones.
-caught-by: --script packages/simulator/test/clusters/journal-as-long-as-it-may-be.txt
+caught-by: --script packages/simulator/test/clusters/event-log-full.txt
 edits:
   - file: packages/crm/src/controller/state/journal.ts
     find: |

@@ -1,5 +1,5 @@
 description: After a boot, the last survivor of two nodes resumes whatever power state its peer's fence device reports.
-caught-by: --script packages/simulator/test/clusters/last-one-was-overruled.txt
+caught-by: --script packages/simulator/test/clusters/last-survivor-overridden-by-recover.txt
 edits:
   - file: packages/crm/src/controller/life/life.ts
     find: |

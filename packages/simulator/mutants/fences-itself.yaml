@@ -1,5 +1,5 @@
 description: A node with a failed stop runs the fence agent against itself.
-caught-by: --script packages/simulator/test/clusters/own-stop-fails.txt
+caught-by: --script packages/simulator/test/clusters/stop-fails-on-dc.txt
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts
     find: |

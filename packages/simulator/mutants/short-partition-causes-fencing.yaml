@@ -1,5 +1,5 @@
 description: In a two-node partition, the active node fences its peer without waiting for the grace period.
-caught-by: --script packages/simulator/test/clusters/short-cuts-cost-nobody.txt
+caught-by: --script packages/simulator/test/clusters/short-partitions-cause-no-fencing.txt
 edits:
   - file: packages/crm/src/controller/fencing/delay.ts
     find: |
