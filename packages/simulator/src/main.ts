@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Violation } from './checkers/checker.ts';
-import { minimise } from './command-line/minimize.ts';
+import { minimize } from './command-line/minimize.ts';
 import { runMutants, runWithMutant } from './command-line/mutants.ts';
 import { type CommandOptions, readSimulationOptions, USAGE } from './command-line/options.ts';
 import { addTallies, runMany, type Tally } from './command-line/run-many.ts';
@@ -39,7 +39,7 @@ function summary(tally: Tally): string {
 function explain(kind: WorldKind, seed: number, scenario: string | null): void {
   const failing = kind.run({ seed, scenario });
   if (!failing.violation) return;
-  const shortest = minimise(kind, failing, scenario);
+  const shortest = minimize(kind, failing, scenario);
   const lines: string[] = [];
   const onTrace = (line: string): void => {
     if (!ROUTINE.test(line)) lines.push(line);

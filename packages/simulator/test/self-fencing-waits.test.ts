@@ -29,14 +29,14 @@ function packetOf(message: LinkMessage, sentMs: number): Packet {
 }
 
 let nowMs = 0;
-let turnedAway = 0;
+let rejectedDatagrams = 0;
 let isStalled = false;
 let isRunning = false;
 let checker = new SelfFencingIsWaitedFor({} as WorldTruth);
 
 beforeEach(() => {
   nowMs = 0;
-  turnedAway = 0;
+  rejectedDatagrams = 0;
   isStalled = false;
   isRunning = false;
   const drawn = makeScenario(new SeededRandom('self-fencing'), null);
@@ -44,19 +44,19 @@ beforeEach(() => {
     scenario: { ...drawn, watchdogTimeoutMs: WATCHDOG_MS },
     suspicionCapMs: CAP_MS,
     nowMs: () => nowMs,
-    lifeOf: () => null,
+    recordOf: () => null,
     isStalled: () => isStalled,
     mayRunResources: () => isRunning,
-    turnedAway: () => ({ all: turnedAway, replayed: 0 }),
+    rejectedDatagrams: () => ({ all: rejectedDatagrams, replayed: 0 }),
   };
   checker = new SelfFencingIsWaitedFor(truth as WorldTruth);
 });
 
-function arrives(message: LinkMessage, sentMs: number, isTurnedAway = false): void {
+function arrives(message: LinkMessage, sentMs: number, isRejected = false): void {
   const packet = packetOf(message, sentMs);
   checker.onPacketArrived(MEMBER, packet);
   if (isStalled) return;
-  if (isTurnedAway) turnedAway++;
+  if (isRejected) rejectedDatagrams++;
   checker.onPacketHandled(MEMBER, packet);
 }
 

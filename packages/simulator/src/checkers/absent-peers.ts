@@ -17,12 +17,12 @@ const RANK = { 'never-seen': 0, lost: 1, left: 2, fenced: 3 } as const;
  * Checks reports about absent peers: a running node is never reported as fenced, a reported incarnation is never older
  * than one already seen, and synchronized members get the same report.
  */
-export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
+export class AbsentPeerReportsAreTrue implements Checker {
   readonly property = 'reports about absent peers are true and the same for all members';
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #met = new Map<string, Map<NodeId, Incarnation>>();
-  readonly #told = new Map<string, string>();
+  readonly #reported = new Map<string, string>();
   readonly #wereQuorate = new Set<string>();
   /** By process: the last reported state of each absent node. */
   readonly #states = new Map<string, Map<NodeId, Pick<AbsentPeer, 'incarnation' | 'state'>>>();
@@ -104,21 +104,21 @@ export class AbsentPeersAreWhatTheyAreToldToBe implements Checker {
 
   #isBefore(node: NodeId, one: Incarnation, other: Incarnation): boolean {
     const orderOf = (incarnation: Incarnation): number =>
-      this.#truth.lifeOf({ node, incarnation, name: `${node}/${incarnation}` })?.order ?? 0;
+      this.#truth.recordOf({ node, incarnation, name: `${node}/${incarnation}` })?.order ?? 0;
     return orderOf(one) < orderOf(other);
   }
 
   onSynchronised(process: SimulatedProcess, { ring, absent }: SynchronisedMoment): void {
     if (absent.length === 0) return;
-    const told = absent.map(({ node, incarnation, state }) => `${node}/${incarnation} ${state}`).join(', ');
-    const known = this.#told.get(ringName(ring));
-    this.#told.set(ringName(ring), told);
+    const reported = absent.map(({ node, incarnation, state }) => `${node}/${incarnation} ${state}`).join(', ');
+    const known = this.#reported.get(ringName(ring));
+    this.#reported.set(ringName(ring), reported);
     if (known === undefined) return;
     this.evaluations++;
-    if (known !== told)
+    if (known !== reported)
       throw new Violation(
         this.property,
-        `in ring ${ringName(ring)}, ${process.name} sees the absent peers ${told}, but another member sees ${known}`,
+        `in ring ${ringName(ring)}, ${process.name} sees the absent peers ${reported}, but another member sees ${known}`,
       );
   }
 }

@@ -14,7 +14,7 @@ const OVERHEAD_BYTES = 600;
  * Checks that a client is throttled while its send backlog exceeds the limit, and released when the backlog falls to
  * half the limit.
  */
-export class FloodsAreHeldBack implements Checker {
+export class BackloggedClientsAreThrottled implements Checker {
   readonly property = 'a client is throttled while its backlog exceeds the limit, and released afterward';
   evaluations = 0;
   readonly #truth: WorldTruth;

@@ -17,7 +17,7 @@ import type { RingFrame } from '@nyx/membership/core/ring/frames';
 import type { RingInput } from '@nyx/membership/core/ring/inputs';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { BodyEffects, Packet } from '../world/body.ts';
-import type { ProcessLife } from '../world/process-records.ts';
+import type { ProcessRecord } from '../world/process-records.ts';
 
 /** One incarnation of a node: its ring daemon from start to exit. */
 export interface SimulatedProcess {
@@ -78,7 +78,7 @@ export interface WorldTruth {
   readonly nodes: readonly NodeId[];
   /** Returns the messages sent on a ring so far, in sequence order. */
   sequenceOf(ring: RingId): readonly string[];
-  lifeOf(process: SimulatedProcess): ProcessLife | null;
+  recordOf(process: SimulatedProcess): ProcessRecord | null;
   /** Returns the highest ring sequence number that is durably reserved on the node's disk. */
   reservedRingSeq(node: NodeId): number;
   /** Returns the time since which no round trip between the two processes can succeed, or `null` if one can. */
@@ -92,7 +92,7 @@ export interface WorldTruth {
    * Counts the datagrams that the node has rejected, in total and as replays. Returns `null` if the link layer is only
    * modeled.
    */
-  turnedAway(node: NodeId): { readonly all: number; readonly replayed: number } | null;
+  rejectedDatagrams(node: NodeId): { readonly all: number; readonly replayed: number } | null;
   /**
    * Returns how long a peer can currently be silent before the node suspects it, or `null` if the link layer is only
    * modeled.

@@ -4,7 +4,7 @@ import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation
  * Checks that a node commits to a new ring only once, and never to an older ring afterward. The old-ring state that the
  * node writes into the commit token is valid only then; a duplicate or late commit token would get different state.
  */
-export class RingsAreAgreedToOnce implements Checker {
+export class RingsAreCommittedOnce implements Checker {
   readonly property = 'a node commits to a ring only once, and never to an older ring';
   evaluations = 0;
   readonly #last = new Map<SimulatedProcess, number>();

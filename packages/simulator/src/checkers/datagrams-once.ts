@@ -5,7 +5,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation } from './check
  * Checks that an encrypted datagram is accepted at most once, even if it is duplicated or delayed, and only at its
  * intended destination.
  */
-export class DatagramsAreTakenInOnce implements Checker {
+export class DatagramsAreAcceptedOnce implements Checker {
   readonly property = 'an encrypted datagram is accepted at most once, and only at its destination';
   evaluations = 0;
   /** By process: the IDs of the datagrams that it has accepted. */

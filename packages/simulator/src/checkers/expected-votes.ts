@@ -10,7 +10,7 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
   readonly property = 'expected votes apply only once every member has them on disk, and the latest value wins';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  readonly #told = new Map<string, number>();
+  readonly #reported = new Map<string, number>();
 
   constructor(truth: WorldTruth) {
     this.#truth = truth;
@@ -18,8 +18,8 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
 
   onView(process: SimulatedProcess, { quorum, configuration }: MembershipView): void {
     const { expectedVotes } = quorum;
-    const before = this.#told.get(process.name);
-    this.#told.set(process.name, expectedVotes);
+    const before = this.#reported.get(process.name);
+    this.#reported.set(process.name, expectedVotes);
     // The previous value still applies until the members of a new ring have exchanged their values.
     if (expectedVotes === this.#configured || expectedVotes === before) return;
     this.evaluations++;
@@ -29,7 +29,7 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
     // After a merge the largest value wins. A member's value counts only if the member used it and has not stored a
     // smaller one since.
     const isLargest = configuration.members.every(({ node, incarnation }) => {
-      const before = this.#told.get(`${node}/${incarnation}`) ?? 0;
+      const before = this.#reported.get(`${node}/${incarnation}`) ?? 0;
       return Math.min(before, this.#truth.setVotes(node)?.votes ?? 0) <= expectedVotes;
     });
     if (lacking.length < members.length && isLargest) return;
@@ -44,13 +44,13 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
   atEnd(running: readonly SimulatedProcess[]): void {
     const dissenter = this.#dissenter(running);
     if (dissenter === undefined) return;
-    const words = `${dissenter.name} ends with ${this.#told.get(dissenter.name)} expected votes, but the latest value is ${this.#latest(running)}`;
+    const words = `${dissenter.name} ends with ${this.#reported.get(dissenter.name)} expected votes, but the latest value is ${this.#latest(running)}`;
     throw new Violation(this.property, words);
   }
 
   #dissenter(running: readonly SimulatedProcess[]): SimulatedProcess | undefined {
     const latest = this.#latest(running);
-    return running.find(({ name }) => (this.#told.get(name) ?? latest) !== latest);
+    return running.find(({ name }) => (this.#reported.get(name) ?? latest) !== latest);
   }
 
   /** Returns the expected votes that have the highest version on any running node's disk. */

@@ -9,7 +9,7 @@ const LATE_MS = 2 * CHALLENGE_LIFETIME_MS + 200;
  * Checks that a session is accepted only from a process that was alive when the challenge was generated, so that
  * replayed packets cannot establish one. Each accepted session causes a new challenge.
  */
-export class OnlyTheLivingAreBelieved implements Checker {
+export class SessionsRequireALivePeer implements Checker {
   readonly property = 'a session is accepted only from a process that was alive when it was challenged';
   evaluations = 0;
   readonly #truth: WorldTruth;
@@ -26,12 +26,12 @@ export class OnlyTheLivingAreBelieved implements Checker {
     if (node === undefined) return;
     this.evaluations++;
     const { incarnation } = trace;
-    const peer = this.#truth.lifeOf({ node, incarnation, name: `${node}/${incarnation}` });
+    const peer = this.#truth.recordOf({ node, incarnation, name: `${node}/${incarnation}` });
     const key = `${process.name} ${node}`;
     const nowMs = this.#truth.nowMs();
     const acceptedMs = this.#acceptedMs.get(key) ?? Number.NEGATIVE_INFINITY;
     this.#acceptedMs.set(key, nowMs);
-    const drawnMs = Math.max(this.#truth.lifeOf(process)?.startedMs ?? 0, nowMs - LATE_MS, acceptedMs);
+    const drawnMs = Math.max(this.#truth.recordOf(process)?.startedMs ?? 0, nowMs - LATE_MS, acceptedMs);
     if (peer !== null && (peer.endedMs === null || peer.endedMs >= drawnMs)) return;
     const end = peer === null ? 'never existed' : `ended at ${peer.endedMs?.toFixed(1)} ms`;
     throw new Violation(this.property, `${process.name} accepted a session from ${node}/${incarnation}, which ${end}`);

@@ -1,5 +1,5 @@
 import type { GroupConfiguration, GroupMember, RingConfiguration } from '@nyx/membership';
-import { GROUP, GUEST, GUEST_GROUP, WITNESS } from '../world/workload.ts';
+import { GROUP, GUEST, GUEST_GROUP, PERMANENT_CLIENT } from '../world/workload.ts';
 import { type Checker, type GroupsAtAMoment, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 const nameOf = ({ node, incarnation, client }: GroupMember): string => `${node}/${incarnation}/${client}`;
@@ -41,9 +41,9 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
 
   onGroupConfiguration(process: SimulatedProcess, configuration: GroupConfiguration): void {
     const { kind, members, joined, left } = configuration;
-    const isNews = joined.length + left.length > 0 || this.#lastKind.get(process.name) === 'transitional';
+    const hasChanged = joined.length + left.length > 0 || this.#lastKind.get(process.name) === 'transitional';
     this.#lastKind.set(process.name, kind);
-    if (!isNews)
+    if (!hasChanged)
       throw new Violation(this.property, `${process.name} received a group configuration that changes nothing`);
     const before = this.#members.get(process.name);
     this.#members.set(process.name, members);
@@ -63,13 +63,13 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
     running: readonly SimulatedProcess[],
     groupsOf: (process: SimulatedProcess) => readonly GroupsAtAMoment[],
   ): void {
-    const witnesses = running.map(({ node, incarnation }) => ({ node, incarnation, client: WITNESS }));
+    const permanentClients = running.map(({ node, incarnation }) => ({ node, incarnation, client: PERMANENT_CLIENT }));
     const guests = running
       .filter((process) => this.#truth.clients.isGuestIn(process))
       .map(({ node, incarnation }) => ({ node, incarnation, client: GUEST }));
     for (const process of running) {
       for (const [group, expected] of [
-        [GROUP, witnesses],
+        [GROUP, permanentClients],
         [GUEST_GROUP, guests],
       ] as const) {
         const members = groupsOf(process).find((each) => each.group === group)?.members ?? [];

@@ -17,7 +17,7 @@ const namesOf = (members: readonly GroupMember[]): string =>
  * Checks that a group's events are delivered once to each client in the group and to no other, and that leave reasons
  * are correct.
  */
-export class GroupsTellTheirMembersAlone implements Checker {
+export class GroupEventsReachOnlyMembers implements Checker {
   readonly property = 'group events reach only the members of the group, with correct leave reasons';
   evaluations = 0;
   readonly #truth: WorldTruth;
@@ -52,11 +52,11 @@ export class GroupsTellTheirMembersAlone implements Checker {
       for (const { group, members } of groupsOf(process)) {
         if (!members.some(({ node }) => node === process.node)) continue;
         this.evaluations++;
-        const told = namesOf(this.#members.get(`${process.name} ${group}`) ?? []);
-        if (told === namesOf(members)) continue;
+        const reported = namesOf(this.#members.get(`${process.name} ${group}`) ?? []);
+        if (reported === namesOf(members)) continue;
         throw new Violation(
           this.property,
-          `${process.name} last received the members [${told}] for ${group}, but they are [${namesOf(members)}]`,
+          `${process.name} last received the members [${reported}] for ${group}, but they are [${namesOf(members)}]`,
         );
       }
     }
@@ -87,11 +87,11 @@ export class GroupsTellTheirMembersAlone implements Checker {
     const { node, incarnation, client, reason } = left;
     const name = `${node}/${incarnation}`;
     const isGuest = group === GUEST_GROUP && client === GUEST;
-    const life = this.#truth.lifeOf({ node, incarnation, name });
+    const life = this.#truth.recordOf({ node, incarnation, name });
     const isTrue =
       (reason === 'leave' && isGuest && this.#acts.has(`${name} leaves`)) ||
       (reason === 'process-died' && isGuest && this.#acts.has(`${name} dies`)) ||
-      (reason === 'node-left' && life?.tookLeave === true) ||
+      (reason === 'node-left' && life?.hasShutDown === true) ||
       (reason === 'node-down' && node !== process.node);
     if (isTrue) return;
     throw new Violation(

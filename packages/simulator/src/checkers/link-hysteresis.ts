@@ -3,7 +3,7 @@ import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /** Checks that a failed link comes up only after several consecutive replies, so that a flapping link stays down. */
-export class LinksRiseAfterSeveralAnswers implements Checker {
+export class FailedLinksNeedSeveralReplies implements Checker {
   readonly property = 'a failed link comes up only after several packets from its peer';
   evaluations = 0;
   readonly #truth: WorldTruth;

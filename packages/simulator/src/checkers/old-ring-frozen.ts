@@ -4,7 +4,7 @@ import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation
  * Checks that a member accepts no more frames of its old ring after it has reported in the commit token which ones it
  * has, until the new ring is installed or abandoned. All members plan the recovery retransmissions from those reports.
  */
-export class WhatWasToldOfTheOldRingStaysTrue implements Checker {
+export class OldRingIsFrozenAfterCommit implements Checker {
   readonly property =
     'the old-ring state that a member reports in the commit token does not change while the new ring forms';
   evaluations = 0;

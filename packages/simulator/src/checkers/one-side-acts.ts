@@ -21,7 +21,7 @@ export class WithTwoNodesOneSideActs implements Checker {
     const [peer] = absent;
     // A node that shuts down gracefully has already stopped its resources. If both do so at once, each may see the
     // other as gone.
-    const isLeaving = this.#truth.lifeOf(process)?.tookLeave === true;
+    const isLeaving = this.#truth.recordOf(process)?.hasShutDown === true;
     const mayAct =
       !isLeaving && quorum.quorate && peer !== undefined && (peer.state === 'fenced' || peer.state === 'left');
     if (!mayAct) return;

@@ -10,7 +10,7 @@ const SHARE_OF_WINDOW = 0.8;
 const STALL_MAX_MS = 1000;
 
 /** Checks that a node does not suspect its peers just because it heard nothing while it was itself stalled. */
-export class OwnStallsAccuseNobody implements Checker {
+export class OwnStallsCauseNoSuspicion implements Checker {
   readonly property = 'a node does not suspect peers because of its own stall';
   evaluations = 0;
   readonly #truth: WorldTruth;

@@ -5,7 +5,7 @@ import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation 
  * Checks that the ring accepts frames only from the current incarnation of a reachable peer. Frames of an earlier
  * incarnation are stale, and an unreachable peer cannot be a member.
  */
-export class OnlyPeersInReachAreListenedTo implements Checker {
+export class FramesComeFromReachablePeers implements Checker {
   readonly property = 'a ring accepts frames only from the current incarnation of a reachable peer';
   evaluations = 0;
   /** By process: the current incarnation of each reachable peer. */

@@ -24,7 +24,7 @@ interface Seen {
  * `stuckRotationsMax` consecutive rotations. Losses that retransmission repairs never justify eviction, however
  * frequent.
  */
-export class WhoReceivesIsNotGivenUp implements Checker {
+export class ReceivingMembersAreNotEvicted implements Checker {
   readonly property = 'a member that is receiving messages is not evicted';
   evaluations = 0;
   readonly #truth: WorldTruth;
@@ -42,7 +42,7 @@ export class WhoReceivesIsNotGivenUp implements Checker {
     if (received?.type === 'token') this.#onToken(process, received);
     for (const trace of effects.trace) {
       if (trace.type === 'gather' && trace.reason === 'member-failed-to-receive')
-        this.#onGivenUp(process, trace.failed);
+        this.#onEvicted(process, trace.failed);
       if (trace.type === 'installed') this.#rings.set(process.name, ringName(trace.ring));
     }
   }
@@ -55,7 +55,7 @@ export class WhoReceivesIsNotGivenUp implements Checker {
     seen.tokenSeq = tokenSeq;
   }
 
-  #onGivenUp({ name }: SimulatedProcess, failed: readonly number[]): void {
+  #onEvicted({ name }: SimulatedProcess, failed: readonly number[]): void {
     const { stuckRotationsMax } = this.#truth.scenario.limits;
     const stuckRotations = this.#seen.get(`${name} ${this.#rings.get(name)}`)?.stuckRotations ?? 0;
     this.evaluations++;

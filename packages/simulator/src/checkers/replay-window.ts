@@ -14,12 +14,12 @@ const OVERTAKING_MAX = 4096;
  * Checks that within an accepted session a replayed datagram is rejected, and a delayed datagram is not treated as a
  * replay.
  */
-export class RepeatedDatagramsAreTurnedAway implements Checker {
+export class ReplayedDatagramsAreRejected implements Checker {
   readonly property = 'a replayed datagram is rejected, but a delayed datagram is not';
   evaluations = 0;
   readonly #truth: WorldTruth;
   /** By process: the incarnation of each peer whose session the process has accepted. */
-  readonly #believed = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
+  readonly #acceptedSessions = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
   /**
    * By process: each datagram that has arrived, and whether at that time its session was accepted and the process was
    * not stalled.
@@ -43,7 +43,7 @@ export class RepeatedDatagramsAreTurnedAway implements Checker {
   onTrace(process: SimulatedProcess, trace: BodyEffects['trace'][number]): void {
     if (trace.type !== 'session-accepted') return;
     const peer = this.#truth.nodes.find((node) => trace.peer === `node-${node}`);
-    if (peer !== undefined) entryOf(this.#believed, process, () => new Map()).set(peer, trace.incarnation);
+    if (peer !== undefined) entryOf(this.#acceptedSessions, process, () => new Map()).set(peer, trace.incarnation);
   }
 
   onRelinked(process: SimulatedProcess): void {
@@ -54,10 +54,10 @@ export class RepeatedDatagramsAreTurnedAway implements Checker {
     this.#before = null;
     if (packet.isMisdirected) return;
     const reached = entryOf(this.#reached, process, () => new Map());
-    const isBelieved = this.#believed.get(process)?.get(packet.from) === packet.incarnation;
+    const hasSession = this.#acceptedSessions.get(process)?.get(packet.from) === packet.incarnation;
     // Skip two cases: a stalled process handles the packet later, and a packet that arrives before its session is
     // accepted proves nothing.
-    const isClear = isBelieved && !this.#truth.isStalled(process.node);
+    const isClear = hasSession && !this.#truth.isStalled(process.node);
     const wasClear = reached.get(packet.id);
     const isRepeated = wasClear !== undefined;
     if (!isRepeated) reached.set(packet.id, isClear);
@@ -68,14 +68,14 @@ export class RepeatedDatagramsAreTurnedAway implements Checker {
       const isOfTheseLinks = packet.sentMs >= (this.#relinkedMs.get(process) ?? 0);
       if (overtaken >= OVERTAKING_MAX || !isOfTheseLinks || this.#fresh % SAMPLE !== 0) return;
     }
-    const turnedAway = this.#truth.turnedAway(process.node);
-    this.#before = turnedAway && { ...turnedAway, isRepeated };
+    const rejectedDatagrams = this.#truth.rejectedDatagrams(process.node);
+    this.#before = rejectedDatagrams && { ...rejectedDatagrams, isRepeated };
   }
 
   onPacketHandled(process: SimulatedProcess, packet: Packet): void {
     const before = this.#before;
     this.#before = null;
-    const after = before && this.#truth.turnedAway(process.node);
+    const after = before && this.#truth.rejectedDatagrams(process.node);
     if (before === null || after === null) return;
     this.evaluations++;
     if (before.isRepeated && after.all === before.all)

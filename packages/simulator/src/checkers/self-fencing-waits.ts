@@ -35,24 +35,24 @@ export class SelfFencingIsWaitedFor implements Checker {
   /** By process: the peer incarnations for which it has reported that its wait is over. */
   readonly #said = new Map<SimulatedProcess, Set<Incarnation>>();
   /** How many datagrams the process had rejected before handling the current heartbeat. */
-  #turnedAwayBefore: number | null = null;
+  #rejectedBefore: number | null = null;
 
   constructor(truth: WorldTruth) {
     this.#truth = truth;
   }
 
   onPacketArrived(process: SimulatedProcess, packet: Packet): void {
-    this.#turnedAwayBefore = null;
+    this.#rejectedBefore = null;
     if (this.#truth.scenario.watchdogTimeoutMs === null || packet.isMisdirected || !isHeartbeat(packet)) return;
     // A heartbeat queued for a stalled process will be received once the process resumes.
     if (this.#truth.isStalled(process.node)) this.#hears(process, packet);
-    else this.#turnedAwayBefore = this.#truth.turnedAway(process.node)?.all ?? null;
+    else this.#rejectedBefore = this.#truth.rejectedDatagrams(process.node)?.all ?? null;
   }
 
   onPacketHandled(process: SimulatedProcess, packet: Packet): void {
-    const before = this.#turnedAwayBefore;
-    this.#turnedAwayBefore = null;
-    if (before !== null && this.#truth.turnedAway(process.node)?.all === before) this.#hears(process, packet);
+    const before = this.#rejectedBefore;
+    this.#rejectedBefore = null;
+    if (before !== null && this.#truth.rejectedDatagrams(process.node)?.all === before) this.#hears(process, packet);
   }
 
   onTrace(process: SimulatedProcess, trace: BodyEffects['trace'][number]): void {
@@ -78,7 +78,7 @@ export class SelfFencingIsWaitedFor implements Checker {
     const { watchdogTimeoutMs } = this.#truth.scenario;
     if (watchdogTimeoutMs === null)
       throw new Violation(this.property, `${process.name} relies on a watchdog, but none is configured`);
-    const heardMs = this.#heardMs.get(process)?.get(incarnation) ?? this.#truth.lifeOf(process)?.startedMs ?? 0;
+    const heardMs = this.#heardMs.get(process)?.get(incarnation) ?? this.#truth.recordOf(process)?.startedMs ?? 0;
     const sinceMs = this.#truth.nowMs() - heardMs;
     const neededMs =
       this.#truth.suspicionCapMs + TIMEOUTS * watchdogTimeoutMs + Math.max(MARGIN_MS_MIN, watchdogTimeoutMs / 10);

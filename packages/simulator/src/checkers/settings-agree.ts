@@ -13,10 +13,10 @@ export class MembersHaveTheSameSettings implements Checker {
 
   onConfiguration(process: SimulatedProcess, { ring, members }: RingConfiguration): void {
     if (this.#truth.scenario.faults.staleSettings === 0) return;
-    const isStale = this.#truth.lifeOf(process)?.isStale;
+    const isStale = this.#truth.recordOf(process)?.isStale;
     for (const { node, incarnation } of members) {
       this.evaluations++;
-      const other = this.#truth.lifeOf({ node, incarnation, name: `${node}/${incarnation}` });
+      const other = this.#truth.recordOf({ node, incarnation, name: `${node}/${incarnation}` });
       if (other?.isStale === isStale) continue;
       throw new Violation(
         this.property,

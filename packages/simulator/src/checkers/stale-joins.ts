@@ -10,7 +10,7 @@ import {
 } from './checker.ts';
 
 /** Checks that a delayed join message, sent before its sender committed to a ring, does not break up that ring. */
-export class JoinsOfThePastEndNoRing implements Checker {
+export class StaleJoinsAreIgnored implements Checker {
   readonly property = 'a join message sent before a ring was formed does not break up that ring';
   evaluations = 0;
   readonly #truth: WorldTruth;

@@ -69,7 +69,7 @@ function pauseOf(restartsMs: readonly number[]): number {
   return earlier === 0 ? 0 : Math.min(PAUSE_MS_MAX, PAUSE_MS * 2 ** (earlier - 1));
 }
 
-export class SupervisionKeepsItsPromises implements SupervisionListener {
+export class SupervisionGuaranteesHold implements SupervisionListener {
   readonly property = 'supervision stops and restarts failed programs in time, and does not touch healthy ones';
   evaluations = 0;
   isQuorate = false;
@@ -135,10 +135,10 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     } else if (work.type === 'ping') history.pingedMs = nowMs;
     else if (work.type === 'end') this.#onEnd(program, history, work.how);
     else if (work.type === 'restart') this.#onRestart(program, history);
-    else if (work.type === 'tell') this.#onNews(program, history, work.event);
+    else if (work.type === 'tell') this.#onNotification(program, history, work.event);
   }
 
-  #onNews(program: Program, history: History, { type }: SupervisionNews): void {
+  #onNotification(program: Program, history: History, { type }: SupervisionNews): void {
     if (type === 'missed') history.isMissed = true;
     if (type === 'recovered') Object.assign(history, { lacksQuorum: false, isMissed: false });
     if (type !== 'restarting') return;
@@ -181,8 +181,8 @@ export class SupervisionKeepsItsPromises implements SupervisionListener {
     if (isAccused && lacksQuorum && recovery === 'quit' && !program.isAlive && isOver(endedMs, WATCH_MS))
       this.#fail(program, 'was stopped on loss of quorum but is still reported as failed');
     const decidedMs = history.restartsMs.at(-1) ?? null;
-    const isAwaited = decidedMs !== null && endedMs !== null && decidedMs > endedMs && !program.isGivenUp;
-    if (isAwaited && isOver(decidedMs, pauseOf(history.restartsMs))) this.#fail(program, 'was not restarted in time');
+    const isExpected = decidedMs !== null && endedMs !== null && decidedMs > endedMs && !program.isGivenUp;
+    if (isExpected && isOver(decidedMs, pauseOf(history.restartsMs))) this.#fail(program, 'was not restarted in time');
     if (program.isAlive || !isOver(endedMs, PAUSE_MS_MAX + WARNING_MS_MIN)) return;
     if (recovery === 'restart' && history.isSupervised) this.#fail(program, 'has exited and was not restarted');
   }

@@ -10,7 +10,7 @@ const SHARE_OF_TIME = 0.85;
 const WARNING_SHARE = 3 / 4;
 
 /** Checks that a member declares the token lost only after the full token timeout, even after a late-token warning. */
-export class TokensAreWaitedFor implements Checker {
+export class TokenTimeoutsAreRespected implements Checker {
   readonly property = 'the token is declared late or lost only after the respective timeout';
   evaluations = 0;
   readonly #truth: WorldTruth;

@@ -7,14 +7,14 @@ import type { StruckFault, WorldKind, WorldResult } from './worlds.ts';
 /** The maximum number of simulation runs for one minimization. */
 const RUNS_MAX = 60;
 
-export interface Minimised {
+export interface Minimized {
   readonly result: WorldResult;
   readonly faults: readonly StruckFault[];
   readonly skipped: ReadonlySet<number>;
 }
 
-export function minimise(kind: WorldKind, failing: WorldResult, scenario: string | null): Minimised {
-  let best: Minimised = { result: failing, faults: failing.faults, skipped: new Set() };
+export function minimize(kind: WorldKind, failing: WorldResult, scenario: string | null): Minimized {
+  let best: Minimized = { result: failing, faults: failing.faults, skipped: new Set() };
   let runs = 0;
   for (let size = Math.ceil(best.faults.length / 2); size >= 1 && runs < RUNS_MAX; ) {
     const shorter = shortenOnce(kind, best, size, failing, scenario, () => ++runs <= RUNS_MAX);
@@ -27,12 +27,12 @@ export function minimise(kind: WorldKind, failing: WorldResult, scenario: string
 
 function shortenOnce(
   kind: WorldKind,
-  best: Minimised,
+  best: Minimized,
   size: number,
   failing: WorldResult,
   scenario: string | null,
   mayRun: () => boolean,
-): Minimised | null {
+): Minimized | null {
   for (let start = best.faults.length - size; start > -size; start -= size) {
     const left = best.faults.slice(Math.max(0, start), start + size);
     if (left.length === 0 || !mayRun()) return null;

@@ -13,7 +13,7 @@ import {
   SETTLED_MS,
   survive,
   type Trial,
-  type TrialGround,
+  type TrialContext,
 } from './trial-context.ts';
 
 /**
@@ -31,96 +31,96 @@ const TOKEN_SLACK_MS = 30;
  * Crashes a second node during a random phase of ring formation. The survivors must abandon that ring as soon as they
  * detect the crash.
  */
-function diesWhileARingForms(ground: TrialGround): void {
-  const { world, random } = ground;
+function diesWhileARingForms(context: TrialContext): void {
+  const { world, random } = context;
   const { queue } = world;
   const [first, second, ...others] = random.shuffled(world.hosts);
   if (first === undefined || second === undefined) return;
   const state = random.pick(['gather', 'commit', 'recovery'] as const);
-  const boundMs = ground.detectionMs + FORMATION_MS;
+  const boundMs = context.detectionMs + FORMATION_MS;
   world.crash(first, true);
   const untilMs = queue.nowMs + boundMs;
   while (!others.some((host) => host.body?.membership.state() === state) && queue.runNext(untilMs));
   world.crash(second, true);
   const words = `the death of node ${second.id} in ${state}, after that of node ${first.id}, leads to a new ring`;
-  ground.within(boundMs, words, () => areOneRing(world, others));
+  context.within(boundMs, words, () => areOneRing(world, others));
   world.start(first);
-  comeBack(ground, second);
+  comeBack(context, second);
 }
 
 /** Stalls a node and drops its incoming packets, so that it learns of its eviction only from the others' new ring. */
-function standsStillForLong(ground: TrialGround): void {
-  const { world } = ground;
-  const node = ground.anyNode;
-  const boundMs = ground.detectionMs + FORMATION_MS;
+function standsStillForLong(context: TrialContext): void {
+  const { world } = context;
+  const node = context.anyNode;
+  const boundMs = context.detectionMs + FORMATION_MS;
   world.network.loses = ({ to }) => to === node.id;
   node.stall(boundMs + world.scenario.timing.tokenTimeoutMs);
-  survive(ground, node, boundMs, `a stall of node ${node.id} leads to a new ring of the others`);
+  survive(context, node, boundMs, `a stall of node ${node.id} leads to a new ring of the others`);
   while (!node.answers) runFor(world, 1);
   world.network.loses = () => false;
   // With more than two nodes, some may reach the node before others do. One consensus round then fails first.
   const awakeMs = world.hosts.length === 2 ? AWAKE_MS : SETTLED_MS;
-  ground.within(awakeMs, `node ${node.id} is back after its stall`, () => hasConverged(world));
+  context.within(awakeMs, `node ${node.id} is back after its stall`, () => hasConverged(world));
 }
 
-function startsAllAtOnce(ground: TrialGround): void {
-  const { world, random } = ground;
+function startsAllAtOnce(context: TrialContext): void {
+  const { world, random } = context;
   for (const node of world.hosts) world.crash(node, true);
   for (const node of world.hosts) world.queue.after(random.unit() * 5, () => world.start(node));
-  ground.within(SETTLED_MS, 'nodes that start together are one ring', () => hasConverged(world));
+  context.within(SETTLED_MS, 'nodes that start together are one ring', () => hasConverged(world));
 }
 
 /** Drops the token while the links stay up. The nodes must log a warning in time and then form a new ring. */
-function losesTheToken(ground: TrialGround): void {
-  const { world } = ground;
+function losesTheToken(context: TrialContext): void {
+  const { world } = context;
   const { tokenTimeoutMs, tokenCoefficientMs } = world.scenario.timing;
   const timeoutMs = tokenTimeoutMs + Math.max(0, world.hosts.length - 2) * tokenCoefficientMs;
   world.losesFrame = ({ type }) => type === 'token';
-  ground.traces(
+  context.traces(
     (timeoutMs * 3) / 4 + TOKEN_SLACK_MS,
     'a late-token warning is traced',
     ({ type }) => type === 'token-late',
   );
-  ground.traces(timeoutMs / 4 + TOKEN_SLACK_MS, 'the ring is abandoned', ({ type }) => type === 'gather');
+  context.traces(timeoutMs / 4 + TOKEN_SLACK_MS, 'the ring is abandoned', ({ type }) => type === 'gather');
   world.losesFrame = null;
-  ground.within(RETURN_MS, 'a lost token leads to a new ring', () => hasConverged(world));
+  context.within(RETURN_MS, 'a lost token leads to a new ring', () => hasConverged(world));
 }
 
 /**
  * Restarts a node that is reachable but cannot join the ring. The members must report each new incarnation and discard
  * the state of the previous one, even if that one was never a member.
  */
-function restartsOutside(ground: TrialGround): void {
-  const { world, random } = ground;
+function restartsOutside(context: TrialContext): void {
+  const { world, random } = context;
   const [left, right] = random.shuffled(world.hosts);
   if (left === undefined || right === undefined) return;
   world.network.sever(left.id, right.id);
   runFor(world, SETTLING_MS);
-  const node = world.hosts.find((host) => areOneRing(world, ground.others(host)));
+  const node = world.hosts.find((host) => areOneRing(world, context.others(host)));
   if (node !== undefined) {
     for (let turn = 0; turn < STARTS_OUTSIDE; turn++) {
       const { incarnation } = node;
       world.crash(node, true);
-      random.pick(ground.others(node)).local({ type: 'report-fenced', node: node.id, incarnation });
+      random.pick(context.others(node)).local({ type: 'report-fenced', node: node.id, incarnation });
       world.start(node);
-      ground.within(RETURN_MS, `the ring reports restart ${turn + 1} of the non-member node ${node.id}`, () =>
-        ground.others(node).every((host) => absentStart(host, node) === node.incarnation),
+      context.within(RETURN_MS, `the ring reports restart ${turn + 1} of the non-member node ${node.id}`, () =>
+        context.others(node).every((host) => absentStart(host, node) === node.incarnation),
       );
     }
   }
   world.network.healAll();
-  ground.within(RETURN_MS, 'a cut that has healed leads to one ring', () => hasConverged(world));
+  context.within(RETURN_MS, 'a cut that has healed leads to one ring', () => hasConverged(world));
 }
 
 /**
  * Crashes a node while its ring merges with a ring that has much higher sequence numbers. When the node restarts
  * outside the ring, the members must recognize its new incarnation although its ring numbers are lower than theirs.
  */
-function diesInAMerge(ground: TrialGround): void {
-  const { world, random } = ground;
+function diesInAMerge(context: TrialContext): void {
+  const { world, random } = context;
   const [node, ahead] = random.shuffled(world.hosts);
   if (node === undefined || ahead === undefined) return;
-  for (const other of ground.others(ahead)) world.network.sever(ahead.id, other.id);
+  for (const other of context.others(ahead)) world.network.sever(ahead.id, other.id);
   for (let turn = 0; turn < STARTS_OUTSIDE; turn++) {
     world.crash(ahead, true);
     world.start(ahead);
@@ -129,32 +129,32 @@ function diesInAMerge(ground: TrialGround): void {
   // With a hung disk, the node cannot reserve the higher ring numbers.
   node.disk.hungUntilMs = Number.POSITIVE_INFINITY;
   world.network.healAll();
-  ground.traces(RETURN_MS, 'rings that can reach each other merge', ({ type }) => type === 'merge');
+  context.traces(RETURN_MS, 'rings that can reach each other merge', ({ type }) => type === 'merge');
   world.crash(node, true);
-  survive(ground, node, SETTLED_MS, `the death of node ${node.id} in a merge leads to a ring of the others`);
+  survive(context, node, SETTLED_MS, `the death of node ${node.id} in a merge leads to a ring of the others`);
   node.disk.hungUntilMs = 0;
   world.network.sever(node.id, ahead.id);
   world.start(node);
-  ground.within(RETURN_MS, `the ring reports the new incarnation of node ${node.id}`, () =>
-    ground.others(node).every((host) => absentStart(host, node) === node.incarnation),
+  context.within(RETURN_MS, `the ring reports the new incarnation of node ${node.id}`, () =>
+    context.others(node).every((host) => absentStart(host, node) === node.incarnation),
   );
   world.network.healAll();
-  ground.within(SETTLED_MS, 'a cut that has healed leads to one ring', () => hasConverged(world));
+  context.within(SETTLED_MS, 'a cut that has healed leads to one ring', () => hasConverged(world));
 }
 
 /**
  * A node leaves or is fenced while only one side of a partition can see it. After the merge, all members must know the
  * node's state.
  */
-function endsBehindACut(ground: TrialGround): void {
-  const { world, random } = ground;
+function endsBehindACut(context: TrialContext): void {
+  const { world, random } = context;
   const [node, cutOff, ...others] = random.shuffled(world.hosts);
   if (node === undefined || cutOff === undefined) return;
   const { incarnation } = node;
   const { onLeft } = world;
   for (const other of [node, ...others]) world.network.sever(cutOff.id, other.id);
-  const boundMs = ground.detectionMs + FORMATION_MS;
-  ground.within(
+  const boundMs = context.detectionMs + FORMATION_MS;
+  context.within(
     boundMs,
     'a cut leads to two rings',
     () => areOneRing(world, [cutOff]) && areOneRing(world, [node, ...others]),
@@ -166,40 +166,40 @@ function endsBehindACut(ground: TrialGround): void {
     world.crash(node, true);
     random.pick(others).local({ type: 'report-fenced', node: node.id, incarnation });
   }
-  ground.within(
+  context.within(
     boundMs,
     `node ${node.id} is ${state}`,
     () => others.every((host) => absentState(host, node) === state) && areOneRing(world, others),
   );
   world.network.healAll();
-  const survivors = ground.others(node);
-  survive(ground, node, RETURN_MS, 'a cut that has healed leads to one ring');
+  const survivors = context.others(node);
+  survive(context, node, RETURN_MS, 'a cut that has healed leads to one ring');
   if (!survivors.every((host) => absentState(host, node) === state))
-    ground.fail(`after the merge, not all members know that node ${node.id} is ${state}`);
+    context.fail(`after the merge, not all members know that node ${node.id} is ${state}`);
   world.onLeft = onLeft;
-  comeBack(ground, node);
+  comeBack(context, node);
 }
 
 /**
  * Drops each member's first frame of one type during ring formation. The frame must be retransmitted promptly, without
  * waiting for a failure timeout.
  */
-function formsOverLosses(ground: TrialGround): void {
-  const { world, random } = ground;
-  const node = ground.anyNode;
+function formsOverLosses(context: TrialContext): void {
+  const { world, random } = context;
+  const node = context.anyNode;
   const kind = random.pick(['join', 'commit-token', 'token'] as const);
   const { joinTimeoutMs, tokenRetransmitMs } = world.scenario.timing;
   const hasLost = new Set<NodeId>();
   world.crash(node, true);
   world.losesFrame = ({ type }, from) => {
-    const isFormed = ground.others(node).some((host) => host.body?.membership.state() !== 'operational');
+    const isFormed = context.others(node).some((host) => host.body?.membership.state() !== 'operational');
     return type === kind && isFormed && !hasLost.has(from) && hasLost.add(from).size > 0;
   };
   const againMs = Math.max(joinTimeoutMs, tokenRetransmitMs);
-  const boundMs = ground.detectionMs + FORMATION_MS + world.hosts.length * againMs;
-  survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring, though the first ${kind} is lost`);
+  const boundMs = context.detectionMs + FORMATION_MS + world.hosts.length * againMs;
+  survive(context, node, boundMs, `the death of node ${node.id} leads to a new ring, though the first ${kind} is lost`);
   world.losesFrame = null;
-  comeBack(ground, node);
+  comeBack(context, node);
 }
 
 export const FORMATION_TRIALS: readonly Trial[] = [

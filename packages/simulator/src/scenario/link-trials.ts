@@ -1,27 +1,27 @@
 /** Timed trials of the link layer: key rotation and late replies. */
 import { areOneRing, hasConverged, runFor } from './convergence.ts';
-import { comeBack, FORMATION_MS, SETTLED_MS, survive, type Trial, type TrialGround } from './trial-context.ts';
+import { comeBack, FORMATION_MS, SETTLED_MS, survive, type Trial, type TrialContext } from './trial-context.ts';
 
 /** The time for all nodes to start using a new key. */
 const KEY_MS = 50;
 
 /** A node that was down during a key rotation must be able to rejoin with the old key that the others still accept. */
-function missesAChangeOfKeys(ground: TrialGround): void {
-  const { world } = ground;
-  const node = ground.anyNode;
+function missesAChangeOfKeys(context: TrialContext): void {
+  const { world } = context;
+  const node = context.anyNode;
   const [old = ''] = world.settings.keysOf(node.id);
   const fresh = `${old} and after`;
   world.crash(node, true);
-  survive(ground, node, ground.detectionMs + FORMATION_MS, `the death of node ${node.id} leads to a new ring`);
+  survive(context, node, context.detectionMs + FORMATION_MS, `the death of node ${node.id} leads to a new ring`);
   for (const keys of [
     [old, fresh],
     [fresh, old],
   ]) {
-    for (const other of ground.others(node)) world.giveKeys(other, keys);
+    for (const other of context.others(node)) world.giveKeys(other, keys);
     runFor(world, KEY_MS);
   }
-  comeBack(ground, node);
-  ground.undisturbed(KEY_MS, 'completing a key rotation', () => {
+  comeBack(context, node);
+  context.undisturbed(KEY_MS, 'completing a key rotation', () => {
     for (const keys of [[old, fresh], [fresh, old], [old]]) {
       for (const each of world.hosts) world.giveKeys(each, keys);
       runFor(world, KEY_MS);
@@ -32,19 +32,19 @@ function missesAChangeOfKeys(ground: TrialGround): void {
 /**
  * Replies that arrive after the suspicion timeout must not keep a link up, so every node must end up in its own ring.
  */
-function answersTooLate(ground: TrialGround): void {
-  const { world } = ground;
+function answersTooLate(context: TrialContext): void {
+  const { world } = context;
   const { character } = world.network;
   const { suspicionCapMs } = world;
   world.network.character = { ...character, latencyMs: [0.6 * suspicionCapMs, 0.65 * suspicionCapMs] };
-  ground.within(2 * suspicionCapMs + FORMATION_MS, 'every node forms its own ring when all replies are late', () =>
+  context.within(2 * suspicionCapMs + FORMATION_MS, 'every node forms its own ring when all replies are late', () =>
     world.hosts.every((host) => areOneRing(world, [host])),
   );
   world.network.character = character;
-  ground.within(SETTLED_MS, 'the nodes form one ring when replies are timely again', () => hasConverged(world));
+  context.within(SETTLED_MS, 'the nodes form one ring when replies are timely again', () => hasConverged(world));
 }
 
-const hasLinks = ({ scenario }: TrialGround['world']): boolean => scenario.linkCount > 0;
+const hasLinks = ({ scenario }: TrialContext['world']): boolean => scenario.linkCount > 0;
 
 export const LINK_TRIALS: readonly Trial[] = [
   { name: 'key rotation while a node is down', isPossible: hasLinks, run: missesAChangeOfKeys },

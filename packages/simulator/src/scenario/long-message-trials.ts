@@ -12,7 +12,7 @@ import {
   FORMATION_MS,
   survive,
   type Trial,
-  type TrialGround,
+  type TrialContext,
 } from './trial-context.ts';
 
 /** How many token visits a long message takes, and the maximum delay from its start until a member crashes. */
@@ -37,60 +37,64 @@ const STREAM_BYTES = 30_000;
  * Crashes a node in the middle of another node's long message. The sender must restart the message on the new ring, and
  * the survivors must receive it whole.
  */
-function diesInALongMessage(ground: TrialGround): void {
-  const { world, random } = ground;
-  const node = ground.anyNode;
-  const survivors = ground.others(node);
-  const boundMs = ground.detectionMs + FORMATION_MS + FLOOD_MS;
-  const isDelivered = ground.sends(random.pick(survivors), bytesOfVisits(world.scenario, LONG_VISITS), survivors);
+function diesInALongMessage(context: TrialContext): void {
+  const { world, random } = context;
+  const node = context.anyNode;
+  const survivors = context.others(node);
+  const boundMs = context.detectionMs + FORMATION_MS + FLOOD_MS;
+  const isDelivered = context.sends(random.pick(survivors), bytesOfVisits(world.scenario, LONG_VISITS), survivors);
   runFor(world, random.unit() * LONG_LEAD_MS);
   world.crash(node, true);
-  survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring`);
-  ground.within(FLOOD_MS, 'a message interrupted by a ring change is delivered', isDelivered);
-  comeBack(ground, node);
+  survive(context, node, boundMs, `the death of node ${node.id} leads to a new ring`);
+  context.within(FLOOD_MS, 'a message interrupted by a ring change is delivered', isDelivered);
+  comeBack(context, node);
 }
 
 /**
  * Restarts a node twice and sends a long message each time while fragments are lost. Leftover fragments of the previous
  * incarnation must not mix with new ones.
  */
-function repeatsItself(ground: TrialGround): void {
-  const { world, random } = ground;
-  const node = ground.anyNode;
+function repeatsItself(context: TrialContext): void {
+  const { world, random } = context;
+  const node = context.anyNode;
   for (let turn = 0; turn < 2; turn++) {
     world.crash(node, false);
-    comeBack(ground, node);
+    comeBack(context, node);
     world.network.loses = ({ bytes }) => bytes.length > PART_BYTES && random.chance(PART_LOSS);
-    const isDelivered = ground.sends(node, bytesOfVisits(world.scenario, LONG_VISITS), world.hosts);
-    ground.within(2 * FLOOD_MS, `a long message from node ${node.id} is delivered despite lost fragments`, isDelivered);
+    const isDelivered = context.sends(node, bytesOfVisits(world.scenario, LONG_VISITS), world.hosts);
+    context.within(
+      2 * FLOOD_MS,
+      `a long message from node ${node.id} is delivered despite lost fragments`,
+      isDelivered,
+    );
     world.network.loses = () => false;
   }
 }
 
 /** Shrinks the path MTU to a node while long messages are being sent. */
-function findsAPathNarrower(ground: TrialGround): void {
-  const { world } = ground;
-  const [node, other] = ground.random.shuffled(world.hosts);
+function findsAPathNarrower(context: TrialContext): void {
+  const { world } = context;
+  const [node, other] = context.random.shuffled(world.hosts);
   if (node === undefined || other === undefined) return;
   for (const startMs = world.queue.nowMs; world.queue.nowMs < startMs + WIDE_MS; runFor(world, 100))
     world.clients.multicast(other, LONG_BYTES, false);
   world.network.swallow(node.id, NARROW_BYTES);
   runFor(world, LENGTH_GIVEN_UP_MS);
-  const isDelivered = ground.sends(other, LONG_BYTES, world.hosts);
+  const isDelivered = context.sends(other, LONG_BYTES, world.hosts);
   const words = `a long message reaches node ${node.id} after the path MTU shrinks`;
-  ground.within(DISTURBED_DELIVERY_MS, words, isDelivered);
+  context.within(DISTURBED_DELIVERY_MS, words, isDelivered);
   const { openBytesMax } = world.scenario;
-  if (openBytesMax < OPEN_BYTES_MAX) goesOnInParts(ground, other, 2 * openBytesMax);
+  if (openBytesMax < OPEN_BYTES_MAX) goesOnInParts(context, other, 2 * openBytesMax);
   world.network.swallow(node.id, null);
 }
 
 /** Sends more fragmented data than the reassembly buffer holds, as happens in any long session. */
-function goesOnInParts(ground: TrialGround, sender: SimulatedNode, bytes: number): void {
-  const { world } = ground;
+function goesOnInParts(context: TrialContext, sender: SimulatedNode, bytes: number): void {
+  const { world } = context;
   for (let sent = 0; sent < bytes; sent += STREAM_BYTES) {
-    const isDelivered = ground.sends(sender, STREAM_BYTES, world.hosts);
+    const isDelivered = context.sends(sender, STREAM_BYTES, world.hosts);
     const isOver = (): boolean => isDelivered() && !world.clients.isHeldBack(sender);
-    ground.within(FLOOD_MS, `fragmented messages are still delivered after ${sent} bytes`, isOver);
+    context.within(FLOOD_MS, `fragmented messages are still delivered after ${sent} bytes`, isOver);
   }
 }
 
@@ -98,11 +102,11 @@ function goesOnInParts(ground: TrialGround, sender: SimulatedNode, bytes: number
  * Loses the first of several messages and then crashes its sender. The sender's later messages must not be delivered,
  * because they may depend on the lost one. A survivor's later message must be delivered.
  */
-function diesWithItsMessage(ground: TrialGround): void {
-  const { world } = ground;
-  const [node, other] = ground.random.shuffled(world.hosts);
+function diesWithItsMessage(context: TrialContext): void {
+  const { world } = context;
+  const [node, other] = context.random.shuffled(world.hosts);
   if (node === undefined || other === undefined) return;
-  const survivors = ground.others(node);
+  const survivors = context.others(node);
   let lostSeq = 0;
   let otherSeq = 0;
   world.losesFrame = (frame, from) => {
@@ -115,34 +119,34 @@ function diesWithItsMessage(ground: TrialGround): void {
   for (let turn = 0; turn < FOLLOWING_MESSAGES; turn++) world.clients.multicast(node, 100, turn % 2 === 1);
   const untilMs = world.queue.nowMs + DISTURBED_DELIVERY_MS;
   while (lostSeq === 0 && world.queue.runNext(untilMs));
-  const isDelivered = ground.sends(other, 100, survivors);
+  const isDelivered = context.sends(other, 100, survivors);
   while (otherSeq === 0 && world.queue.runNext(untilMs));
   world.crash(node, true);
   world.losesFrame = null;
-  const boundMs = ground.detectionMs + FORMATION_MS;
-  survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring`);
-  ground.within(FLOOD_MS, 'a message that a survivor sent after a lost message is delivered', isDelivered);
-  comeBack(ground, node);
+  const boundMs = context.detectionMs + FORMATION_MS;
+  survive(context, node, boundMs, `the death of node ${node.id} leads to a new ring`);
+  context.within(FLOOD_MS, 'a message that a survivor sent after a lost message is delivered', isDelivered);
+  comeBack(context, node);
 }
 
 /** Crashes a node while another member is missing part of a message. The survivors must retransmit the missing part. */
-function diesWhileAnotherLacksMessages(ground: TrialGround): void {
-  const { world, random } = ground;
+function diesWhileAnotherLacksMessages(context: TrialContext): void {
+  const { world, random } = context;
   const [node, sender, deaf] = random.shuffled(world.hosts);
   if (node === undefined || sender === undefined || deaf === undefined) return;
-  const survivors = ground.others(node);
-  const boundMs = ground.detectionMs + FORMATION_MS;
-  const isDelivered = ground.sends(sender, bytesOfVisits(world.scenario, LONG_VISITS), survivors);
+  const survivors = context.others(node);
+  const boundMs = context.detectionMs + FORMATION_MS;
+  const isDelivered = context.sends(sender, bytesOfVisits(world.scenario, LONG_VISITS), survivors);
   world.network.loses = ({ to, bytes }) => to === deaf.id && bytes.length > TOKEN_BYTES && random.chance(DEAF_LOSS);
   runFor(world, random.unit() * 2 * LONG_LEAD_MS);
   world.crash(node, true);
   world.network.loses = () => false;
-  survive(ground, node, boundMs, `the death of node ${node.id} leads to a new ring`);
-  ground.within(FLOOD_MS, 'a message that a member partly missed is delivered', isDelivered);
-  comeBack(ground, node);
+  survive(context, node, boundMs, `the death of node ${node.id} leads to a new ring`);
+  context.within(FLOOD_MS, 'a message that a member partly missed is delivered', isDelivered);
+  comeBack(context, node);
 }
 
-const hasParts = ({ scenario }: TrialGround['world']): boolean =>
+const hasParts = ({ scenario }: TrialContext['world']): boolean =>
   scenario.linkCount > 0 && scenario.limits.frameBytesMax > NARROW_BYTES;
 
 export const LONG_MESSAGE_TRIALS: readonly Trial[] = [

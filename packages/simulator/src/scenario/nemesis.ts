@@ -321,8 +321,8 @@ export class Nemesis {
     this.#world.queue.after(random.unit() * 300, () => {
       // A manager only knows the incarnations that its ring has reported, so it cannot report any other as fenced.
       const view = reporter.body?.membership.view();
-      const told = [...(view?.absent ?? []), ...(view?.configuration.members ?? [])];
-      if (told.some((peer) => peer.node === node.id && peer.incarnation === incarnation)) {
+      const known = [...(view?.absent ?? []), ...(view?.configuration.members ?? [])];
+      if (known.some((peer) => peer.node === node.id && peer.incarnation === incarnation)) {
         reporter.local({ type: 'report-fenced', node: node.id, incarnation });
       }
     });

@@ -4,7 +4,7 @@ import { OPEN_BYTES_MAX } from '@nyx/membership/core/links/reassembler';
 import type { QuorumOptions, RingLimits, RingTiming } from '@nyx/membership/core/ring/options';
 import { DEFAULT_RING_LIMITS } from '@nyx/membership/core/ring/options';
 import { type NetworkCharacter, PERFECT_NETWORK } from '../world/network.ts';
-import { FAST_LINKS, type ModelledLinks } from '../world/ring-body.ts';
+import { FAST_LINKS, type ModeledLinks } from '../world/ring-body.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 
 /** The relative frequency of each fault. */
@@ -36,7 +36,7 @@ export interface Scenario {
   /** The number of links between two nodes. With 0, only the ring protocol runs, over modeled links. */
   readonly linkCount: number;
   /** Used only if {@link linkCount} is 0. */
-  readonly modelledLinks: ModelledLinks;
+  readonly modeledLinks: ModeledLinks;
   readonly policy: LinkPolicy;
   readonly heartbeatIntervalMs: number;
   readonly suspicionTimeoutMs: number;
@@ -173,14 +173,14 @@ function drawHeartbeats(
 }
 
 /** The scenario properties that determine which faults are possible. */
-interface FaultGround {
+interface FaultContext {
   readonly linkCount: number;
   readonly twoNode: boolean;
   readonly isFaulty: boolean;
   readonly hasWatchdogs: boolean;
 }
 
-function drawFaults(random: SeededRandom, { linkCount, twoNode, isFaulty, hasWatchdogs }: FaultGround): FaultWeights {
+function drawFaults(random: SeededRandom, { linkCount, twoNode, isFaulty, hasWatchdogs }: FaultContext): FaultWeights {
   const weight = (): number => (random.chance(0.35) ? 0 : random.between(1, 6));
   return {
     cutLink: linkCount > 1 ? weight() : 0,
@@ -222,11 +222,11 @@ function drawNetwork(random: SeededRandom, lossy: boolean): NetworkCharacter {
 }
 
 /** The scenario properties that the random ring limits depend on. */
-interface LimitsGround extends Pick<RingLimits, 'frameBytesMax' | 'ringFramesMax'> {
+interface LimitsContext extends Pick<RingLimits, 'frameBytesMax' | 'ringFramesMax'> {
   readonly nodeCount: number;
 }
 
-function drawLimits(random: SeededRandom, { nodeCount, frameBytesMax, ringFramesMax }: LimitsGround): RingLimits {
+function drawLimits(random: SeededRandom, { nodeCount, frameBytesMax, ringFramesMax }: LimitsContext): RingLimits {
   return {
     ...DEFAULT_RING_LIMITS,
     frameBytesMax,
@@ -270,7 +270,7 @@ function drawScenario(random: SeededRandom): Scenario {
   return {
     nodeCount,
     linkCount,
-    modelledLinks: FAST_LINKS,
+    modeledLinks: FAST_LINKS,
     policy,
     ...heartbeats,
     nextVersionProbability: random.pick([0, 0, 0.5, 1]),

@@ -4,7 +4,7 @@
  */
 import { WatchdogCore } from '@nyx/membership/core/guard/watchdog-core';
 import type { SupervisionTerms } from '@nyx/membership/core/supervision/terms';
-import { SupervisionKeepsItsPromises } from '../checkers/supervision.ts';
+import { SupervisionGuaranteesHold } from '../checkers/supervision.ts';
 import { EventQueue } from '../world/event-queue.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 import { type Program, SupervisedPrograms } from '../world/supervised-programs.ts';
@@ -32,7 +32,7 @@ function drawTerms(random: SeededRandom, index: number): SupervisionTerms {
 /** Runs the supervision simulation and returns the checked property. Throws a `Violation` on failure. */
 export function runSupervision(random: SeededRandom): { readonly property: string; readonly evaluations: number } {
   const queue = new EventQueue();
-  const judge = new SupervisionKeepsItsPromises(() => queue.nowMs);
+  const judge = new SupervisionGuaranteesHold(() => queue.nowMs);
   const terms = Array.from({ length: PROGRAMS }, (_, index) => drawTerms(random, index));
   const host = new SupervisedPrograms(queue, random.stream('host'), terms, judge);
   const watchdog = new WatchdogCore(LOOK_MS, false);
@@ -58,7 +58,7 @@ export function runSupervision(random: SeededRandom): { readonly property: strin
   return judge;
 }
 
-function strike(host: SupervisedPrograms, judge: SupervisionKeepsItsPromises, random: SeededRandom): void {
+function strike(host: SupervisedPrograms, judge: SupervisionGuaranteesHold, random: SeededRandom): void {
   const program = random.pick(host.programs);
   const fault = random.pick(['hang', 'hang', 'die', 'die', 'break', 'leave', 'give up', 'stall', 'quorum', 'quorum']);
   if (fault === 'stall') host.stall(random.pick([10, 100, 1500]));
@@ -77,7 +77,7 @@ function startAgain(host: SupervisedPrograms, program: Program): void {
   if (program.terms.recovery !== 'restart' || program.isGivenUp) host.launch(program);
 }
 
-function harm(host: SupervisedPrograms, judge: SupervisionKeepsItsPromises, program: Program, fault: string): void {
+function harm(host: SupervisedPrograms, judge: SupervisionGuaranteesHold, program: Program, fault: string): void {
   const { client } = program;
   if (client === null) return;
   if (fault === 'hang') {

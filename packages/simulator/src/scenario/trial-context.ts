@@ -35,13 +35,13 @@ export interface Trial {
   readonly isPossible: (world: ClusterWorld) => boolean;
   /** True if few scenarios support the trial. Those that do always run it. */
   readonly isRare?: boolean;
-  readonly run: (ground: TrialGround) => void;
+  readonly run: (context: TrialContext) => void;
 }
 
 type Trace = BodyEffects['trace'][number];
 
 /** A repaired cluster, with the methods that trials use to act on it and check it. */
-export class TrialGround implements Checker {
+export class TrialContext implements Checker {
   readonly property = 'a repaired cluster meets its time limits';
   evaluations = 0;
   readonly world: ClusterWorld;
@@ -120,10 +120,10 @@ export class TrialGround implements Checker {
   }
 
   /** Advances time until a node emits a matching trace event, and fails after `boundMs`. */
-  traces(boundMs: number, words: string, isAwaited: (trace: Trace) => boolean): void {
+  traces(boundMs: number, words: string, isExpected: (trace: Trace) => boolean): void {
     let isTraced = false;
     this.#hears = (trace) => {
-      isTraced ||= isAwaited(trace);
+      isTraced ||= isExpected(trace);
     };
     this.within(boundMs, words, () => isTraced);
     this.#hears = () => {};
@@ -174,13 +174,13 @@ export class TrialGround implements Checker {
 }
 
 /** Checks that all nodes except `node` form one ring within `boundMs`. */
-export function survive(ground: TrialGround, node: SimulatedNode, boundMs: number, words: string): void {
-  ground.within(boundMs, words, () => areOneRing(ground.world, ground.others(node)));
+export function survive(context: TrialContext, node: SimulatedNode, boundMs: number, words: string): void {
+  context.within(boundMs, words, () => areOneRing(context.world, context.others(node)));
 }
 
-export function comeBack(ground: TrialGround, node: SimulatedNode): void {
-  ground.world.start(node);
-  ground.within(RETURN_MS, `node ${node.id} is back`, () => hasConverged(ground.world));
+export function comeBack(context: TrialContext, node: SimulatedNode): void {
+  context.world.start(node);
+  context.within(RETURN_MS, `node ${node.id} is back`, () => hasConverged(context.world));
 }
 
 export function absentState(observer: SimulatedNode, node: SimulatedNode): string | undefined {

@@ -33,7 +33,7 @@ function scenarioOf(nodeCount: number, twoNode: boolean, ringFramesMax: number):
   return {
     nodeCount,
     linkCount: 0,
-    modelledLinks: FAST_LINKS,
+    modeledLinks: FAST_LINKS,
     policy: 'passive',
     heartbeatIntervalMs: 10,
     suspicionTimeoutMs: 60,

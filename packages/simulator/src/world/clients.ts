@@ -6,13 +6,13 @@ import type { NodeId } from '@nyx/foundation';
 import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
 import { type ClientsTruth, entryOf, type SimulatedProcess, type WorkloadMessage } from '../checkers/checker.ts';
 import type { CheckerPanel } from './checker-panel.ts';
-import type { LifeBook } from './process-records.ts';
+import type { ProcessRecords } from './process-records.ts';
 import type { SimulatedNode } from './simulated-node.ts';
-import { GROUP, GUEST, GUEST_GROUP, makePayload, readMessageId, WITNESS } from './workload.ts';
+import { GROUP, GUEST, GUEST_GROUP, makePayload, PERMANENT_CLIENT, readMessageId } from './workload.ts';
 
 export class Clients implements ClientsTruth {
   readonly #running: ReadonlyMap<NodeId, SimulatedProcess>;
-  readonly #lives: LifeBook;
+  readonly #records: ProcessRecords;
   readonly #checkers: CheckerPanel;
   readonly #messages = new Map<string, WorkloadMessage>();
   /** By process: how many messages its permanent client has sent. */
@@ -21,15 +21,15 @@ export class Clients implements ClientsTruth {
   readonly #guests = new Set<string>();
 
   /** `running` is a live map of the current process on each running node. */
-  constructor(running: ReadonlyMap<NodeId, SimulatedProcess>, lives: LifeBook, checkers: CheckerPanel) {
+  constructor(running: ReadonlyMap<NodeId, SimulatedProcess>, lives: ProcessRecords, checkers: CheckerPanel) {
     this.#running = running;
-    this.#lives = lives;
+    this.#records = lives;
     this.#checkers = checkers;
   }
 
   /** Makes the node's permanent client join its group. Called on every start. */
-  witnessJoins(node: SimulatedNode): void {
-    node.local({ type: 'client-join', client: WITNESS, group: GROUP });
+  permanentClientJoins(node: SimulatedNode): void {
+    node.local({ type: 'client-join', client: PERMANENT_CLIENT, group: GROUP });
   }
 
   /** Sends a message from the node's permanent client, unless the client is throttled. */
@@ -38,12 +38,16 @@ export class Clients implements ClientsTruth {
     if (process === undefined || this.isThrottled(process)) return;
     const number = entryOf(this.#submitted, process.name, () => 0) + 1;
     this.#submitted.set(process.name, number);
-    const message = { id: `${process.node}.${this.#lives.of(process.name)?.order}.${number}`, sender: process, safe };
+    const message = { id: `${process.node}.${this.#records.of(process.name)?.order}.${number}`, sender: process, safe };
     this.#messages.set(message.id, message);
     for (const checker of this.#checkers.onSubmitted) checker.onSubmitted(process, message, bytes);
     const payload = makePayload(message.id, bytes);
     const guarantee = safe ? 'safe' : 'agreed';
-    node.local({ type: 'client-multicast', client: WITNESS, messages: [{ group: GROUP, payload, guarantee }] });
+    node.local({
+      type: 'client-multicast',
+      client: PERMANENT_CLIENT,
+      messages: [{ group: GROUP, payload, guarantee }],
+    });
   }
 
   guestJoins(node: SimulatedNode): void {

@@ -26,12 +26,12 @@ import { Clients } from './clients.ts';
 import { EventQueue } from './event-queue.ts';
 import { FaultyMembers } from './faulty-members.ts';
 import { type LosesFrame, withoutLostFrames } from './frame-losses.ts';
-import { Pace } from './livelock-detector.ts';
+import { LivelockDetector } from './livelock-detector.ts';
 import { MessageTruth } from './message-truth.ts';
 import { Network } from './network.ts';
 import { NodeBody } from './node-body.ts';
 import { addressOf, NodeSettings } from './node-settings.ts';
-import { LifeBook, type ProcessLife } from './process-records.ts';
+import { type ProcessRecord, ProcessRecords } from './process-records.ts';
 import { RingBody } from './ring-body.ts';
 import type { SeededRandom } from './seeded-random.ts';
 import { SimulatedNode } from './simulated-node.ts';
@@ -54,7 +54,7 @@ export class ClusterWorld implements WorldTruth {
   readonly nodes: readonly NodeId[];
   readonly scenario: Scenario;
   readonly twoNode: boolean;
-  readonly pace = new Pace();
+  readonly pace = new LivelockDetector();
   /** If set, frames for which this returns true are dropped regardless of the link state. */
   losesFrame: LosesFrame | null = null;
   /** Called when a node has shut down gracefully and its process has exited. */
@@ -66,9 +66,9 @@ export class ClusterWorld implements WorldTruth {
   readonly #running = new Map<NodeId, SimulatedProcess>();
   /** The running processes, cached in node order. `null` when the cache is invalid. */
   #runningInOrder: readonly SimulatedProcess[] | null = null;
-  readonly #lives = new LifeBook();
+  readonly #records = new ProcessRecords();
   readonly #checkers = new CheckerPanel();
-  readonly clients = new Clients(this.#running, this.#lives, this.#checkers);
+  readonly clients = new Clients(this.#running, this.#records, this.#checkers);
   readonly #onTrace: (process: SimulatedProcess, trace: BodyEffects['trace'][number]) => void;
   readonly #incarnations: SeededRandom;
   readonly #synchronised = new Map<string, string>();
@@ -123,8 +123,8 @@ export class ClusterWorld implements WorldTruth {
     return suspicionCapMs(this.scenario);
   }
 
-  lifeOf(process: SimulatedProcess): ProcessLife | null {
-    return this.#lives.of(process.name);
+  recordOf(process: SimulatedProcess): ProcessRecord | null {
+    return this.#records.of(process.name);
   }
 
   reservedRingSeq(node: NodeId): number {
@@ -134,7 +134,7 @@ export class ClusterWorld implements WorldTruth {
   isRoundTripClosedSinceMs(process: SimulatedProcess, peer: SimulatedProcess): number | null {
     const cut = this.network.closedSinceMs(process.node, peer.node);
     const answered = this.node(peer.node).silentSinceMs;
-    const ended = this.#lives.of(peer.name)?.endedMs ?? null;
+    const ended = this.#records.of(peer.name)?.endedMs ?? null;
     const causes = [cut, answered, ended].filter((atMs) => atMs !== null);
     return causes.length === 0 ? null : Math.max(Math.min(...causes), this.network.replayedMs);
   }
@@ -159,9 +159,9 @@ export class ClusterWorld implements WorldTruth {
     return this.node(node).silentSinceMs !== null;
   }
 
-  turnedAway(id: NodeId): ReturnType<WorldTruth['turnedAway']> {
+  rejectedDatagrams(id: NodeId): ReturnType<WorldTruth['rejectedDatagrams']> {
     const { body } = this.node(id);
-    return body instanceof NodeBody ? body.turnedAway() : null;
+    return body instanceof NodeBody ? body.rejectedDatagrams() : null;
   }
 
   suspicionTimeoutMs(id: NodeId): number | null {
@@ -188,17 +188,17 @@ export class ClusterWorld implements WorldTruth {
     if (!node.isUp) return;
     this.#leaving.add(node.id);
     const process = this.#running.get(node.id);
-    if (process) this.#lives.takesLeave(process.name);
+    if (process) this.#records.shutsDown(process.name);
     node.local({ type: 'leave-cluster' });
   }
 
   start(node: SimulatedNode): void {
     if (node.isUp) return;
-    const started = this.#lives.drawIncarnation(this.#incarnations);
+    const started = this.#records.drawIncarnation(this.#incarnations);
     const isStale = this.settings.takeStaleStart(node.id);
-    this.#runs(node.id, this.#lives.started(node.id, started, isStale, this.queue.nowMs));
+    this.#runs(node.id, this.#records.started(node.id, started, isStale, this.queue.nowMs));
     node.start(started);
-    this.clients.witnessJoins(node);
+    this.clients.permanentClientJoins(node);
     this.watchdogs.onStart(node);
   }
 
@@ -208,14 +208,14 @@ export class ClusterWorld implements WorldTruth {
     this.#leaving.delete(node.id);
     node.crash(reboot);
     this.watchdogs.onEnd(node, reboot ? 'power-loss' : 'crash');
-    if (process) this.#lives.ended(process.name, this.queue.nowMs);
+    if (process) this.#records.ended(process.name, this.queue.nowMs);
     if (process) for (const checker of this.#checkers.onEnded) checker.onEnded(process, 'crashed');
   }
 
   /** True if the node is running with local settings that differ from its peers'. */
   isStale(node: SimulatedNode): boolean {
     const process = this.#running.get(node.id);
-    return process !== undefined && this.#lives.of(process.name)?.isStale === true;
+    return process !== undefined && this.#records.of(process.name)?.isStale === true;
   }
 
   /** Sets a node's cluster keys. They persist across restarts. */
@@ -308,7 +308,7 @@ export class ClusterWorld implements WorldTruth {
     const process = { node: self, incarnation: started, name: `${self}/${started}` };
     const membership = new SpiedMembership(options, (input, effects) => this.#onCoreStep(process, input, effects));
     if (scenario.linkCount === 0) {
-      return new RingBody(options, membership, scenario.modelledLinks, (peer) => this.#roundTrip(self, peer));
+      return new RingBody(options, membership, scenario.modeledLinks, (peer) => this.#roundTrip(self, peer));
     }
     return new NodeBody(
       {
@@ -320,7 +320,7 @@ export class ClusterWorld implements WorldTruth {
         openBytesMax: scenario.openBytesMax,
         heartbeatIntervalMs: scenario.heartbeatIntervalMs,
         suspicionTimeoutMs: scenario.suspicionTimeoutMs,
-        settings: { generation: this.#lives.of(process.name)?.isStale ? 'stale' : 'present' },
+        settings: { generation: this.#records.of(process.name)?.isStale ? 'stale' : 'present' },
         keys: this.settings.keysOf(self),
         onSealed: (key, nonce) => {
           for (const checker of this.#checkers.onSealed) checker.onSealed(process, key, nonce);
@@ -433,7 +433,7 @@ export class ClusterWorld implements WorldTruth {
       case 'left-cluster':
         this.#runs(process.node, null);
         this.#leaving.delete(process.node);
-        this.#lives.ended(process.name, this.queue.nowMs);
+        this.#records.ended(process.name, this.queue.nowMs);
         this.watchdogs.onEnd(this.node(process.node), 'leave');
         for (const checker of this.#checkers.onEnded) checker.onEnded(process, 'left');
         this.queue.after(0, () => this.onLeft(this.node(process.node)));

@@ -5,7 +5,7 @@ import { Violation } from '../checkers/checker.ts';
 const STEPS_PER_WINDOW_MAX = 200_000;
 const WINDOW_MS = 100;
 
-export class Pace {
+export class LivelockDetector {
   /** The total number of steps taken by all nodes. */
   stepCount = 0;
   #windowAtMs = 0;

@@ -81,7 +81,7 @@ export class NodeBody implements Body {
   }
 
   /** Counts the datagrams rejected so far, in total and as replays. */
-  turnedAway(): { readonly all: number; readonly replayed: number } {
+  rejectedDatagrams(): { readonly all: number; readonly replayed: number } {
     const drops = this.#core.links.drops();
     const all = Object.values(drops).reduce((sum, count) => sum + count, 0);
     return { all, replayed: drops.replayed ?? 0 };

@@ -5,28 +5,28 @@ import type { SeededRandom } from './seeded-random.ts';
 
 const INCARNATION_BOUND = 2 ** 47;
 
-export interface ProcessLife {
+export interface ProcessRecord {
   readonly process: SimulatedProcess;
   /** The start order across all nodes, beginning at 1. Incarnation numbers are random and imply no order. */
   readonly order: number;
   readonly startedMs: number;
   readonly endedMs: number | null;
   /** True if the process was asked to shut down gracefully. */
-  readonly tookLeave: boolean;
+  readonly hasShutDown: boolean;
   /** True if the process ran with local settings that differ from its peers'. */
   readonly isStale: boolean;
 }
 
 export const processName = (node: NodeId, started: Incarnation): string => `${node}/${started}`;
 
-export class LifeBook {
-  readonly #lives = new Map<string, ProcessLife>();
+export class ProcessRecords {
+  readonly #records = new Map<string, ProcessRecord>();
 
-  /** Records the start of a process. See {@link ProcessLife.isStale} for `isStale`. */
+  /** Records the start of a process. See {@link ProcessRecord.isStale} for `isStale`. */
   started(node: NodeId, drawn: Incarnation, isStale: boolean, nowMs: number): SimulatedProcess {
     const process = { node, incarnation: drawn, name: processName(node, drawn) };
-    const order = this.#lives.size + 1;
-    this.#lives.set(process.name, { process, order, startedMs: nowMs, endedMs: null, tookLeave: false, isStale });
+    const order = this.#records.size + 1;
+    this.#records.set(process.name, { process, order, startedMs: nowMs, endedMs: null, hasShutDown: false, isStale });
     return process;
   }
 
@@ -34,13 +34,13 @@ export class LifeBook {
     this.#change(name, { endedMs: nowMs });
   }
 
-  takesLeave(name: string): void {
-    this.#change(name, { tookLeave: true });
+  shutsDown(name: string): void {
+    this.#change(name, { hasShutDown: true });
   }
 
   /** Returns the record of the named process, or `null` if it never existed. */
-  of(name: string): ProcessLife | null {
-    return this.#lives.get(name) ?? null;
+  of(name: string): ProcessRecord | null {
+    return this.#records.get(name) ?? null;
   }
 
   /** Draws a random, previously unused incarnation number, as production does. */
@@ -52,12 +52,12 @@ export class LifeBook {
   }
 
   #isUsed(drawn: Incarnation): boolean {
-    for (const life of this.#lives.values()) if (life.process.incarnation === drawn) return true;
+    for (const life of this.#records.values()) if (life.process.incarnation === drawn) return true;
     return false;
   }
 
-  #change(name: string, change: Partial<ProcessLife>): void {
-    const life = this.#lives.get(name);
-    if (life) this.#lives.set(name, { ...life, ...change });
+  #change(name: string, change: Partial<ProcessRecord>): void {
+    const life = this.#records.get(name);
+    if (life) this.#records.set(name, { ...life, ...change });
   }
 }

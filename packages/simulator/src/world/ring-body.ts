@@ -17,14 +17,14 @@ export type RoundTrip = (peer: NodeId) => Incarnation | null;
 const HEARTBEAT = 'heartbeat';
 
 /** The failure detection timing of modeled links. */
-export interface ModelledLinks {
+export interface ModeledLinks {
   readonly heartbeatIntervalMs: number;
   /** A peer is suspected after round trips have failed for this long. */
   readonly suspicionTimeoutMs: number;
 }
 
 /** Timing that is faster than production, so that a short run covers many events. */
-export const FAST_LINKS: ModelledLinks = { heartbeatIntervalMs: 10, suspicionTimeoutMs: 60 };
+export const FAST_LINKS: ModeledLinks = { heartbeatIntervalMs: 10, suspicionTimeoutMs: 60 };
 
 interface Observed {
   incarnation: Incarnation | null;
@@ -37,12 +37,12 @@ export class RingBody implements Body {
   readonly membership: MembershipStepper;
   readonly #self: NodeId;
   readonly #incarnation: Incarnation;
-  readonly #links: ModelledLinks;
+  readonly #links: ModeledLinks;
   readonly #roundTrip: RoundTrip;
   readonly #peers: ReadonlyMap<NodeId, Observed>;
   #startedMs = 0;
 
-  constructor(options: MembershipOptions, membership: MembershipStepper, links: ModelledLinks, roundTrip: RoundTrip) {
+  constructor(options: MembershipOptions, membership: MembershipStepper, links: ModeledLinks, roundTrip: RoundTrip) {
     this.membership = membership;
     this.#links = links;
     this.#self = options.self;
@@ -126,11 +126,11 @@ export class RingBody implements Body {
   #observe(node: NodeId, observed: Observed, nowMs: number): readonly LinkEvent[] {
     const incarnation = this.#roundTrip(node);
     if (incarnation !== null) {
-      const isNews = !observed.reachable || observed.incarnation !== incarnation;
+      const hasChanged = !observed.reachable || observed.incarnation !== incarnation;
       observed.incarnation = incarnation;
       observed.lastAnswerMs = nowMs;
       observed.reachable = true;
-      return isNews ? [{ type: 'peer-reachable', node, incarnation }] : [];
+      return hasChanged ? [{ type: 'peer-reachable', node, incarnation }] : [];
     }
     if (!observed.reachable || nowMs - observed.lastAnswerMs < this.#links.suspicionTimeoutMs) return [];
     observed.reachable = false;

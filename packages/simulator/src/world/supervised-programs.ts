@@ -11,7 +11,7 @@ import type {
   SupervisionWork,
 } from '@nyx/membership/core/supervision/terms';
 import type { EventQueue } from './event-queue.ts';
-import { Pace } from './livelock-detector.ts';
+import { LivelockDetector } from './livelock-detector.ts';
 import type { SeededRandom } from './seeded-random.ts';
 
 /** The true state of one supervised program. */
@@ -63,7 +63,7 @@ export class SupervisedPrograms {
   /** The processes that the ring daemon started itself. It is notified when they exit. */
   readonly #children = new Set<number>();
   readonly #waiting: (() => void)[] = [];
-  readonly #pace = new Pace();
+  readonly #pace = new LivelockDetector();
   #timerOrder = 0;
   #clients = 0;
   #processes = 1000;
@@ -107,16 +107,16 @@ export class SupervisedPrograms {
   }
 
   /** Ends the program's process and closes its connection. */
-  die(program: Program, withFarewell = false): void {
+  die(program: Program, isGraceful = false): void {
     if (!program.isAlive) return;
     program.isAlive = false;
     program.isHung = false;
-    program.isGivenUp ||= withFarewell;
+    program.isGivenUp ||= isGraceful;
     const { client, processId } = program;
     program.client = null;
     this.#listener.onEnded(program);
-    if (this.#children.delete(processId)) this.#later(EXIT_MS, () => this.#tellEnd(program, processId));
-    if (client !== null) this.give({ type: 'gone', client, withFarewell });
+    if (this.#children.delete(processId)) this.#later(EXIT_MS, () => this.#reportExit(program, processId));
+    if (client !== null) this.give({ type: 'gone', client, isGraceful });
   }
 
   /** Passes an event to the state machine, or queues it during a stall. */
@@ -238,11 +238,11 @@ export class SupervisedPrograms {
         return;
       }
       this.#watched.delete(processId);
-      this.#tellEnd(program, processId);
+      this.#reportExit(program, processId);
     });
   }
 
-  #tellEnd({ terms }: Program, processId: number): void {
+  #reportExit({ terms }: Program, processId: number): void {
     this.give({ type: 'process-ended', name: terms.name, processId });
   }
 }

@@ -3,11 +3,11 @@ import { SUSPICION_CAP_FACTOR } from '@nyx/membership/core/links/stall-meter';
 import type { Scenario } from '../scenario/scenario.ts';
 
 /** Returns the minimum time after a node's own stall before it may suspect a peer. */
-export const suspicionAfterStallMs = ({ linkCount, modelledLinks, heartbeatIntervalMs }: Scenario): number =>
+export const suspicionAfterStallMs = ({ linkCount, modeledLinks, heartbeatIntervalMs }: Scenario): number =>
   // Real links also restart the timeout, but never exceed the maximum. After a long stall has used that up, a peer gets
   // two heartbeat intervals to answer.
-  linkCount === 0 ? modelledLinks.suspicionTimeoutMs : 2 * heartbeatIntervalMs;
+  linkCount === 0 ? modeledLinks.suspicionTimeoutMs : 2 * heartbeatIntervalMs;
 
 /** Returns the longest time that a running node may take to suspect a silent peer, regardless of earlier stalls. */
-export const suspicionCapMs = ({ linkCount, modelledLinks, suspicionTimeoutMs }: Scenario): number =>
-  linkCount === 0 ? modelledLinks.suspicionTimeoutMs : SUSPICION_CAP_FACTOR * suspicionTimeoutMs;
+export const suspicionCapMs = ({ linkCount, modeledLinks, suspicionTimeoutMs }: Scenario): number =>
+  linkCount === 0 ? modeledLinks.suspicionTimeoutMs : SUSPICION_CAP_FACTOR * suspicionTimeoutMs;

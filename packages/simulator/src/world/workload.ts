@@ -5,7 +5,7 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 /** The permanent client on every node. It joins {@link GROUP} when the node starts and receives every message. */
-export const WITNESS = 1;
+export const PERMANENT_CLIENT = 1;
 export const GROUP = 'witnesses';
 /** The guest client, which repeatedly joins and leaves its group. */
 export const GUEST = 2;

@@ -10,13 +10,13 @@ describe('alerts', () => {
     const cluster = Scene.started();
     cluster.kill('node-1');
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual([
+    expect(cluster.alerts).toEqual([
       'service is running again on node-2. Estimated downtime: less than a second.',
       'No failover is possible for service on node-2: node-1 is fenced.',
     ]);
     cluster.boot('node-1');
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(2)).toEqual(['Failover is possible again.']);
+    expect(cluster.alerts.slice(2)).toEqual(['Failover is possible again.']);
   });
 
   it('report the recovery of dependent services once, even if the last one starts slowly', () => {
@@ -32,7 +32,7 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     [works, durationMs] = [true, 18_000];
     cluster.runFor(2 * ROW_MS);
-    expect(cluster.told.filter((text) => text.includes(' running again on '))).toEqual([
+    expect(cluster.alerts.filter((text) => text.includes(' running again on '))).toEqual([
       expect.stringContaining('service and shop are running again'),
     ]);
   });
@@ -47,7 +47,7 @@ describe('alerts', () => {
     const lenient = document('defaults: { critical: false }\n');
     cluster.ask('node-2', { type: 'configure', document: lenient, origin: 'nyx.yaml' });
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toContainEqual(expect.stringContaining('service is running again on node-2'));
+    expect(cluster.alerts).toContainEqual(expect.stringContaining('service is running again on node-2'));
   });
 
   it('are not sent for a move, a manager restart or an announced ring restart', () => {
@@ -62,7 +62,7 @@ describe('alerts', () => {
       cluster.runFor(ROW_MS);
     }
     cluster.expectService('node-2');
-    expect(cluster.told, cluster.story()).toEqual([]);
+    expect(cluster.alerts, cluster.trace()).toEqual([]);
   });
 
   it('report once that the service may be down while fencing fails, and later its recovery', () => {
@@ -70,12 +70,12 @@ describe('alerts', () => {
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.kill('node-1');
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.told).toEqual([
+    expect(cluster.alerts).toEqual([
       'service may be down. It was running on node-1, which is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
     ]);
     works = true;
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.told.slice(1)).toEqual([
+    expect(cluster.alerts.slice(1)).toEqual([
       'service is running again on node-2. Estimated downtime: about 22 minutes.',
       'No failover is possible for service on node-2: node-1 is fenced.',
     ]);
@@ -91,11 +91,13 @@ describe('alerts', () => {
     works = false;
     cluster.crash('web');
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual(['service is down. web failed to start on node-2: exit code 1, it failed.']);
+    expect(cluster.alerts).toEqual(['service is down. web failed to start on node-2: exit code 1, it failed.']);
     works = true;
     cluster.ask('node-1', { type: 'cleanup', resource: 'web', node: null });
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1)).toEqual(['service is running again on node-2. Estimated downtime: about 2 minutes.']);
+    expect(cluster.alerts.slice(1)).toEqual([
+      'service is running again on node-2. Estimated downtime: about 2 minutes.',
+    ]);
   });
 
   it('are sent by the new DC if the DC dies together with the service', () => {
@@ -106,7 +108,7 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     cluster.kill('node-2');
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual([
+    expect(cluster.alerts).toEqual([
       'service is running again on node-1. Estimated downtime: less than a second.',
       'No failover is possible for service on node-1: node-3 alone would not have quorum.',
     ]);
@@ -116,13 +118,13 @@ describe('alerts', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.cut('node-1');
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual([
+    expect(cluster.alerts).toEqual([
       'service may be down. It was running on node-1, which is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
       'No failover is possible for service on node-1: node-2 is not responding.',
     ]);
     cluster.heal();
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(2)).toEqual(['service is running on node-1. There was no outage.']);
+    expect(cluster.alerts.slice(2)).toEqual(['service is running on node-1. There was no outage.']);
   });
 
   it('report the recovery after a cluster-wide power loss', () => {
@@ -132,7 +134,7 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual(['service is running again on node-1. The downtime is unknown.']);
+    expect(cluster.alerts).toEqual(['service is running again on node-1. The downtime is unknown.']);
   });
 
   it('report that a node that booted alone is waiting for its peer, and later the recovery', () => {
@@ -142,22 +144,22 @@ describe('alerts', () => {
     cluster.runFor(ROW_MS);
     cluster.boot('node-1');
     cluster.runFor(10 * ROW_MS);
-    expect(cluster.told).toEqual([
+    expect(cluster.alerts).toEqual([
       'service may be down. node-1 is waiting for node-2. If node-2 is powered off, run: nyxctl recover.',
     ]);
     cluster.boot('node-2');
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1)).toEqual(['service is running again on node-1. The downtime is unknown.']);
+    expect(cluster.alerts.slice(1)).toEqual(['service is running again on node-1. The downtime is unknown.']);
   });
 
   it('report the loss of redundancy caused by standby, but not a service stopped by an operator', () => {
     const cluster = Scene.started();
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toEqual(['No failover is possible for service on node-1: node-2 is in standby.']);
+    expect(cluster.alerts).toEqual(['No failover is possible for service on node-1: node-2 is in standby.']);
     cluster.ask('node-1', { type: 'stop', resource: 'service' });
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1), cluster.story()).toEqual([]);
+    expect(cluster.alerts.slice(1), cluster.trace()).toEqual([]);
   });
 
   it('report the loss of quorum when one of the last two of three nodes leaves', () => {
@@ -165,7 +167,7 @@ describe('alerts', () => {
     cluster.lose('node-3');
     cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runFor(ROW_MS);
-    expect(cluster.told).toContainEqual(expect.stringMatching(/service is down.*no quorum/));
+    expect(cluster.alerts).toContainEqual(expect.stringMatching(/service is down.*no quorum/));
   });
 
   it.each([0, 5000])('report the service as down when the last node leaves, %i ms after the other', (apartMs) => {
@@ -174,31 +176,33 @@ describe('alerts', () => {
     cluster.runFor(apartMs);
     cluster.runUntil(() => !cluster.ask('node-1', { type: 'leave', stopServices: true }).refusal);
     cluster.runUntil(() => cluster.host('node-1').hasLeft);
-    expect(cluster.told).toEqual([expect.stringContaining('service is down. No node can run it: node-1 is leaving')]);
+    expect(cluster.alerts).toEqual([expect.stringContaining('service is down. No node can run it: node-1 is leaving')]);
     cluster.kill('node-1', 'node-2');
     cluster.runFor(ROW_MS);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(cluster.told.slice(1)).toEqual(['service is running again on node-1. Estimated downtime: about 2 minutes.']);
+    expect(cluster.alerts.slice(1)).toEqual([
+      'service is running again on node-1. Estimated downtime: about 2 minutes.',
+    ]);
   });
 
   it.each(['node-1', 'node-2'])('about waiting are no longer pending on %s once the wait is over', (first) => {
     const cluster = Scene.started();
-    const owed = new Map<string, number>();
+    const pendingAlerts = new Map<string, number>();
     cluster.cluster.addChecker({
       property: 'no property: this checker only counts pending alerts',
       evaluations: 0,
       onStep({ name }, _input, { alerts }) {
-        if (alerts !== null) owed.set(name, alerts.length);
+        if (alerts !== null) pendingAlerts.set(name, alerts.length);
       },
     });
     cluster.runFor(5000);
     cluster.kill('node-1', 'node-2');
     cluster.boot(first);
     cluster.runFor(ROW_MS);
-    expect(owed.get(first)).toBe(1);
+    expect(pendingAlerts.get(first)).toBe(1);
     cluster.boot();
     cluster.runFor(ROW_MS);
-    expect(owed.get(first)).toBe(0);
+    expect(pendingAlerts.get(first)).toBe(0);
   });
 });

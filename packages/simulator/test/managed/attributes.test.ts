@@ -46,7 +46,7 @@ describe('attributes written by agents', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     cluster.write('node-3', ...written);
     cluster.settle();
-    cluster.cluster.behaviour.device = () => ({ cutMs: null, answerMs: 100, succeeds: false });
+    cluster.cluster.behavior.device = () => ({ cutMs: null, answerMs: 100, succeeds: false });
     cluster.cut('node-3');
     cluster.runUntil(() => cluster.core('node-1').status().nodes[2]?.state === 'lost', 10_000, 'node-3 lost');
     cluster.runFor(2000);

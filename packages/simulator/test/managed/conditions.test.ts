@@ -107,7 +107,7 @@ describe('a service whose clients cannot reach it', () => {
     cluster.impair('node-1', null);
     cluster.runFor(20_000);
     cluster.expectService('node-2');
-    expect(cluster.told).toEqual(['service is running again on node-2. Estimated downtime: about 3 seconds.']);
+    expect(cluster.alerts).toEqual(['service is running again on node-2. Estimated downtime: about 3 seconds.']);
   });
 
   it('has no failover target while clients cannot reach the other node', () => {
@@ -127,7 +127,7 @@ describe('a service whose clients cannot reach it', () => {
     for (const node of ['node-1', 'node-2']) cluster.impair(node, BROKEN);
     cluster.runFor(30_000);
     cluster.expectService('node-1');
-    expect(cluster.told).toEqual([`service is down. Clients cannot reach node-1: ${BROKEN}.`]);
+    expect(cluster.alerts).toEqual([`service is down. Clients cannot reach node-1: ${BROKEN}.`]);
     expect(cluster.log.filter((line) => line.startsWith('stop'))).toEqual([]);
   });
 });

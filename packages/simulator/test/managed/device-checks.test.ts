@@ -110,7 +110,7 @@ describe('a fence device that reports correctly', () => {
 
 describe('a failed fence device test', () => {
   it('is shown on every member until a test passes, even if routine checks succeed', () => {
-    const scene = Scene.started({ devicesTell: false });
+    const scene = Scene.started({ devicesReportPower: false });
     test(scene, ['node-1'], []);
     scene.runFor(ROUND_MS);
     for (const name of ['node-1', 'node-2'])

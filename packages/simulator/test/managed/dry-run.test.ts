@@ -21,14 +21,14 @@ const change = (terms: Partial<DocumentTerms>): ClusterCommand => ({
   origin: 'new.yaml',
 });
 
-function rehearsed(cluster: Scene, command: ClusterCommand) {
+function dryRunOf(cluster: Scene, command: ClusterCommand) {
   const basis = structuredClone(cluster.core('node-2').rehearsalBasis());
   return rehearse(basis, rememberingEnvironment(), command, { by: 'alice', reason: '' });
 }
 
 /** Returns the predicted changes of a command and the operations that it really causes, such as `stop mail`. */
 function saidAndDone(cluster: Scene, command: ClusterCommand) {
-  const changes = rehearsed(cluster, command).consequences?.changes ?? [];
+  const changes = dryRunOf(cluster, command).consequences?.changes ?? [];
   const before = cluster.log.length;
   cluster.ask('node-1', command);
   cluster.settle();
@@ -73,7 +73,7 @@ describe('the dry run of a configuration change', () => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     cluster.ask('node-1', change({ unmanaged: ['mail'] }));
     const removal = change({ resources: SERVICE_MEMBERS });
-    const { refusal } = rehearsed(cluster, removal);
+    const { refusal } = dryRunOf(cluster, removal);
     expect(refusal?.code).toBe('NYX_CLUSTER_RESOURCE_IN_USE');
     expect(cluster.ask('node-1', removal).refusal).toEqual(refusal);
   });
@@ -105,7 +105,7 @@ describe('the dry run of a command', () => {
       60_000,
       'a failed fencing attempt',
     );
-    const { consequences } = rehearsed(cluster, RECOVER);
+    const { consequences } = dryRunOf(cluster, RECOVER);
     expect(consequences?.changes.map(({ sentence }) => sentence)).toEqual(startsOn('node-2').said);
   });
 
@@ -115,6 +115,6 @@ describe('the dry run of a command', () => {
     cluster.kill('node-1');
     cluster.boot('node-2');
     cluster.runFor(20_000);
-    expect(rehearsed(cluster, RECOVER).refusal?.message).toContain('cannot predict which resources would start');
+    expect(dryRunOf(cluster, RECOVER).refusal?.message).toContain('cannot predict which resources would start');
   });
 });

@@ -108,7 +108,7 @@ describe('a fence device that passes its checks but cannot power a node off', ()
 
   it('is still tried on a lost node, and is marked as failing until it has fenced that node', () => {
     let works = false;
-    const cluster = Scene.started({ deviceWorks: () => works, devicesTell: false });
+    const cluster = Scene.started({ deviceWorks: () => works, devicesReportPower: false });
     cluster.kill('node-1');
     cluster.runFor(30_000);
     afterCheck(cluster);

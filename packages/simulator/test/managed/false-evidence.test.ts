@@ -67,7 +67,12 @@ describe.each([
   ],
 ])('a committed configuration with %s', (_, edit) => {
   it('runs the service, warns about the device, and neither fences through it nor trusts its status', () => {
-    const scene = Scene.started({ isUnjudged: true, document: edit(document()), deviceLies: true, devicesTell: true });
+    const scene = Scene.started({
+      isUnjudged: true,
+      document: edit(document()),
+      deviceLies: true,
+      devicesReportPower: true,
+    });
     scene.expectService('node-1');
     scene.runFor(5000);
     const { warnings, fencing, takeoverGaps } = scene.core('node-2').status();

@@ -60,8 +60,8 @@ describe('fencing', () => {
   });
 
   it('waits for the configured delay of the device', () => {
-    const patient = document().replaceAll('action: off }', 'action: off, delay: 10s }');
-    const cluster = Scene.started({ document: patient, devicesTell: false });
+    const delayed = document().replaceAll('action: off }', 'action: off, delay: 10s }');
+    const cluster = Scene.started({ document: delayed, devicesReportPower: false });
     cluster.kill('node-1');
     cluster.runFor(9000);
     expect(cluster.fenced).toEqual([]);
@@ -71,8 +71,8 @@ describe('fencing', () => {
   });
 
   it('powers off only one side of a partition if both devices have a delay', () => {
-    const patient = document().replaceAll('action: off }', 'action: off, delay: 3s }');
-    const cluster = Scene.started({ document: patient });
+    const delayed = document().replaceAll('action: off }', 'action: off, delay: 3s }');
+    const cluster = Scene.started({ document: delayed });
     cluster.cut('node-1');
     cluster.runFor(60_000);
     expect(cluster.fenced).toEqual(['fenced node-2 by node-1']);
@@ -80,7 +80,7 @@ describe('fencing', () => {
   });
 
   it('continues if the DC crashes while it is in progress', () => {
-    const cluster = Scene.started({ nodeCount: 3, deviceMs: 1000, devicesTell: false });
+    const cluster = Scene.started({ nodeCount: 3, deviceMs: 1000, devicesReportPower: false });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
     cluster.settle();
     cluster.kill('node-3');
@@ -104,8 +104,8 @@ describe('fencing', () => {
     expect(cluster.core('node-3').mayRunSomething()).toBe(true);
     expect(cluster.core('node-1').mayRunSomething()).toBe(false);
     cluster.kill('node-3');
-    const awaited = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
-    cluster.runUntil(() => awaited().includes('once its watchdog has reset it'), 5000, 'the pending watchdog reset');
+    const pending = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
+    cluster.runUntil(() => pending().includes('once its watchdog has reset it'), 5000, 'the pending watchdog reset');
     expect(cluster.placeOf('web')).toBeNull();
     cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the service on another node');
     expect(cluster.core('node-1').state.fencing).toEqual([]);
@@ -138,8 +138,8 @@ describe('a node dies', () => {
   it.each([
     ['is found to be off already and is not powered off again', true, []],
     ['is powered off, if its device cannot report the power state,', false, ['fencing-started']],
-  ])('%s before its resources start elsewhere', (_, devicesTell, orders) => {
-    const cluster = Scene.started({ devicesTell });
+  ])('%s before its resources start elsewhere', (_, devicesReportPower, orders) => {
+    const cluster = Scene.started({ devicesReportPower });
     cluster.kill('node-1');
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 20_000, 'the service on node-2');
     cluster.settle();

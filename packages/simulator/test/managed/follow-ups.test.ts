@@ -114,8 +114,8 @@ describe('an operator command during a plan', () => {
         ({ kind, seq, resource, data }) =>
           kind === 'operation-started' && resource === last && data.operation === 'start' && seq > (accepted?.seq ?? 0),
       );
-      expect(accepted, cluster.story()).toBeDefined();
-      expect(after, `${durationMs} ms\n${cluster.story()}`).toEqual([]);
+      expect(accepted, cluster.trace()).toBeDefined();
+      expect(after, `${durationMs} ms\n${cluster.trace()}`).toEqual([]);
     }
   });
 });

@@ -226,7 +226,7 @@ describe('a slow migration', () => {
       expect.stringMatching(/^(start|stop) /),
     );
     expect([nodeOf(cluster), cluster.core(source).status().failures]).toEqual([target, []]);
-    expect(cluster.story()).not.toContain(`and also on ${source}`);
+    expect(cluster.trace()).not.toContain(`and also on ${source}`);
   });
 
   it.each<[string, (cluster: Scene, ends: ReturnType<typeof move>) => unknown, string]>([

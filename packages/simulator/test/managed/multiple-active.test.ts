@@ -16,13 +16,13 @@ function everywhere(settings: string, agent: SceneOptions['agent'] = () => null)
   return cluster;
 }
 
-const isTold = (cluster: Scene, words: RegExp): boolean => cluster.told.some((text) => words.test(text));
+const hasAlert = (cluster: Scene, words: RegExp): boolean => cluster.alerts.some((text) => words.test(text));
 
 it.each(['stop-start', 'block'])('sends an alert with multiple-active %s', (policy) => {
   const cluster = everywhere(`multiple-active: ${policy}`);
   cluster.ask('node-1', CLEANUP);
   cluster.runUntil(
-    () => isTold(cluster, /^single is active on node-1, node-2 and node-3 at the same time/),
+    () => hasAlert(cluster, /^single is active on node-1, node-2 and node-3 at the same time/),
     5000,
     'the alert',
   );
@@ -30,7 +30,7 @@ it.each(['stop-start', 'block'])('sends an alert with multiple-active %s', (poli
 
 it('sends an alert when a monitor for the stopped role finds the extra instances', () => {
   const cluster = everywhere('operations: { monitor: [{ interval: 10s }, { interval: 3s, role: Stopped }] }');
-  cluster.runUntil(() => isTold(cluster, /^single is active on .* at the same time/), 10_000, 'the alert');
+  cluster.runUntil(() => hasAlert(cluster, /^single is active on .* at the same time/), 10_000, 'the alert');
 });
 
 it('also stops the instance that is probed last before starting the resource again', () => {
@@ -66,14 +66,14 @@ it('sends no alert for the instances of a clone that is removed while they are b
   cluster.ask('node-1', CLEANUP);
   cluster.ask('node-1', { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });
   cluster.settle();
-  expect([cluster.placeOf('cache'), isTold(cluster, /at the same time/)]).toEqual([null, false]);
+  expect([cluster.placeOf('cache'), hasAlert(cluster, /at the same time/)]).toEqual([null, false]);
 });
 
 it('sends an alert when probes find a resource in maintenance mode on several nodes', () => {
   const cluster = everywhere('multiple-active: stop-start');
   cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['single'] });
   cluster.ask('node-1', CLEANUP);
-  cluster.runUntil(() => isTold(cluster, /^single is active on .* at the same time/), 5000, 'the alert');
+  cluster.runUntil(() => hasAlert(cluster, /^single is active on .* at the same time/), 5000, 'the alert');
 });
 
 it.each(['single', 'its node'])(

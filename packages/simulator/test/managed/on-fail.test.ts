@@ -3,7 +3,7 @@
  * restarts.
  */
 import { describe, expect, it } from 'vitest';
-import { WhatIsBlockedIsLeftAlone } from '../../src/managed/checkers/blocked.ts';
+import { BlockedResourcesAreNotTouched } from '../../src/managed/checkers/blocked.ts';
 import { DATA, documentOf } from '../../src/managed/world/documents.ts';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -23,7 +23,7 @@ function failed(operation: string, policy: string): { readonly cluster: Scene; r
       isBroken && kind === operation && resource === 'single' ? { exitCode: 1, takesEffect: false } : null,
   });
   cluster.cluster.addChecker(
-    new WhatIsBlockedIsLeftAlone(cluster.cluster, (each) => policy === 'block' && each === operation),
+    new BlockedResourcesAreNotTouched(cluster.cluster, (each) => policy === 'block' && each === operation),
   );
   const node = cluster.placeOf('single') ?? '';
   if (operation === 'monitor') cluster.crash('single');

@@ -164,11 +164,11 @@ it('the event log describes a pending probe as a probe, not as a start', () => {
     cluster.ask('node-1', { type: 'cleanup', resource, node: null }),
   );
   cluster.settle();
-  const told = cluster
+  const messages = cluster
     .core('node-1')
     .state.journal.filter(({ seq, kind }) => seq > (first?.acceptance?.seq ?? 0) && kind === 'transition-started')
     .map(({ message }) => message);
-  expect(told).toEqual([expect.stringMatching(/^start single on node-[12], probe cache$/)]);
+  expect(messages).toEqual([expect.stringMatching(/^start single on node-[12], probe cache$/)]);
 });
 
 describe('incidents during a command', () => {

@@ -86,7 +86,7 @@ describe('a partition between two nodes', () => {
     cluster.cluster.ring.losesFrame = null;
     cluster.settle();
     cluster.runFor(60_000);
-    expect([cluster.fenced, cluster.told]).toEqual([[], []]);
+    expect([cluster.fenced, cluster.alerts]).toEqual([[], []]);
     cluster.expectService('node-1');
   });
 
@@ -106,17 +106,17 @@ describe('a partition between two nodes', () => {
 describe('a peer that the ring rejects', () => {
   it('causes a warning for as long as it is rejected', () => {
     const cluster = Scene.started();
-    const tell = (refusedPeers: readonly { peer: string; reason: string }[]): void => {
+    const reportRefusedPeers = (refusedPeers: readonly { peer: string; reason: string }[]): void => {
       const time = { nowMs: cluster.nowMs, epochMs: 1_700_000_000_000 + cluster.nowMs };
       cluster
         .core('node-1')
         .step({ type: 'links', links: [], refusedPeers, estrangedPeers: [], detectionSkewMs: 250, ...time });
     };
-    tell([{ peer: '10.1.0.9', reason: 'it has another key' }]);
+    reportRefusedPeers([{ peer: '10.1.0.9', reason: 'it has another key' }]);
     const [warning] = cluster.core('node-1').status().warnings;
     expect(warning?.code).toBe('NYX_CLUSTER_SETTINGS_DIFFER');
     expect(warning?.message).toContain('10.1.0.9 is not allowed to join: it has another key');
-    tell([]);
+    reportRefusedPeers([]);
     expect(cluster.warnings('node-1')).toEqual([]);
   });
 });

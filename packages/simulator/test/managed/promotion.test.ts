@@ -242,11 +242,11 @@ describe('a promotable resource', () => {
 
 describe('clone instances', () => {
   /** The notifications sent to agents, in order, such as `node-1 pre promote`. */
-  const told: string[] = [];
+  const notifications: string[] = [];
   const listening: SceneOptions = {
     agent(operation: OperationInFlight, node: string) {
       const { event } = operation.notify ?? {};
-      if (operation.kind === 'notify' && event) told.push(`${node} ${event.type} ${event.operation}`);
+      if (operation.kind === 'notify' && event) notifications.push(`${node} ${event.type} ${event.operation}`);
       return null;
     },
   };
@@ -263,23 +263,25 @@ describe('clone instances', () => {
         return null;
       },
     });
-    told.splice(0);
+    notifications.splice(0);
     seen.splice(0);
     cluster.ask('node-1', { type: 'move', resource: DATA, node: 'node-2' });
     cluster.settle();
     const rounds = ['pre demote', 'post demote', 'pre promote', 'post promote'];
-    expect(told.toSorted()).toEqual(
+    expect(notifications.toSorted()).toEqual(
       ['node-1', 'node-2'].flatMap((node) => rounds.map((round) => `${node} ${round}`)).toSorted(),
     );
-    expect(told.map((line) => line.slice('node-1 '.length))).toEqual(rounds.flatMap((round) => [round, round]));
+    expect(notifications.map((line) => line.slice('node-1 '.length))).toEqual(
+      rounds.flatMap((round) => [round, round]),
+    );
     expect(seen).toEqual([['node-2', ['node-1'], ['node-1']]]);
   });
 
   it('are notified of the stop of a fenced instance before another is promoted', () => {
     const cluster = started(listening);
-    told.splice(0);
+    notifications.splice(0);
     cluster.lose('node-1');
-    expect(told).toEqual(['node-2 post stop', 'node-2 pre promote', 'node-2 post promote']);
+    expect(notifications).toEqual(['node-2 post stop', 'node-2 pre promote', 'node-2 post promote']);
     cluster.expectService('node-2');
   });
 

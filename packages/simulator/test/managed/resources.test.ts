@@ -68,7 +68,7 @@ describe('resources', () => {
     cluster.settle();
     expect(
       cluster.cluster.hosts.filter(({ agents }) => agents?.active.has('web')),
-      cluster.story(),
+      cluster.trace(),
     ).toHaveLength(1);
   });
 

@@ -23,7 +23,7 @@ import { DETECTION_SKEW_MS, ringScenario } from '../../src/managed/scenario/ring
 import { conditionOf } from '../../src/managed/script/conditions.ts';
 import type { FenceRun } from '../../src/managed/world/fence-devices.ts';
 import type { AgentRun } from '../../src/managed/world/host-agents.ts';
-import { type Behaviour, ManagedCluster } from '../../src/managed/world/managed-cluster.ts';
+import { type ClusterBehavior, ManagedCluster } from '../../src/managed/world/managed-cluster.ts';
 import type { ManagedHost } from '../../src/managed/world/managed-host.ts';
 import { SeededRandom } from '../../src/world/seeded-random.ts';
 import { document, GROUP } from './documents.ts';
@@ -45,7 +45,7 @@ export interface SceneOptions {
   readonly deviceWorks?: (target: string) => boolean;
   readonly deviceMs?: number;
   /** If false, fence devices can fence a node but cannot report its power state. */
-  readonly devicesTell?: boolean;
+  readonly devicesReportPower?: boolean;
   /** If true, fence devices report success without cutting the power. */
   readonly deviceLies?: boolean;
   /**
@@ -64,10 +64,10 @@ const STEP_MS = 5;
 const PLANNING_MS = 10;
 const AGENT_MS = 30;
 const DEVICE_MS = 100;
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /** Records resource operations and fencing, one line each. */
-class Diary implements ManagedChecker {
+class OperationLog implements ManagedChecker {
   readonly property = 'no property: this checker only records';
   evaluations = 0;
   readonly lines: string[] = [];
@@ -75,7 +75,7 @@ class Diary implements ManagedChecker {
   /** The results of attribute writes, by write ID. */
   readonly attributesWritten = new Map<string, Effects['attributesWritten'][number]>();
   /** The texts of the delivered alerts. */
-  readonly told: string[] = [];
+  readonly alerts: string[] = [];
   /** By host: how many times its manager has written the full state to disk. */
   readonly stateWrites = new Map<string, number>();
   /** The total number of planning steps across all managers. */
@@ -96,7 +96,7 @@ class Diary implements ManagedChecker {
   }
 
   onAlert(_host: ManagedHost, { news }: AlertEffect): void {
-    this.told.push(news.text);
+    this.alerts.push(news.text);
   }
 
   onRegistered({ name }: ManagedHost): void {
@@ -111,8 +111,8 @@ class Diary implements ManagedChecker {
 
 export class Scene {
   readonly cluster: ManagedCluster;
-  readonly #diary = new Diary();
-  readonly #story: string[] = [];
+  readonly #operationLog = new OperationLog();
+  readonly #traceLines: string[] = [];
   #writes = 0;
 
   constructor(options: SceneOptions = {}) {
@@ -127,15 +127,15 @@ export class Scene {
         hasOtherNetwork: false,
         detectionSkewMs: DETECTION_SKEW_MS,
       },
-      behaviourOf(options),
+      behaviorOf(options),
       new SeededRandom('scene'),
-      (words) => this.#story.push(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
+      (words) => this.#traceLines.push(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
     this.cluster = cluster;
     cluster.ring.watchdogs.begin(cluster.ring.hosts);
     for (const host of cluster.hosts) host.document = documents[host.name] ?? text;
     if (!isUnjudged) for (const checker of managedCheckers(cluster)) cluster.addChecker(checker);
-    cluster.addChecker(this.#diary);
+    cluster.addChecker(this.#operationLog);
   }
 
   /** Returns a booted and settled cluster. By default, node-1 runs the service. */
@@ -157,10 +157,10 @@ export class Scene {
     while (this.cluster.queue.runNext(endMs));
   }
 
-  runUntil(done: () => boolean, limitMs = PATIENCE_MS, what = 'the expected state'): void {
+  runUntil(done: () => boolean, limitMs = TIMEOUT_MS, what = 'the expected state'): void {
     const endMs = this.nowMs + limitMs;
     while (!done()) {
-      if (this.nowMs >= endMs) throw new Error(`${what} was not reached in ${limitMs} ms\n${this.story()}`);
+      if (this.nowMs >= endMs) throw new Error(`${what} was not reached in ${limitMs} ms\n${this.trace()}`);
       this.runFor(STEP_MS);
     }
   }
@@ -169,7 +169,7 @@ export class Scene {
   settle(): void {
     // Let the DC plan first. Until then, it does not know that the last event requires any work.
     this.runFor(PLANNING_MS);
-    this.runUntil(() => conditionOf(this.cluster, null, 'settled') === null, PATIENCE_MS, 'a settled cluster');
+    this.runUntil(() => conditionOf(this.cluster, null, 'settled') === null, TIMEOUT_MS, 'a settled cluster');
   }
 
   // Hosts.
@@ -279,9 +279,9 @@ export class Scene {
     this.#writes += 1;
     const writeId = `write-${this.#writes}`;
     this.host(name).manager?.take({ type: 'write-attributes', writeId, changes });
-    this.runUntil(() => this.#diary.attributesWritten.has(writeId), 30_000, 'attributes written');
-    const refusal = this.#diary.attributesWritten.get(writeId)?.refusal ?? null;
-    if (refusal?.code !== 'NYX_CLUSTER_NOT_READY') return expect(refusal, this.story()).toBeNull();
+    this.runUntil(() => this.#operationLog.attributesWritten.has(writeId), 30_000, 'attributes written');
+    const refusal = this.#operationLog.attributesWritten.get(writeId)?.refusal ?? null;
+    if (refusal?.code !== 'NYX_CLUSTER_NOT_READY') return expect(refusal, this.trace()).toBeNull();
     this.runFor(STEP_MS);
     this.write(name, ...changes);
   }
@@ -293,12 +293,12 @@ export class Scene {
 
   /** The total number of planning steps across all managers. */
   get plans(): number {
-    return this.#diary.plans;
+    return this.#operationLog.plans;
   }
 
   /** Returns how many times a host's manager has written the full state to disk. */
   stateWrites(name: string): number {
-    return this.#diary.stateWrites.get(name) ?? 0;
+    return this.#operationLog.stateWrites.get(name) ?? 0;
   }
 
   // Observations.
@@ -310,7 +310,7 @@ export class Scene {
 
   /** The log of agent and fencing operations, such as `start web node-1` and `fenced node-1 by node-2`. */
   get log(): readonly string[] {
-    return this.#diary.lines;
+    return this.#operationLog.lines;
   }
 
   get fenced(): readonly string[] {
@@ -318,13 +318,13 @@ export class Scene {
   }
 
   /** The texts of the delivered alerts. */
-  get told(): readonly string[] {
-    return this.#diary.told;
+  get alerts(): readonly string[] {
+    return this.#operationLog.alerts;
   }
 
   /** The diverged histories that members have saved. */
   get diverged(): readonly { readonly document: string }[] {
-    return this.#diary.diverged;
+    return this.#operationLog.diverged;
   }
 
   /** Returns the codes of a manager's current warnings. */
@@ -335,18 +335,24 @@ export class Scene {
   }
 
   /** Returns the full trace, for the message of a failing test. */
-  story(): string {
-    return this.#story.join('\n');
+  trace(): string {
+    return this.#traceLines.join('\n');
   }
 
   /** Asserts that every member of the service really runs on `node`. */
   expectService(node: string): void {
-    for (const resource of GROUP) expect(this.placeOf(resource), this.story()).toBe(node);
+    for (const resource of GROUP) expect(this.placeOf(resource), this.trace()).toBe(node);
   }
 }
 
-function behaviourOf(options: SceneOptions): Behaviour {
-  const { agent, deviceWorks = () => true, deviceMs = DEVICE_MS, deviceLies = false, devicesTell = true } = options;
+function behaviorOf(options: SceneOptions): ClusterBehavior {
+  const {
+    agent,
+    deviceWorks = () => true,
+    deviceMs = DEVICE_MS,
+    deviceLies = false,
+    devicesReportPower = true,
+  } = options;
   return {
     agent: ({ name }, operation) => {
       const wanted = agent?.(operation, name) ?? {};
@@ -360,7 +366,7 @@ function behaviourOf(options: SceneOptions): Behaviour {
       answerMs: deviceMs,
       looksAt: 0.5,
       says: options.deviceSays?.(target) ?? null,
-      succeeds: devicesTell && deviceWorks(target),
+      succeeds: devicesReportPower && deviceWorks(target),
     }),
     managerRestMs: () => 200,
     bootMs: () => 3000,

@@ -1,7 +1,7 @@
 /** Tests that a revoked ticket stays revoked under any failure, because another site may have acquired it since. */
 import { type TicketState, ticketChanges } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
-import { TicketsAreHeeded } from '../../src/managed/checkers/tickets.ts';
+import { TicketsAreEnforced } from '../../src/managed/checkers/tickets.ts';
 import { ticketConstraint } from '../../src/managed/world/tickets.ts';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -13,7 +13,7 @@ const REVOKE = { type: 'ticket', ticket: 'site', state: 'revoked' } as const;
 function granted({ nodeCount = 2, ...options }: SceneOptions = {}): Scene {
   const text = document(`constraints:\n  - ${ticketConstraint(NEED)}\n`, nodeCount);
   const cluster = new Scene({ ...options, nodeCount, document: text });
-  cluster.cluster.addChecker(new TicketsAreHeeded(cluster.cluster, [NEED]));
+  cluster.cluster.addChecker(new TicketsAreEnforced(cluster.cluster, [NEED]));
   cluster.boot();
   cluster.settle();
   cluster.ask('node-1', { ...REVOKE, state: 'granted' });
@@ -36,7 +36,7 @@ function onAnswer(cluster: Scene, then: (refusal: string | null) => void): void 
   });
 }
 
-function tellAsBooth(cluster: Scene, name: string, state: TicketState): void {
+function setTicketAsBooth(cluster: Scene, name: string, state: TicketState): void {
   const changes = ticketChanges('site', state, 0);
   cluster.host(name).manager?.take({ type: 'write-attributes', writeId: state, changes });
 }
@@ -54,7 +54,7 @@ describe('a ticket change from booth', () => {
         answers.push(refusal);
         for (const { name } of cluster.cluster.hosts) cluster.restartManager(name);
       });
-      tellAsBooth(cluster, 'node-2', state);
+      setTicketAsBooth(cluster, 'node-2', state);
       cluster.runUntil(() => answers.length > 0);
       cluster.settle();
       expect(answers).toEqual([null]);
@@ -68,7 +68,7 @@ describe('a ticket change from booth', () => {
     cluster.runUntil(() => cluster.core('node-3').state.dc === 'node-3');
     const answers: (string | null)[] = [];
     onAnswer(cluster, (refusal) => answers.push(refusal));
-    tellAsBooth(cluster, 'node-3', 'revoked');
+    setTicketAsBooth(cluster, 'node-3', 'revoked');
     cluster.runUntil(() => answers.length > 0);
     expect(answers).toEqual(['NYX_CLUSTER_NOT_DURABLE']);
     expect(isGranted(cluster, 'node-3')).toBe(false);

@@ -93,7 +93,7 @@ it('resources left running on a fabric-fenced node are stopped on that node only
   cluster.runUntil(() => unfencings(cluster).length === 4, 120_000, 'node-3 unfenced');
   cluster.settle();
   const since = cluster.log.slice(before).filter((line) => /^(start|stop) /.test(line));
-  expect(since, cluster.story()).toEqual(['stop web node-3', 'stop address node-3', 'stop disk node-3']);
+  expect(since, cluster.trace()).toEqual(['stop web node-3', 'stop address node-3', 'stop disk node-3']);
   cluster.expectService('node-1');
 });
 
@@ -134,11 +134,11 @@ it('a fabric-fenced node that cannot stop its resources needs a reboot, and the 
   cluster.cut('node-3');
   cluster.runUntil(() => runsOn(cluster, 'web', 'node-1'), 30_000, 'the service on node-1');
   cluster.heal();
-  const awaited = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
-  cluster.runUntil(() => awaited().includes('Reboot node-3'), 120_000, 'the advice to reboot');
+  const pending = (): string => cluster.core('node-1').status().nodes[2]?.pending ?? '';
+  cluster.runUntil(() => pending().includes('Reboot node-3'), 120_000, 'the advice to reboot');
   expect(unfencings(cluster)).toHaveLength(3);
   expect(cluster.warnings('node-1')).toContain('NYX_CLUSTER_UNFENCING_FAILS');
-  for (const resource of GROUP) expect(runsOn(cluster, resource, 'node-1'), cluster.story()).toBe(true);
+  for (const resource of GROUP) expect(runsOn(cluster, resource, 'node-1'), cluster.trace()).toBe(true);
   cluster.kill('node-3');
   cluster.boot('node-3');
   cluster.runUntil(() => unfencings(cluster).length === 4, 120_000, 'node-3 unfenced');

@@ -24,7 +24,7 @@ const TOUCHES: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migra
 /** An operation scheduled before the failure was known can still arrive within this time. */
 const ON_ITS_WAY_MS = 20;
 
-export class WhatIsBlockedIsLeftAlone implements ManagedChecker {
+export class BlockedResourcesAreNotTouched implements ManagedChecker {
   readonly property = 'a blocked resource is neither touched nor started elsewhere';
   evaluations = 0;
   readonly #cluster: ManagedCluster;

@@ -50,7 +50,7 @@ export interface ManagedChecker {
    */
   readonly needsOneHistory?: boolean;
   /** True if the property does not hold when the configuration fences nodes for resource failures. */
-  readonly needsLenience?: boolean;
+  readonly needsNoFencingOnFailure?: boolean;
   /** How many times the property was evaluated in a situation where it applied. */
   evaluations: number;
   /** Called when a resource starts or stops running on a host. */
@@ -60,7 +60,7 @@ export interface ManagedChecker {
   /** Called when a manager runs a resource agent on its own host. */
   onOperation?(host: ManagedHost, operation: OperationInFlight): void;
   /** Called when a fence agent is started on `host`. */
-  onIsolation?(host: ManagedHost, order: FenceOrder): void;
+  onFencing?(host: ManagedHost, order: FenceOrder): void;
   /** Called when the host regains write access to the shared disk. */
   onRegistered?(host: ManagedHost): void;
   onBoot?(host: ManagedHost): void;

@@ -4,11 +4,11 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-export class NodesAreIsolatedByOthers implements ManagedChecker {
+export class NoNodeFencesItself implements ManagedChecker {
   readonly property = 'no node fences itself';
   evaluations = 0;
 
-  onIsolation({ name }: ManagedHost, { target }: FenceOrder): void {
+  onFencing({ name }: ManagedHost, { target }: FenceOrder): void {
     this.evaluations++;
     if (name === target) throw new Violation(this.property, `${name} asked its own fence device to fence it`);
   }

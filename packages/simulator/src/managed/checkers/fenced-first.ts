@@ -9,7 +9,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-export class LostNodesAreIsolatedFirst implements ManagedChecker {
+export class LostNodesAreFencedFirst implements ManagedChecker {
   readonly property = 'a lost node is fenced before its resources are started or promoted elsewhere';
   evaluations = 0;
   readonly #cluster: ManagedCluster;

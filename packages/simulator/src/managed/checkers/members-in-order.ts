@@ -25,7 +25,7 @@ export class MembersStartInOrder implements ManagedChecker {
     if (operation === 'monitor') return;
     this.#latest.set(`${host.name} ${resource}`, operation);
     const before = SERVICE_MEMBERS[SERVICE_MEMBERS.indexOf(resource) - 1];
-    if (operation !== 'start' || before === undefined || this.#cluster.hurried === 'start') return;
+    if (operation !== 'start' || before === undefined || this.#cluster.unorderedAction === 'start') return;
     // An unmanaged member is never started. The following members proceed as if it were running.
     if (!host.manager || !managedResources(host.manager.core, host.name).includes(before)) return;
     this.evaluations++;

@@ -19,21 +19,19 @@ const SETTLED_MS = 2000;
 const CARRIED_OUT = ['NYX_CLUSTER_OUTCOME_UNKNOWN', 'NYX_CLUSTER_NOT_DURABLE'];
 
 /** True if the operator's command explicitly fences a node. */
-const asksForIsolation = (
-  command: ClusterCommand,
-): command is Extract<ClusterCommand, { type: 'fence' | 'rehearse' }> =>
+const requestsFencing = (command: ClusterCommand): command is Extract<ClusterCommand, { type: 'fence' | 'rehearse' }> =>
   command.type === 'fence' || command.type === 'rehearse';
 
-export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
+export class NoNeedlessFencing implements ManagedChecker {
   readonly property = 'a reachable node without a failed stop is never fenced';
-  readonly needsLenience = true;
+  readonly needsNoFencingOnFailure = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #wanted = new Set<string>();
   /** When each host last lost power. */
   readonly #powerLossMs = new Map<ManagedHost, number>();
   /** The last time that no ring daemon was running. Knowledge from before that time may have been lost. */
-  #nobodyMs = 0;
+  #allDownMs = 0;
   /** By pair of hosts: since when they have been in the same ring without interruption. */
   readonly #togetherSinceMs = new Map<string, number>();
 
@@ -44,13 +42,13 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
   onPowerLoss(host: ManagedHost): void {
     const { hosts, queue } = this.#cluster;
     this.#powerLossMs.set(host, queue.nowMs);
-    if (!hosts.some(({ ring }) => ring.isUp)) this.#nobodyMs = queue.nowMs;
+    if (!hosts.some(({ ring }) => ring.isUp)) this.#allDownMs = queue.nowMs;
   }
 
   onAnswer(request: OperatorRequest): void {
     const { command } = request;
     const code = refusalOf(request);
-    if (asksForIsolation(command) && (code === null || CARRIED_OUT.includes(code))) this.#wanted.add(command.node);
+    if (requestsFencing(command) && (code === null || CARRIED_OUT.includes(code))) this.#wanted.add(command.node);
   }
 
   onLook(): void {
@@ -70,7 +68,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     }
   }
 
-  onIsolation(host: ManagedHost, { target }: FenceOrder): void {
+  onFencing(host: ManagedHost, { target }: FenceOrder): void {
     this.evaluations++;
     const reason = this.#needless(host, this.#cluster.host(target));
     if (reason !== null) throw new Violation(this.property, `${host.name} is fencing ${target}, ${reason}`);
@@ -95,7 +93,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     if (!target.ring.isUp) {
       const isBooting = !target.hasStartedRing && nowMs - target.poweredSinceMs < BOOT_MS;
       // A node that saw the target fail cannot know that the target is already booting.
-      const isMissed = (this.#powerLossMs.get(target) ?? 0) > this.#nobodyMs;
+      const isMissed = (this.#powerLossMs.get(target) ?? 0) > this.#allDownMs;
       return isBooting && !isMissed ? 'which has only just been powered on' : null;
     }
     if (!this.#areTogether(host, target)) return null;
@@ -110,7 +108,7 @@ export class OnlyTheUnreachableAreIsolated implements ManagedChecker {
     return (
       this.#wanted.has(target.name) ||
       this.#cluster.requests.some(({ command, answer }) => {
-        return asksForIsolation(command) && command.node === target.name && answer === null;
+        return requestsFencing(command) && command.node === target.name && answer === null;
       })
     );
   }

@@ -12,7 +12,7 @@ import type { ManagedChecker } from './checker.ts';
 const TIMES_MAX = 100;
 const WITHIN_MS = 10_000;
 
-export class NothingGoesInCircles implements ManagedChecker {
+export class OperationsDoNotLoop implements ManagedChecker {
   readonly property = 'no operation is repeated in an endless loop';
   evaluations = 0;
   readonly #cluster: ManagedCluster;

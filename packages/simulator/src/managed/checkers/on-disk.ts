@@ -8,7 +8,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker, OperatorRequest } from './checker.ts';
 
 /** Commands that are acknowledged once every current member has written them to disk. */
-const IN_FORCE_ONCE_WRITTEN: readonly string[] = [
+const NEEDS_ALL_DISKS: readonly string[] = [
   'configure',
   'standby',
   'unstandby',
@@ -22,11 +22,11 @@ const IN_FORCE_ONCE_WRITTEN: readonly string[] = [
   'end-sessions',
 ];
 /** Commands that are acknowledged once a majority has written them to disk (one node in a two-node cluster). */
-const ANSWERED_ONCE_WRITTEN: readonly string[] = ['move', 'cleanup', 'restart'];
+const NEEDS_MAJORITY_OF_DISKS: readonly string[] = ['move', 'cleanup', 'restart'];
 
 type Acceptance = { readonly seq: number; readonly version: number; readonly summary: string };
 
-export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
+export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
   readonly property = 'acknowledged changes are on disk';
   readonly needsOneHistory = true;
   evaluations = 0;
@@ -41,14 +41,14 @@ export class WhatIsAcknowledgedIsOnDisk implements ManagedChecker {
     const { acceptance } = answer;
     const { hosts } = this.#cluster;
     const lacking = (host: ManagedHost): boolean => !this.#hasChange(host, id, acceptance);
-    if (IN_FORCE_ONCE_WRITTEN.includes(command.type)) {
+    if (NEEDS_ALL_DISKS.includes(command.type)) {
       this.evaluations++;
       const { nodes = [] } = this.#cluster.host(name).manager?.core.state ?? {};
       const members = nodes.filter(({ condition }) => condition === 'member').map((node) => node.name);
       const without = hosts.filter((host) => members.includes(host.name) && lacking(host));
       if (without.length > 0)
         this.#fail(name, id, `it is not on the disk of ${without.map((host) => host.name).join(' and ')}`);
-    } else if (ANSWERED_ONCE_WRITTEN.includes(command.type)) {
+    } else if (NEEDS_MAJORITY_OF_DISKS.includes(command.type)) {
       this.evaluations++;
       const isWritten = ({ disk }: ManagedHost): boolean =>
         disk.read()?.journal.some(({ seq, message }) => seq === acceptance.seq && message === acceptance.summary) ??

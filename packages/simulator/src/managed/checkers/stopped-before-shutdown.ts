@@ -3,7 +3,7 @@ import { Violation } from '../../checkers/checker.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, managedResources } from './checker.ts';
 
-export class NothingIsLeftBehind implements ManagedChecker {
+export class ResourcesStopBeforeShutdown implements ManagedChecker {
   readonly property = 'a node stops all managed resources before it shuts down gracefully';
   evaluations = 0;
 

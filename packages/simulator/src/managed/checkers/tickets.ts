@@ -19,7 +19,7 @@ const WITHHOLDS_IF = { granted: false, standby: true } as const;
 type Aspect = keyof typeof WITHHOLDS_IF;
 const ASPECTS: readonly Aspect[] = ['granted', 'standby'];
 
-interface Word {
+interface TicketRequest {
   readonly ticket: string;
   readonly aspect: Aspect;
   readonly withholds: boolean;
@@ -40,13 +40,13 @@ const isWithheldFor = ({ core }: ManagerProcess, owner: string, name: Aspect): b
 const LOOKS_TO_PLAN = 2;
 const STARTS: readonly string[] = ['start', 'migrate_to'];
 
-export class TicketsAreHeeded implements ManagedChecker {
+export class TicketsAreEnforced implements ManagedChecker {
   readonly property = 'a withheld ticket stays withheld, and dependent resources stop and are not started or promoted';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #needs: readonly TicketTerms[];
   /** Ticket requests by command ID or write ID. */
-  readonly #words = new Map<string, Word>();
+  readonly #requests = new Map<string, TicketRequest>();
   #looksRunningOn = 0;
 
   constructor(cluster: ManagedCluster, needs: readonly TicketTerms[]) {
@@ -62,7 +62,7 @@ export class TicketsAreHeeded implements ManagedChecker {
       this.#note(input.commandId, manager, ticketChanges(input.command.ticket, input.command.state, 0));
     for (const { writeId, refusal } of effects.attributesWritten) this.#end(writeId, refusal === null);
     for (const reply of effects.replies) this.#end(reply.commandId, 'acceptance' in reply);
-    for (const word of this.#words.values()) {
+    for (const word of this.#requests.values()) {
       if (word.manager.isOver) word.endedMs ??= this.#cluster.queue.nowMs;
       if (word.unaware.includes(manager) && isWithheldFor(manager, word.ticket, word.aspect))
         word.unaware = word.unaware.filter((each) => each !== manager);
@@ -76,12 +76,12 @@ export class TicketsAreHeeded implements ManagedChecker {
       if (scope !== 'ticket' || aspect === undefined) continue;
       const withholds = (value === 'true') === WITHHOLDS_IF[aspect];
       const open = { endedMs: null, isAcknowledged: false, unaware: [] };
-      this.#words.set(id, { ticket, aspect, withholds, manager, askedMs, ...open });
+      this.#requests.set(id, { ticket, aspect, withholds, manager, askedMs, ...open });
     }
   }
 
   #end(id: string, isAcknowledged: boolean): void {
-    const word = this.#words.get(id);
+    const word = this.#requests.get(id);
     if (!word) return;
     word.endedMs = this.#cluster.queue.nowMs;
     word.isAcknowledged = isAcknowledged;
@@ -96,7 +96,7 @@ export class TicketsAreHeeded implements ManagedChecker {
    * revoked.
    */
   #isSurelyWithheld(ticket: string, aspect: Aspect, manager: ManagerProcess): boolean {
-    const words = [...this.#words.values()].filter((word) => word.ticket === ticket && word.aspect === aspect);
+    const words = [...this.#requests.values()].filter((word) => word.ticket === ticket && word.aspect === aspect);
     const ends = words.filter(({ withholds }) => !withholds).map(({ endedMs }) => endedMs ?? Number.POSITIVE_INFINITY);
     if (aspect === 'granted' && ends.length === 0) return true;
     const allowedMs = Math.max(0, ...ends);

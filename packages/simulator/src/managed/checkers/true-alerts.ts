@@ -16,7 +16,7 @@ interface Reading {
   readonly text: string;
 }
 
-export class PeopleAreToldTheTruth implements ManagedChecker {
+export class AlertsAreTrue implements ManagedChecker {
   readonly property = 'alerts are true and sent once';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -83,9 +83,9 @@ export class PeopleAreToldTheTruth implements ManagedChecker {
     for (const [subject, { event }] of this.#last) {
       // A resource that was removed from the configuration needs no recovery alert.
       if (subject !== 'redundancy' && !state?.document.includes(`${subject}:`)) continue;
-      const isAmiss = state?.troubles.some((trouble) => (trouble.subject ?? 'redundancy') === subject) ?? false;
+      const hasOpenIncident = state?.troubles.some((trouble) => (trouble.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;
-      if ((event === 'service-down' || event === 'redundancy-lost') && !isAmiss)
+      if ((event === 'service-down' || event === 'redundancy-lost') && !hasOpenIncident)
         throw new Violation(
           this.property,
           `the last alert about ${subject} was ${event}, and no recovery alert is pending`,

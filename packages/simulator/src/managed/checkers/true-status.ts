@@ -11,7 +11,7 @@ import type { ManagedChecker } from './checker.ts';
 const NOTICED_MS = 35_000;
 const LOOKS_BETWEEN = 8;
 
-export class WhatIsSaidIsSo implements ManagedChecker {
+export class ReportedStatusIsTrue implements ManagedChecker {
   readonly property = 'the reported status of nodes and resources is true';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -27,7 +27,7 @@ export class WhatIsSaidIsSo implements ManagedChecker {
     const wrong = new Set<string>();
     for (const host of this.#cluster.hosts) {
       this.#refuseAccusations(host);
-      if (host.answers) for (const words of this.#mistakes(host)) wrong.add(words);
+      if (host.answers) for (const words of this.#falseReports(host)) wrong.add(words);
     }
     const { nowMs } = this.#cluster.queue;
     for (const words of this.#sinceMs.keys()) if (!wrong.has(words)) this.#sinceMs.delete(words);
@@ -43,21 +43,21 @@ export class WhatIsSaidIsSo implements ManagedChecker {
    */
   #refuseAccusations({ name, manager }: ManagedHost): void {
     for (const [device, { disproof, callsOff = [] }] of Object.entries(manager?.core.state.devices ?? {})) {
-      if (callsOff.length > 0 && callsOff.every((node) => this.#cluster.behaviour.calledOff?.has(node))) continue;
+      if (callsOff.length > 0 && callsOff.every((node) => this.#cluster.behavior.calledOff?.has(node))) continue;
       if (disproof !== null) throw new Violation(this.property, `${name} no longer trusts ${device}: ${disproof}`);
     }
   }
 
-  #mistakes(host: ManagedHost): readonly string[] {
+  #falseReports(host: ManagedHost): readonly string[] {
     const status = host.manager?.core.status();
     if (!status || (status.manager.state !== 'member' && status.manager.state !== 'dc')) return [];
     return [
-      ...status.nodes.flatMap(({ name, state }) => this.#nodeMistake(host, name, state)),
-      ...status.resources.flatMap(({ id, state, activeOn }) => this.#resourceMistake(host, id, state, activeOn)),
+      ...status.nodes.flatMap(({ name, state }) => this.#falseNodeReports(host, name, state)),
+      ...status.resources.flatMap(({ id, state, activeOn }) => this.#falseResourceReports(host, id, state, activeOn)),
     ];
   }
 
-  #nodeMistake(host: ManagedHost, name: string, state: string): readonly string[] {
+  #falseNodeReports(host: ManagedHost, name: string, state: string): readonly string[] {
     const other = this.#cluster.hosts.find((each) => each.name === name);
     if (!other || state !== 'fenced' || !this.#cluster.canWrite(other)) return [];
     this.evaluations++;
@@ -65,7 +65,7 @@ export class WhatIsSaidIsSo implements ManagedChecker {
     return active.length > 0 ? [`${host.name} reports ${name} as fenced, but it is running ${active.join(', ')}`] : [];
   }
 
-  #resourceMistake(host: ManagedHost, id: string, state: string, activeOn: readonly string[]): readonly string[] {
+  #falseResourceReports(host: ManagedHost, id: string, state: string, activeOn: readonly string[]): readonly string[] {
     if (state !== 'stopped' && state !== 'started') return [];
     this.evaluations++;
     const isOwn = (resource: string): boolean => resource === id || resource.startsWith(`${id}:`);

@@ -31,7 +31,7 @@ const wayIn = (terms: DocumentTerms, resource: string): string =>
  * Describes a resource that is running but is not configured, or is configured differently. Returns `null` if there is
  * none.
  */
-function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): string | null {
+function findUnexpectedResource(cluster: ManagedCluster, terms: DocumentTerms): string | null {
   for (const { name, agents } of cluster.hosts) {
     for (const resource of agents?.active ?? []) {
       if (![...terms.resources, ...addedResources(terms)].includes(resource))
@@ -46,7 +46,7 @@ function whatRunsOtherwise(cluster: ManagedCluster, terms: DocumentTerms): strin
 }
 
 /** Finds a clone that runs fewer instances than it could. Scenarios with such clones never put a node in standby. */
-function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { id: string; words: string } | null {
+function findIncompleteClone({ hosts }: ManagedCluster, terms: DocumentTerms): { id: string; words: string } | null {
   for (const resource of addedResources(terms)) {
     const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
     if (count < Math.min(nodesAllowedFor(resource), terms.nodes.length))
@@ -56,7 +56,7 @@ function whatRunsTooSeldom({ hosts }: ManagedCluster, terms: DocumentTerms): { i
 }
 
 /** Describes why the cluster has not settled. Returns `null` if all nodes are members and no work is pending. */
-export function whatIsUnsettled(cluster: ManagedCluster): string | null {
+export function describeUnsettled(cluster: ManagedCluster): string | null {
   const states = cluster.hosts.map((host) => ({ host, state: host.answers ? host.manager?.core.state : undefined }));
   const silent = states.find(({ state }) => state === undefined);
   if (silent) return `${silent.host.name} has no responding manager`;
@@ -73,18 +73,18 @@ export function whatIsUnsettled(cluster: ManagedCluster): string | null {
  * Describes why the cluster has not fully recovered. Returns `null` if it has settled and every runnable resource is
  * running.
  */
-export function whatIsMissing(
+export function describeIncompleteRecovery(
   cluster: ManagedCluster,
   termsOf: (document: string) => DocumentTerms | null,
 ): string | null {
-  const unsettled = whatIsUnsettled(cluster);
+  const unsettled = describeUnsettled(cluster);
   if (unsettled !== null) return unsettled;
   const state = cluster.hosts[0]?.manager?.core.state;
   const terms = state ? termsOf(state.document) : null;
   const [hold] = state?.holds ?? [];
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
   if (!state || !terms) return 'the current configuration was never submitted by an operator';
-  const foreign = terms.unmanaged === 'all' ? null : whatRunsOtherwise(cluster, terms);
+  const foreign = terms.unmanaged === 'all' ? null : findUnexpectedResource(cluster, terms);
   if (foreign !== null) return foreign;
   const standby = (id: number): boolean => state.attributes[nameOfNode(id)]?.standby === true;
   if (terms.unmanaged === 'all' || terms.nodes.every(standby)) return null;
@@ -93,7 +93,7 @@ export function whatIsMissing(
   const why = (id: string): string | undefined =>
     cluster.hosts[0]?.manager?.core.status().resources.find((resource) => resource.id === id)?.why;
   if (missing !== undefined) return `${missing} is not running: ${why(missing)}`;
-  const short = whatRunsTooSeldom(cluster, terms);
+  const short = findIncompleteClone(cluster, terms);
   if (short !== null) return `${short.words}: ${why(short.id)}`;
   // An unmanaged resource may still run with its old parameters, in which case no monitor finds it.
   const isFound = (resource: string): boolean =>
@@ -105,8 +105,8 @@ export function whatIsMissing(
     subject === DATA
       ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
-  const told = state.troubles.find(({ subject, isTold }) => subject !== null && isTold && isThere(subject));
-  if (told) return `the last alert reported ${told.subject} as down, but it is running`;
+  const staleAlert = state.troubles.find(({ subject, isTold }) => subject !== null && isTold && isThere(subject));
+  if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;
   const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));
   const without = places.find(({ agents }) => !agents?.active.has(DATA));

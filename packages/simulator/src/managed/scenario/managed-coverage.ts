@@ -87,7 +87,7 @@ export class ManagedCoverage implements ManagedChecker {
     this.#startedOn.set(resource, host);
   }
 
-  onIsolation(_host: ManagedHost, _order: FenceOrder): void {
+  onFencing(_host: ManagedHost, _order: FenceOrder): void {
     this.count('fencing operations');
   }
 

@@ -4,7 +4,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS, type ManagedFaultWeights, type ManagedScenario } from './managed-scenario.ts';
 import type { Operators } from './operators.ts';
-import type { DrawnBehaviour } from './random-behavior.ts';
+import type { RandomBehavior } from './random-behavior.ts';
 
 type FaultName = keyof ManagedFaultWeights;
 
@@ -24,7 +24,7 @@ const CARE_INTERVAL_MS = 1000;
 export class ManagedNemesis {
   readonly #cluster: ManagedCluster;
   readonly #scenario: ManagedScenario;
-  readonly #behaviour: DrawnBehaviour;
+  readonly #behavior: RandomBehavior;
   readonly #operators: Operators;
   readonly #random: SeededRandom;
   readonly #skipped: ReadonlySet<number>;
@@ -34,14 +34,14 @@ export class ManagedNemesis {
 
   constructor(
     cluster: ManagedCluster,
-    parts: { readonly scenario: ManagedScenario; readonly behaviour: DrawnBehaviour; readonly operators: Operators },
+    parts: { readonly scenario: ManagedScenario; readonly behavior: RandomBehavior; readonly operators: Operators },
     random: SeededRandom,
     skipped: ReadonlySet<number>,
     onFault: (fault: ManagedFault) => void,
   ) {
     this.#cluster = cluster;
     this.#scenario = parts.scenario;
-    this.#behaviour = parts.behaviour;
+    this.#behavior = parts.behavior;
     this.#operators = parts.operators;
     this.#random = random;
     this.#skipped = skipped;
@@ -56,7 +56,7 @@ export class ManagedNemesis {
   /** Ends the fault phase: repairs the network, disks and devices. Hosts that are down are restarted soon after. */
   healAll(): void {
     this.#isOver = true;
-    this.#behaviour.isCalm = true;
+    this.#behavior.isCalm = true;
     this.#cluster.ring.network.healAll();
     for (const { disk } of this.#cluster.hosts) {
       disk.condition = 'well';
@@ -239,8 +239,8 @@ export class ManagedNemesis {
 
   #breakDevice(host: ManagedHost, random: SeededRandom): string {
     const durationMs = random.pick([2000, 20_000]) * (0.5 + random.unit());
-    this.#behaviour.brokenDevices.add(host.name);
-    this.#cluster.queue.after(durationMs, () => this.#behaviour.brokenDevices.delete(host.name));
+    this.#behavior.brokenDevices.add(host.name);
+    this.#cluster.queue.after(durationMs, () => this.#behavior.brokenDevices.delete(host.name));
     return `the fence device of ${host.name} is broken for ${durationMs.toFixed(0)} ms`;
   }
 

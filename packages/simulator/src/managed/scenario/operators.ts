@@ -3,7 +3,7 @@ import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
-import { isolatesForFailures, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
+import { fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 
 export type OperatorAct =
   | 'standby'
@@ -175,7 +175,7 @@ export class Operators {
 function otherSettings(settings: readonly RareSetting[], random: SeededRandom): readonly RareSetting[] {
   return RARE_SETTINGS.flatMap((choices) => {
     const kept = choices.filter((choice) => settings.includes(choice));
-    if (isolatesForFailures(choices) || random.chance(0.7)) return kept;
+    if (fencesOnFailure(choices) || random.chance(0.7)) return kept;
     return random.chance(0.5) ? [random.pick(choices)] : [];
   });
 }

@@ -1,15 +1,15 @@
 /** Random behavior of the simulated agents, fence devices and hosts, during and after the fault phase. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
-import type { FenceRun, PowerLook } from '../world/fence-devices.ts';
+import type { FenceRun, PowerQueryRun } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
-import type { Behaviour } from '../world/managed-cluster.ts';
+import type { ClusterBehavior } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedScenario } from './managed-scenario.ts';
 
 const LONG_AFTER_MS = 3_600_000;
 
-export class DrawnBehaviour implements Behaviour {
+export class RandomBehavior implements ClusterBehavior {
   /** True once the fault phase is over. Agents and devices then always succeed. */
   isCalm = false;
   /** Nodes whose fence device is currently broken. */
@@ -53,7 +53,7 @@ export class DrawnBehaviour implements Behaviour {
    * Draws the result of a power status query. Some devices are slow to notice that a host is off, and a broken one may
    * report "on" forever. No device reports "off" for a powered host.
    */
-  power(target: string, isCheck: boolean): PowerLook {
+  power(target: string, isCheck: boolean): PowerQueryRun {
     const random = isCheck ? this.#ofPowerChecks : this.#random;
     const { answerMs, succeeds } = this.device(target, random);
     const isBroken = !this.isCalm && this.brokenDevices.has(target);

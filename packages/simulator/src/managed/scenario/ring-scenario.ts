@@ -12,7 +12,7 @@ export const DETECTION_SKEW_MS = 350;
 export const ringScenario = (nodeCount: number): Scenario => ({
   nodeCount,
   linkCount: 0,
-  modelledLinks: { heartbeatIntervalMs: 100, suspicionTimeoutMs: 350 },
+  modeledLinks: { heartbeatIntervalMs: 100, suspicionTimeoutMs: 350 },
   policy: 'passive',
   openBytesMax: OPEN_BYTES_MAX,
   heartbeatIntervalMs: 100,

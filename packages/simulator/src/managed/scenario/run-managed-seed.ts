@@ -5,20 +5,20 @@
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
-import { WhatIsBlockedIsLeftAlone } from '../checkers/blocked.ts';
+import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
-import { TicketsAreHeeded } from '../checkers/tickets.ts';
+import { TicketsAreEnforced } from '../checkers/tickets.ts';
 import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
-import { isolatesForFailures } from '../world/rare-settings.ts';
-import { whatIsMissing } from './full-recovery.ts';
+import { fencesOnFailure } from '../world/rare-settings.ts';
+import { describeIncompleteRecovery } from './full-recovery.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
 import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
 import { Operators } from './operators.ts';
-import { DrawnBehaviour } from './random-behavior.ts';
+import { RandomBehavior } from './random-behavior.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
-import { TicketKeepers } from './ticket-operators.ts';
+import { TicketOperators } from './ticket-operators.ts';
 import { WritingAgents } from './writing-agents.ts';
 
 /**
@@ -55,20 +55,20 @@ export interface ManagedRunResult {
   readonly coverage: ReadonlyMap<string, number>;
 }
 
-const isolatesWhoAnswers = ({ settings, tickets = [] }: DocumentTerms): boolean =>
-  isolatesForFailures(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
+const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): boolean =>
+  fencesOnFailure(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
 
 /** Returns the checkers that apply only to configurations with tickets or `on-fail` policies. */
 const checkersOf = (cluster: ManagedCluster, { tickets, onFail }: DocumentTerms): readonly ManagedChecker[] => [
-  ...(tickets ? [new TicketsAreHeeded(cluster, tickets)] : []),
-  ...(onFail ? [new WhatIsBlockedIsLeftAlone(cluster, (operation) => onFail[operation] === 'block')] : []),
+  ...(tickets ? [new TicketsAreEnforced(cluster, tickets)] : []),
+  ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
 ];
 
 export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const { seed, skippedFaults, onTrace, except = [] } = options;
   const random = new SeededRandom(`managed seed ${seed}`);
   const scenario = makeManagedScenario(random.stream('scenario'), options.scenario ?? null);
-  const behaviour = new DrawnBehaviour(scenario, random.stream('behaviour'));
+  const behavior = new RandomBehavior(scenario, random.stream('behaviour'));
   const coverage = new ManagedCoverage();
   const faults: ManagedFault[] = [];
   const say = (words: string): void => onTrace?.(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`);
@@ -81,19 +81,19 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
       hasOtherNetwork: scenario.hasOtherNetwork,
       detectionSkewMs: DETECTION_SKEW_MS,
     },
-    behaviour,
+    behavior,
     random.stream('world'),
     say,
   );
-  const isWanted = ({ property, needsOneHistory, needsLenience }: ManagedChecker): boolean =>
+  const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>
     !(needsOneHistory && scenario.hasRecoveries) &&
-    !(needsLenience && isolatesWhoAnswers(scenario.terms)) &&
+    !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
   const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario.terms), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   const operators = new Operators(cluster, scenario.terms);
-  const parts = { scenario, behaviour, operators };
+  const parts = { scenario, behavior, operators };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
     faults.push(fault);
     coverage.count(`fault: ${fault.name}`);
@@ -139,14 +139,14 @@ function runPhases(
   runUntil(scenario.firstBootsMs);
   nemesis.begin();
   const { tickets } = scenario.terms;
-  const keepers = tickets && new TicketKeepers(cluster, tickets, random.stream('tickets'));
+  const keepers = tickets && new TicketOperators(cluster, tickets, random.stream('tickets'));
   if (keepers) cluster.addChecker(keepers);
   keepers?.begin(scenario.firstBootsMs + scenario.faultPhaseMs, () => nemesis.strikeNow());
   runUntil(scenario.firstBootsMs + scenario.faultPhaseMs);
   nemesis.healAll();
   cluster.say('all faults are repaired');
   const missing = (): string | null =>
-    keepers?.tidyUp() ?? whatIsMissing(cluster, (document) => operators.termsOf(document));
+    keepers?.tidyUp() ?? describeIncompleteRecovery(cluster, (document) => operators.termsOf(document));
   const endMs = queue.nowMs + RECOVERY_MS;
   let wholeSinceMs: number | null = null;
   while (wholeSinceMs === null || queue.nowMs - wholeSinceMs < REST_MS) {

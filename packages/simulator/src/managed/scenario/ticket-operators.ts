@@ -10,10 +10,10 @@ import type { ManagedChecker } from '../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { TicketTerms } from '../world/tickets.ts';
-import { whatIsUnsettled } from './full-recovery.ts';
+import { describeUnsettled } from './full-recovery.ts';
 
 /** The ticket states to draw from. Grants outnumber revocations, or resources would rarely run. */
-const WORDS: readonly TicketState[] = [
+const TICKET_STATES: readonly TicketState[] = [
   'granted',
   'granted',
   'granted',
@@ -26,7 +26,7 @@ const WORDS: readonly TicketState[] = [
 /** The retry interval. A request can be rejected, or lost when its manager exits. */
 const REPEAT_MS = 5000;
 
-export class TicketKeepers implements ManagedChecker {
+export class TicketOperators implements ManagedChecker {
   readonly property = 'no property: this checker only listens for replies';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
@@ -62,7 +62,7 @@ export class TicketKeepers implements ManagedChecker {
       if (random.chance(0.1)) this.#strike();
       const id = this.#say(random.pick(hosts), ticket, state, random.chance(0.5));
       if (id !== null && (state === 'revoked' || state === 'standby')) this.#takings.add(id);
-      this.#speakLater(ticket, untilMs, random.pick(WORDS));
+      this.#speakLater(ticket, untilMs, random.pick(TICKET_STATES));
     });
   }
 
@@ -111,7 +111,7 @@ export class TicketKeepers implements ManagedChecker {
     });
     if (!this.#hasStopped) {
       const ending = withheld.filter(({ need, granted }) => granted || need.onLoss !== 'freeze');
-      const words = whatIsUnsettled(this.#cluster) ?? ending.flatMap(({ need }) => this.#stillRuns(need))[0];
+      const words = describeUnsettled(this.#cluster) ?? ending.flatMap(({ need }) => this.#stillRuns(need))[0];
       if (words !== undefined) return words;
       this.#hasStopped = true;
       this.#repeatMs = 0;

@@ -18,7 +18,7 @@ interface Written {
 
 const SCOPES = ['transient', 'private', 'permanent'] as const;
 /** An agent abandons a write after this time and tries again later. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 export class WritingAgents implements ManagedChecker {
   readonly property = 'an agent reads its own attribute writes';
@@ -48,7 +48,7 @@ export class WritingAgents implements ManagedChecker {
       if (this.#cluster.queue.nowMs > this.#untilMs) return;
       const writeId = this.#write(host, scope);
       if (writeId === null) return this.#writeLater(host, scope);
-      const giveUpMs = this.#cluster.queue.nowMs + PATIENCE_MS;
+      const giveUpMs = this.#cluster.queue.nowMs + TIMEOUT_MS;
       const look = (): void => {
         const isOver = !this.#open.has(writeId) || this.#cluster.queue.nowMs > giveUpMs;
         if (isOver) this.#writeLater(host, scope);

@@ -29,9 +29,9 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
     case 'one':
       return oneDc(cluster);
     case 'none':
-      return told(cluster, 'node-lost');
+      return findLogEntry(cluster, 'node-lost');
     case 'unlogged':
-      return told(cluster, second);
+      return findLogEntry(cluster, second);
     case 'status':
       return status(cluster, Number(second), others);
     default:
@@ -76,19 +76,19 @@ function standby({ hosts }: ManagedCluster, expected: readonly string[]): string
   for (const { name, manager } of hosts) {
     if (!manager) continue;
     const { attributes } = manager.core.state;
-    const inForce = Object.keys(attributes).filter((node) => attributes[node]?.standby);
-    if (inForce.join() !== expected.join())
-      return `${name} sees these nodes in standby: ${inForce.join(' ') || 'none'}`;
+    const inStandby = Object.keys(attributes).filter((node) => attributes[node]?.standby);
+    if (inStandby.join() !== expected.join())
+      return `${name} sees these nodes in standby: ${inStandby.join(' ') || 'none'}`;
   }
   return null;
 }
 
 function oneDc({ hosts }: ManagedCluster): string | null {
-  const inCharge = hosts.filter(({ manager }) => manager?.core.status().manager.state === 'dc');
-  return inCharge.length === 1 ? null : `the DCs are: ${inCharge.map(({ name }) => name).join(' ') || 'none'}`;
+  const dcs = hosts.filter(({ manager }) => manager?.core.status().manager.state === 'dc');
+  return dcs.length === 1 ? null : `the DCs are: ${dcs.map(({ name }) => name).join(' ') || 'none'}`;
 }
 
-function told({ hosts }: ManagedCluster, what: string): string | null {
+function findLogEntry({ hosts }: ManagedCluster, what: string): string | null {
   const entries = hosts.flatMap(({ manager }) => manager?.core.state.journal ?? []);
   return entries.find(({ kind }) => kind === what)?.message ?? null;
 }

@@ -62,9 +62,9 @@ import type { DiskCondition, StateDisk } from '../world/state-disk.ts';
 import { conditionOf } from './conditions.ts';
 import { durationOf } from './duration.ts';
 import { commandOf } from './requests.ts';
-import { isolationBy, ScriptedBehaviour } from './scripted-behavior.ts';
+import { parseFenceRun, ScriptedBehavior } from './scripted-behavior.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const LOOK_MS = 20;
 
 /** Runs a cluster script. Throws a {@link Violation} if a property or an expectation fails. */
@@ -91,7 +91,7 @@ function commandsOf(text: string): readonly string[] {
 }
 
 class ClusterScript {
-  readonly #behaviour = new ScriptedBehaviour();
+  readonly #behavior = new ScriptedBehavior();
   readonly #onTrace: (line: string) => void;
   #cluster: ManagedCluster | null = null;
   #terms: DocumentTerms | null = null;
@@ -109,7 +109,7 @@ class ClusterScript {
     if (verb === 'nodes') this.#begin(words);
     else if (verb === 'run') this.#run(last ?? 0);
     else if (verb === 'until')
-      this.#until(words.slice(0, last === null ? undefined : -1).join(' '), last ?? PATIENCE_MS);
+      this.#until(words.slice(0, last === null ? undefined : -1).join(' '), last ?? TIMEOUT_MS);
     else if (verb === 'expect') this.#expect(words.join(' '));
     else if (verb === 'always') this.#always = [...this.#always, words.join(' ')];
     else if (command === 'no more always') this.#always = [];
@@ -147,7 +147,7 @@ class ClusterScript {
         hasOtherNetwork: false,
         detectionSkewMs: DETECTION_SKEW_MS,
       },
-      this.#behaviour,
+      this.#behavior,
       new SeededRandom('script'),
       (words) => this.#onTrace(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
@@ -156,7 +156,7 @@ class ClusterScript {
     this.#terms = terms;
     if (option === 'off') return;
     for (const host of cluster.hosts) cluster.boot(host);
-    this.#until('settled', PATIENCE_MS);
+    this.#until('settled', TIMEOUT_MS);
     this.#expect('web anywhere');
   }
 
@@ -186,7 +186,7 @@ class ClusterScript {
         for (const host of this.#hosts(second)) cluster.startRing(host);
         return;
       case 'managers':
-        this.#behaviour.restMs = durationOf(second) ?? 0;
+        this.#behavior.restMs = durationOf(second) ?? 0;
         return;
       case 'stall':
         for (const { manager } of cluster.hosts) manager?.stall(durationOf(second) ?? 0);
@@ -198,17 +198,16 @@ class ClusterScript {
         for (const { disk } of this.#hosts(first)) this.#treat(disk, second, durationOf(third) ?? 0);
         return;
       case 'scheduler':
-        cluster.hurried = second === 'starts' ? 'start' : 'promote';
+        cluster.unorderedAction = second === 'starts' ? 'start' : 'promote';
         return;
       case 'agent':
-        if (third === 'works') this.#behaviour.agents.delete(`${first} ${second} ${node}`);
-        else
-          this.#behaviour.agents.set(`${first} ${second} ${node}`, durationOf(third) ?? (third as 'fails' | 'hangs'));
+        if (third === 'works') this.#behavior.agents.delete(`${first} ${second} ${node}`);
+        else this.#behavior.agents.set(`${first} ${second} ${node}`, durationOf(third) ?? (third as 'fails' | 'hangs'));
         return;
       case 'device':
         if (second === 'says') return this.#teach(first, third);
-        if (second === 'works') this.#behaviour.devices.delete(nameOfNode(Number(first)));
-        else this.#behaviour.devices.set(nameOfNode(Number(first)), isolationBy(words.slice(1)));
+        if (second === 'works') this.#behavior.devices.delete(nameOfNode(Number(first)));
+        else this.#behavior.devices.set(nameOfNode(Number(first)), parseFenceRun(words.slice(1)));
         return;
       case 'freeze':
       case 'hang':
@@ -226,9 +225,9 @@ class ClusterScript {
 
   #teach(nodes: string, word: string): void {
     for (const { name } of this.#hosts(nodes)) {
-      if (word === 'off') this.#behaviour.calledOff.add(name);
-      if (word === 'so') this.#behaviour.words.delete(name);
-      else this.#behaviour.words.set(name, word as 'on' | 'off' | 'nothing');
+      if (word === 'off') this.#behavior.calledOff.add(name);
+      if (word === 'so') this.#behavior.words.delete(name);
+      else this.#behavior.words.set(name, word as 'on' | 'off' | 'nothing');
     }
   }
 
@@ -273,9 +272,9 @@ class ClusterScript {
     }
   }
 
-  #until(words: string, patienceMs: number): void {
+  #until(words: string, timeoutMs: number): void {
     const { queue } = this.#present;
-    const endMs = queue.nowMs + patienceMs;
+    const endMs = queue.nowMs + timeoutMs;
     while (this.#wrong(words) !== null && queue.nowMs < endMs) this.#run(LOOK_MS);
     this.#expect(words);
   }

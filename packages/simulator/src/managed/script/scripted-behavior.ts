@@ -1,8 +1,8 @@
 /** Agents and fence devices that succeed in a fixed time unless a script says otherwise. */
 import type { OperationInFlight } from '@nyx/crm/core';
-import type { FenceRun, PowerLook } from '../world/fence-devices.ts';
+import type { FenceRun, PowerQueryRun } from '../world/fence-devices.ts';
 import type { AgentRun } from '../world/host-agents.ts';
-import type { Behaviour } from '../world/managed-cluster.ts';
+import type { ClusterBehavior } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { durationOf } from './duration.ts';
 
@@ -12,17 +12,17 @@ const REFUSAL_MS = 20;
 const LONG_AFTER_MS = 3_600_000;
 
 /** A successful fencing run that cuts the power halfway through its duration. */
-const isolationWithin = (answerMs: number): FenceRun => ({ cutMs: answerMs / 2, answerMs, succeeds: true });
+const fenceRunWithin = (answerMs: number): FenceRun => ({ cutMs: answerMs / 2, answerMs, succeeds: true });
 
 /** Parses a fence device's behavior from a script: `fails`, `hangs`, `4s` or `answers 8s`. */
-export function isolationBy([first = '', second]: readonly string[]): FenceRun {
+export function parseFenceRun([first = '', second]: readonly string[]): FenceRun {
   if (first === 'fails') return { cutMs: null, answerMs: DEVICE_MS, succeeds: false };
   if (first === 'hangs') return { cutMs: null, answerMs: LONG_AFTER_MS, succeeds: false };
-  if (first !== 'answers') return isolationWithin(durationOf(first) ?? DEVICE_MS);
-  return { ...isolationWithin(DEVICE_MS), answerMs: durationOf(second) ?? DEVICE_MS };
+  if (first !== 'answers') return fenceRunWithin(durationOf(first) ?? DEVICE_MS);
+  return { ...fenceRunWithin(DEVICE_MS), answerMs: durationOf(second) ?? DEVICE_MS };
 }
 
-export class ScriptedBehaviour implements Behaviour {
+export class ScriptedBehavior implements ClusterBehavior {
   /** By `RESOURCE ACTION NODE`: the agent's fault, or its duration in milliseconds. */
   readonly agents = new Map<string, number | 'fails' | 'hangs'>();
   /** By node: how its fence device behaves when fencing. */
@@ -46,10 +46,10 @@ export class ScriptedBehaviour implements Behaviour {
   }
 
   device(target: string): FenceRun {
-    return this.devices.get(target) ?? isolationWithin(DEVICE_MS);
+    return this.devices.get(target) ?? fenceRunWithin(DEVICE_MS);
   }
 
-  power(target: string): PowerLook {
+  power(target: string): PowerQueryRun {
     const { answerMs, succeeds } = this.device(target);
     const says = this.words.get(target) ?? null;
     if (says === 'nothing') return { answerMs: REFUSAL_MS, looksAt: 0.5, says: null, succeeds: false };

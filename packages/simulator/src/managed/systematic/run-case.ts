@@ -10,10 +10,10 @@ import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
-import { whatIsMissing } from '../scenario/full-recovery.ts';
+import { describeIncompleteRecovery } from '../scenario/full-recovery.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
 import { RECOVERY_MS } from '../scenario/run-managed-seed.ts';
-import { isolationBy, ScriptedBehaviour } from '../script/scripted-behavior.ts';
+import { parseFenceRun, ScriptedBehavior } from '../script/scripted-behavior.ts';
 import { DATA, type DocumentTerms, documentOf, nameOfNode } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -56,7 +56,7 @@ export const SYSTEMATIC_SCENARIO_NAMES: readonly string[] = [...new Set(LAYOUTS.
 
 const LOOK_MS = 50;
 /** Fencing is slow enough that both sides of a partition have time to start a resource first. */
-const FENCING = isolationBy(['1s']);
+const FENCING = parseFenceRun(['1s']);
 /** A fault lasts until the cluster has settled without the affected node, but at most this long. */
 const FAULT_MS = 10_000;
 
@@ -131,7 +131,7 @@ class Run {
   readonly cluster: ManagedCluster;
   description: string;
   readonly #layout: Layout;
-  readonly #behaviour = new ScriptedBehaviour();
+  readonly #behavior = new ScriptedBehavior();
   readonly #terms: DocumentTerms;
   readonly #documents = new Map<string, DocumentTerms>();
 
@@ -159,7 +159,7 @@ class Run {
         detectionSkewMs: DETECTION_SKEW_MS,
         environment,
       },
-      this.#behaviour,
+      this.#behavior,
       new SeededRandom('systematic'),
       (words) => onTrace(`${(this.cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
@@ -191,10 +191,10 @@ class Run {
       this.#runUntil(() => count > index, RECOVERY_MS),
       'the replay reaches its boundary',
     );
-    this.#runUntil(this.#hasSettledAnew(), FAULT_MS);
+    this.#runUntil(this.#hasSettledAgain(), FAULT_MS);
     cluster.say('the fault is repaired');
     injector.heal();
-    this.#behaviour.agents.clear();
+    this.#behavior.agents.clear();
     this.#recover();
   }
 
@@ -209,7 +209,7 @@ class Run {
     const { hosts } = cluster;
     const dc = cluster.host(nameOfNode(this.#layout.dc));
     for (const host of hosts) {
-      this.#behaviour.devices.set(host.name, FENCING);
+      this.#behavior.devices.set(host.name, FENCING);
       // The first member to write its state becomes the DC.
       host.disk.flushMs = host === dc ? [1, 1] : [8, 8];
       cluster.boot(host, host === dc ? 0 : 500);
@@ -224,7 +224,7 @@ class Run {
       const document = this.#write({ ...this.#terms, ...change });
       cluster.ask(active, { type: 'configure', document, origin: 'changed.yaml' });
     };
-    const stage = { cluster, behaviour: this.#behaviour, terms: this.#terms, active, standby, configure };
+    const stage = { cluster, behavior: this.#behavior, terms: this.#terms, active, standby, configure };
     const { prepare } = transitionNamed(this.#layout.transition);
     prepare?.(stage);
     if (prepare) this.#settle();
@@ -232,7 +232,7 @@ class Run {
   }
 
   /** Returns a condition: every powered host is a member of one cluster, which has changed since this call and has settled again. */
-  #hasSettledAnew(): () => boolean {
+  #hasSettledAgain(): () => boolean {
     const { hosts } = this.cluster;
     const lastSeq = Math.max(...hosts.map(({ manager }) => manager?.core.state.lastSeq ?? 0));
     const hasSettled = ({ manager }: ManagedHost): boolean => {
@@ -247,13 +247,14 @@ class Run {
   }
 
   #settle(): void {
-    if (!this.#runUntil(this.#hasSettledAnew(), RECOVERY_MS))
+    if (!this.#runUntil(this.#hasSettledAgain(), RECOVERY_MS))
       throw new Violation('an undisturbed transition ends', `${this.description} does not settle`);
   }
 
   #recover(): void {
     const { cluster } = this;
-    const missing = (): string | null => whatIsMissing(cluster, (document) => this.#documents.get(document) ?? null);
+    const missing = (): string | null =>
+      describeIncompleteRecovery(cluster, (document) => this.#documents.get(document) ?? null);
     const isWhole = (): boolean => {
       // A fence agent that was still running may power a host off after the repair.
       for (const host of cluster.hosts) cluster.boot(host);

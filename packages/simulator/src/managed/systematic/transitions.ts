@@ -1,7 +1,7 @@
 /** The transitions that the systematic mode interrupts: each takes a settled cluster through one ordinary change. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
-import type { ScriptedBehaviour } from '../script/scripted-behavior.ts';
+import type { ScriptedBehavior } from '../script/scripted-behavior.ts';
 import { DATA, type DocumentTerms, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -9,7 +9,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 /** A settled cluster and the handles needed to start a transition in it. */
 export interface TransitionSetup {
   readonly cluster: ManagedCluster;
-  readonly behaviour: ScriptedBehaviour;
+  readonly behavior: ScriptedBehavior;
   readonly terms: DocumentTerms;
   /** The host that runs the first resource, or has it promoted. */
   readonly active: ManagedHost;
@@ -69,8 +69,8 @@ export const TRANSITIONS: Readonly<Record<string, Transition>> = {
   },
   'resource-failover': {
     resources: [SINGLE],
-    begin({ behaviour, active }) {
-      behaviour.agents.set(`${SINGLE} start ${active.name}`, 'fails');
+    begin({ behavior, active }) {
+      behavior.agents.set(`${SINGLE} start ${active.name}`, 'fails');
       active.agents?.crashResource(SINGLE);
     },
   },

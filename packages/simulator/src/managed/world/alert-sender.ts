@@ -9,7 +9,7 @@ const DELIVERY_MS = 40;
 /** The time from sending an alert until the recipient has it. */
 export const ON_ITS_WAY_MS = DELIVERY_MS / 2;
 
-export interface CourierPorts {
+export interface AlertSenderPorts {
   readonly queue: EventQueue;
   readonly epochMs: () => number;
   /** Called when the alert reaches the recipient. */
@@ -18,11 +18,11 @@ export interface CourierPorts {
   readonly onDelivered: (alert: AlertEffect) => void;
 }
 
-export class AlertCourier {
-  readonly #ports: CourierPorts;
+export class SimulatedAlertSender {
+  readonly #ports: AlertSenderPorts;
   readonly #alerts = new AlertQueue();
 
-  constructor(ports: CourierPorts) {
+  constructor(ports: AlertSenderPorts) {
     this.#ports = ports;
   }
 

@@ -13,7 +13,7 @@ export interface FenceRun {
 }
 
 /** The timing and outcome of one power status query. */
-export interface PowerLook {
+export interface PowerQueryRun {
   readonly answerMs: number;
   /** The fraction of `answerMs` after which the device reads the power state. */
   readonly looksAt: number;
@@ -30,7 +30,7 @@ export interface FenceOrder {
    * True while the requesting host still has power. A request that has already reached the device is executed
    * regardless.
    */
-  readonly isAskerPowered: () => boolean;
+  readonly isRequesterPowered: () => boolean;
   readonly answer: (answer: {
     readonly succeeded: boolean;
     readonly reason: string;
@@ -48,10 +48,10 @@ export interface DevicePorts {
 const HEARD_MS = 20;
 
 /** Executes a fencing request. The requesting host may already be dead when the target loses power. */
-export function isolate(order: FenceOrder, { queue, draw, cut }: DevicePorts): void {
+export function runFenceDevice(order: FenceOrder, { queue, draw, cut }: DevicePorts): void {
   const { cutMs, answerMs, succeeds } = draw(order.target);
   queue.after(Math.min(HEARD_MS, cutMs ?? HEARD_MS), () => {
-    if (!order.isAskerPowered()) return;
+    if (!order.isRequesterPowered()) return;
     if (cutMs !== null) queue.after(cutMs - HEARD_MS, () => cut(order));
     const durationMs = Math.min(answerMs, order.timeoutMs);
     const succeeded = succeeds && answerMs <= order.timeoutMs;

@@ -247,9 +247,9 @@ export class HostAgents {
     const { exitCode, durationMs } = this.#ports.draw(operation);
     const isHanging = durationMs > operation.timeoutMs;
     const found = exitCode ?? this.#exitCodeOf(operation);
-    const isNews = recurring.lastExitCode !== found || found !== operation.expectedExitCode;
+    const hasChanged = recurring.lastExitCode !== found || found !== operation.expectedExitCode;
     recurring.lastExitCode = found;
-    if (!isNews && !isHanging) return;
+    if (!hasChanged && !isHanging) return;
     const { resource, operationId, intervalMs, expectedExitCode } = operation;
     this.#report({
       type: 'recurring-report',

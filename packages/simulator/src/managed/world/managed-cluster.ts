@@ -22,7 +22,7 @@ import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
-import { type FenceOrder, type FenceRun, isolate, type PowerLook } from './fence-devices.ts';
+import { type FenceOrder, type FenceRun, type PowerQueryRun, runFenceDevice } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
@@ -33,11 +33,11 @@ import { StateDisk } from './state-disk.ts';
 import { StateWriter } from './state-writer.ts';
 
 /** Decides how the modeled agents, devices and hosts behave. */
-export interface Behaviour {
+export interface ClusterBehavior {
   agent(host: ManagedHost, operation: OperationInFlight): AgentRun;
   device(target: string): FenceRun;
   /** Decides the result of a power status query. `isCheck` is true for a routine check, when no node is unreachable. */
-  power(target: string, isCheck: boolean): PowerLook;
+  power(target: string, isCheck: boolean): PowerQueryRun;
   /** The nodes whose fence device was made to report "off" regardless of the real state. */
   readonly calledOff?: ReadonlySet<string>;
   /** Returns the delay before an exited manager is restarted. */
@@ -84,22 +84,22 @@ export class ManagedCluster implements Checker {
    * Simulates a scheduler bug: actions of this kind lose all ordering dependencies, so only the manager's final safety
    * check delays them.
    */
-  hurried: 'start' | 'promote' | null = null;
-  behaviour: Behaviour;
+  unorderedAction: 'start' | 'promote' | null = null;
+  behavior: ClusterBehavior;
   readonly terms: ClusterTerms;
   readonly #random: SeededRandom;
   readonly #signs: SignsOfLife;
   readonly #checkers: ManagedChecker[] = [];
   readonly #say: (words: string) => void;
   /** By sequence number: the event log entry last written to the trace. */
-  readonly #told = new Map<number, string>();
+  readonly #reported = new Map<number, string>();
   #clients = FIRST_CLIENT;
 
-  constructor(terms: ClusterTerms, behaviour: Behaviour, random: SeededRandom, say: (words: string) => void) {
+  constructor(terms: ClusterTerms, behavior: ClusterBehavior, random: SeededRandom, say: (words: string) => void) {
     this.terms = terms;
     const { environment = rememberingEnvironment() } = terms;
     this.environment = { ...environment, schedule: (model) => this.#plan(environment.schedule(model)) };
-    this.behaviour = behaviour;
+    this.behavior = behavior;
     this.#random = random;
     this.#say = say;
     this.ring = new ClusterWorld(terms.ring, random.stream('ring'), () => {});
@@ -188,7 +188,7 @@ export class ManagedCluster implements Checker {
   }
 
   /** Crashes the manager. The ring daemon starts a new one after `restMs`. */
-  crashManager(host: ManagedHost, restMs = this.behaviour.managerRestMs()): void {
+  crashManager(host: ManagedHost, restMs = this.behavior.managerRestMs()): void {
     if (host.manager === null) return;
     this.#endManager(host);
     this.#startManagerSoon(host, restMs);
@@ -242,10 +242,10 @@ export class ManagedCluster implements Checker {
   // Managers.
 
   #plan(plan: Schedule): Schedule {
-    if (this.hurried === null) return plan;
+    if (this.unorderedAction === null) return plan;
     const { actions, edges } = plan.graph;
-    const hurried = new Set(actions.filter(({ kind }) => kind === this.hurried).map(({ id }) => id));
-    return { ...plan, graph: { ...plan.graph, edges: edges.filter(({ then }) => !hurried.has(then)) } };
+    const unorderedAction = new Set(actions.filter(({ kind }) => kind === this.unorderedAction).map(({ id }) => id));
+    return { ...plan, graph: { ...plan.graph, edges: edges.filter(({ then }) => !unorderedAction.has(then)) } };
   }
 
   #startManagerSoon(host: ManagedHost, restMs = 0): void {
@@ -345,15 +345,15 @@ export class ManagedCluster implements Checker {
   #onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
     host.hasTakenPart ||= host.manager?.core.mayStartAnew ?? false;
     if (host.hasTakenPart) host.awaySinceMs = null;
-    for (const entry of effects.journal) this.#tellEntry(host, entry);
+    for (const entry of effects.journal) this.#traceEntry(host, entry);
     for (const checker of this.#checkers) checker.onStep?.(host, input, effects);
   }
 
   /** Writes an event log entry to the trace, unless the same entry was already traced under that sequence number. */
-  #tellEntry(host: ManagedHost, { seq, by, kind, message }: JournalEntry): void {
+  #traceEntry(host: ManagedHost, { seq, by, kind, message }: JournalEntry): void {
     const words = `${seq} ${kind}: ${message}`;
-    if (this.#told.get(seq) === `${by} ${words}`) return;
-    this.#told.set(seq, `${by} ${words}`);
+    if (this.#reported.get(seq) === `${by} ${words}`) return;
+    this.#reported.set(seq, `${by} ${words}`);
     this.#say(`[${host.name}] ${words}`);
   }
 
@@ -372,7 +372,7 @@ export class ManagedCluster implements Checker {
   #agentsOf(host: ManagedHost): HostAgents {
     return new HostAgents({
       queue: this.queue,
-      draw: (operation) => this.behaviour.agent(host, operation),
+      draw: (operation) => this.behavior.agent(host, operation),
       onActive: (resource, isActive) => {
         this.#say(`${resource} ${isActive ? 'runs' : 'has stopped'} on ${host.name}`);
         for (const checker of this.#checkers) checker.onActive?.(host, resource, isActive);
@@ -439,18 +439,18 @@ export class ManagedCluster implements Checker {
       target,
       action,
       timeoutMs,
-      isAskerPowered: () => host.agents === agents,
+      isRequesterPowered: () => host.agents === agents,
       answer: (answer) => manager.take({ type: 'fence-ended', run, target, ...answer }),
     };
     this.#say(`${host.name} runs the fence agent against ${target}`);
-    for (const checker of this.#checkers) checker.onIsolation?.(host, order);
-    isolate(order, {
+    for (const checker of this.#checkers) checker.onFencing?.(host, order);
+    runFenceDevice(order, {
       queue: this.queue,
-      draw: (name) => this.behaviour.device(name),
+      draw: (name) => this.behavior.device(name),
       cut: () => {
-        const isolated = this.host(target);
-        this.cutPower(isolated, `fenced by ${host.name}`);
-        if (action === 'reboot') this.queue.after(this.behaviour.bootMs(), () => this.boot(isolated));
+        const victim = this.host(target);
+        this.cutPower(victim, `fenced by ${host.name}`);
+        if (action === 'reboot') this.queue.after(this.behavior.bootMs(), () => this.boot(victim));
       },
     });
   }
@@ -467,7 +467,7 @@ export class ManagedCluster implements Checker {
     const { agents } = host;
     if (devices.length === 0)
       return manager.take({ type: 'fence-ended', run, target, succeeded: true, reason: '', durationMs: 0 });
-    const { answerMs, succeeds } = this.behaviour.device(target);
+    const { answerMs, succeeds } = this.behavior.device(target);
     const timeoutMs = Math.max(...devices.map((device) => device.timeoutMs));
     const durationMs = Math.min(answerMs, timeoutMs);
     const work = { agents, manager };

@@ -14,7 +14,7 @@ import {
 import type { EstrangedPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { EventQueue } from '../../world/event-queue.ts';
-import { AlertCourier } from './alert-sender.ts';
+import { SimulatedAlertSender } from './alert-sender.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateWriter } from './state-writer.ts';
 
@@ -50,7 +50,7 @@ export class ManagerProcess {
   /** Peers with a conflicting node list. Simulated nodes always list each other, so only tests set this. */
   estrangedPeers: readonly EstrangedPeer[] = [];
   readonly #ports: ManagerPorts;
-  readonly #courier: AlertCourier;
+  readonly #alertSender: SimulatedAlertSender;
   readonly #inbox: InputBody[] = [];
   readonly #timers = new Map<string, object>();
   readonly #due: string[] = [];
@@ -65,7 +65,7 @@ export class ManagerProcess {
     this.core = core;
     this.#ports = ports;
     this.startedMs = ports.queue.nowMs;
-    this.#courier = new AlertCourier({
+    this.#alertSender = new SimulatedAlertSender({
       queue: ports.queue,
       epochMs: () => ports.now().epochMs,
       show: ports.onAlert,
@@ -181,7 +181,7 @@ export class ManagerProcess {
     for (const work of effects.agents) runAgent(work);
     for (const { id, incarnation } of effects.fenced) this.#reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.givenUp) this.#giveUp(id, incarnation);
-    if (effects.alerts !== null) this.#courier.owe(effects.alerts);
+    if (effects.alerts !== null) this.#alertSender.owe(effects.alerts);
     if (effects.replies.length > 0) onReplies(effects.replies);
     if (effects.planWanted) this.#queuePlan();
     if (effects.endWaitForAll) ring.send({ type: 'end-wait-for-all', reason: 'the manager may run without its peers' });

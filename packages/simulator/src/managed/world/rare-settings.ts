@@ -92,5 +92,5 @@ export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
 ];
 
 /** True if the settings fence a node when a start or monitor operation fails. */
-export const isolatesForFailures = (settings: readonly RareSetting[] = []): boolean =>
+export const fencesOnFailure = (settings: readonly RareSetting[] = []): boolean =>
   settings.some((setting) => Object.values(setting).join().includes('on-fail: fence'));

@@ -6,7 +6,7 @@ import type { Effects } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { RingBody } from '../../world/ring-body.ts';
-import type { FenceRun, PowerLook } from './fence-devices.ts';
+import type { FenceRun, PowerQueryRun } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
@@ -18,7 +18,7 @@ interface Surroundings {
   readonly ring: ClusterWorld;
   readonly queue: EventQueue;
   readonly terms: { readonly hasOtherNetwork: boolean };
-  readonly behaviour: { device(target: string): FenceRun; power(target: string, isCheck: boolean): PowerLook };
+  readonly behavior: { device(target: string): FenceRun; power(target: string, isCheck: boolean): PowerQueryRun };
   readonly hosts: readonly ManagedHost[];
   host(name: string): ManagedHost;
 }
@@ -37,15 +37,15 @@ export class SignsOfLife {
   }
 
   askPower(
-    asker: ManagedHost,
+    requester: ManagedHost,
     manager: ManagerProcess,
     { question, target, levels }: Extract<Effects['agents'][number], { type: 'ask-power' }>,
   ): void {
     const host = this.#cluster.host(target);
     const timeoutMs = Math.min(...levels.flatMap(({ uses }) => uses.map((use) => use.timeoutMs)));
-    this.#look(host, this.#cluster.behaviour.power(target, false), timeoutMs, (word) => {
+    this.#look(host, this.#cluster.behavior.power(target, false), timeoutMs, (word) => {
       const offBy = word === 'off' ? (levels[0]?.device ?? null) : null;
-      const aliveMsAgo = offBy !== null && this.#kernelAnswers(asker, host) ? 0 : this.silentMs(asker, host);
+      const aliveMsAgo = offBy !== null && this.#kernelAnswers(requester, host) ? 0 : this.silentMs(requester, host);
       manager.take({ type: 'power-known', question, target, offBy, aliveMsAgo });
     });
   }
@@ -58,7 +58,7 @@ export class SignsOfLife {
     { target, uses }: Extract<Effects['agents'][number], { type: 'check-power' }>,
   ): void {
     const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
-    this.#look(this.#cluster.host(target), this.#cluster.behaviour.power(target, true), timeoutMs, (word) =>
+    this.#look(this.#cluster.host(target), this.#cluster.behavior.power(target, true), timeoutMs, (word) =>
       manager.take({ type: 'power-checked', word }),
     );
   }
@@ -67,7 +67,12 @@ export class SignsOfLife {
    * Queries the power state. The device reads it at some point between the request and the reply, so the reply can be
    * stale.
    */
-  #look(host: ManagedHost, look: PowerLook, timeoutMs: number, answer: (word: PowerLook['says']) => void): void {
+  #look(
+    host: ManagedHost,
+    look: PowerQueryRun,
+    timeoutMs: number,
+    answer: (word: PowerQueryRun['says']) => void,
+  ): void {
     const { queue } = this.#cluster;
     const { answerMs, succeeds, looksAt, says } = look;
     let word = says;
@@ -78,9 +83,9 @@ export class SignsOfLife {
   }
 
   checkDevice(manager: ManagerProcess, work: Extract<Effects['agents'][number], { type: 'check-device' }>): void {
-    const { hosts, behaviour, queue } = this.#cluster;
+    const { hosts, behavior, queue } = this.#cluster;
     const target = hosts.find((host) => work.device.endsWith(`-${host.id}`))?.name ?? '';
-    const { answerMs, succeeds } = behaviour.device(target);
+    const { answerMs, succeeds } = behavior.device(target);
     const durationMs = Math.min(answerMs, work.timeoutMs);
     const working = succeeds && answerMs <= work.timeoutMs;
     const reason = working ? '' : 'the device does not answer';
@@ -89,17 +94,18 @@ export class SignsOfLife {
     );
   }
 
-  askKernel(asker: ManagedHost, manager: ManagerProcess, target: ManagedHost): void {
+  askKernel(requester: ManagedHost, manager: ManagerProcess, target: ManagedHost): void {
     this.#cluster.queue.after(KERNEL_WAIT_MS, () => {
-      const kernel = this.#kernelAnswers(asker, target) ? 'answers' : 'silent';
+      const kernel = this.#kernelAnswers(requester, target) ? 'answers' : 'silent';
       manager.take({ type: 'kernel-known', target: target.name, kernel });
     });
   }
 
   /** True if packets pass both ways between the two hosts and the target's kernel is running. */
-  #kernelAnswers(asker: ManagedHost, { id, isPowered, frozenUntilMs }: ManagedHost): boolean {
+  #kernelAnswers(requester: ManagedHost, { id, isPowered, frozenUntilMs }: ManagedHost): boolean {
     const { ring, terms, queue } = this.#cluster;
-    const isReached = terms.hasOtherNetwork || (ring.network.passes(asker.id, id) && ring.network.passes(id, asker.id));
+    const isReached =
+      terms.hasOtherNetwork || (ring.network.passes(requester.id, id) && ring.network.passes(id, requester.id));
     return isPowered && isReached && queue.nowMs >= frozenUntilMs;
   }
 }
