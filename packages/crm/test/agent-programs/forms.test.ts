@@ -1,4 +1,4 @@
-/** Every form in which the agents of Debian's resource-agents call the cluster's programs, with what they expect. */
+/** Every Pacemaker command line that the agents in Debian's resource-agents package use, with the expected output. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FEATURE_SET } from '../../../agents/src/core/ocf-environment.ts';
@@ -6,7 +6,7 @@ import { document, GROUP } from '../controller/two-nodes.ts';
 import { reached } from '../io/managers-on-rings.ts';
 import { ProgramBed } from './program-bed.ts';
 
-/** A line of shell on alpha, what it prints, and its exit code where that is not 0. */
+/** A shell command to run on alpha, its expected output, and its exit code if that is not 0. */
 type Step = readonly [line: string, stdout: string | RegExp, exitCode?: number];
 
 const NOT_SET = 105;
@@ -16,7 +16,7 @@ const BASELINE = '$HA_SBIN_DIR/crm_attribute -l reboot -N alpha -n web-master-ba
 const DRBD_ATTRIBUTES =
   "/cib/status/node_state[@id='1']/transient_attributes/instance_attributes/nvpair[starts-with(@name,'drbd-promotion-score-')]";
 
-/** By agent, in the order in which it would call. `web` is the resource of the agent that calls. */
+/** The calls of each agent, in the order it makes them. The calling agent's resource is `web`. */
 const CALLS: Readonly<Record<string, readonly Step[]>> = {
   'ocf-shellfuncs': [
     ['pacemakerd -$ | grep "Pacemaker .*" | awk \'{ print $2 }\'', /^[2-9]\.\d+\.\d+\n$/],

@@ -1,4 +1,4 @@
-/** What calls of agents come to while managers, nodes and agents live their lives. */
+/** Agents' calls to Pacemaker-compatible commands during promotion, manager restarts and fencing. */
 import { existsSync, statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-/** A live cluster and, for each node, the programs that its agents call: the real program, through a real socket. */
+/** A test cluster whose nodes serve the Pacemaker-compatible commands through the real client and a real socket. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ export class ProgramBed extends ManagerBed {
   readonly #sockets = new Map<string, ProgramSocket>();
   readonly #running = new Set<ChildProcess>();
 
-  /** The directory that agents are given, as `HA_SBIN_DIR` and on the search path. */
+  /** The directory of the commands, which agents get as `HA_SBIN_DIR` and in `PATH`. */
   get programs(): string {
     return join(this.directory, 'programs');
   }
@@ -40,7 +40,7 @@ export class ProgramBed extends ManagerBed {
     this.#sockets.set(name, socket);
   }
 
-  /** Has the thread for plans loaded. From sources, on a busy machine, that takes longer than a program waits. */
+  /** Starts the query worker in advance. On a busy machine, loading it from source outlasts a command's timeout. */
   async loadAdvisor(name: string): Promise<void> {
     await this.manager(name).why('web', 'test');
   }
@@ -50,7 +50,7 @@ export class ProgramBed extends ManagerBed {
     this.#sockets.delete(name);
   }
 
-  /** Runs a line of shell as an agent on a node does. */
+  /** Runs a shell command in the environment of an agent on the node. */
   run(name: string, line: string, variables: Readonly<Record<string, string>> = {}): Promise<Called> {
     const child = spawn('/bin/bash', ['-c', line], {
       env: {

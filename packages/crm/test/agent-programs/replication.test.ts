@@ -1,4 +1,6 @@
-/** What DRBD's handlers reach: a copy that went on alone is the only one that can be promoted, until the others have caught up. */
+/**
+ * DRBD's handlers: after a node writes without its peer, only that node can be promoted until the peer has resynced.
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { document } from '../controller/two-nodes.ts';
 import { reached } from '../io/managers-on-rings.ts';
@@ -53,7 +55,7 @@ describe('a replicated disk that has lost its peer', () => {
   it('counts as the latest only once its lost peer was isolated', async () => {
     await bed.kill('beta');
     expect(await bed.run('alpha', 'drbd-fence-peer r0')).toMatchObject({ exitCode: 4 });
-    // By a device that has switched it off, or that says it has no power.
+    // The fence device either powered the node off or reported it as already off.
     expect(bed.manager('alpha').status().nodes).toContainEqual(
       expect.objectContaining({ name: 'beta', state: 'fenced' }),
     );

@@ -4,7 +4,7 @@ import { KNOWN_HOST } from './known-host.ts';
 
 const PING = 'ocf:pacemaker:ping';
 
-/** Codes of the problems of a value for `dampen`, which the agent calls an integer. */
+/** Returns the error codes for a value of `dampen`, which the agent declares as an integer. */
 function problemsOf(value: string, defaultValue: string): readonly string[] {
   const parameter = { name: 'dampen', type: 'integer', required: false, options: [], defaultValue } as const;
   const document = `cluster: nyx

@@ -1,4 +1,4 @@
-/** Random configurations: every kind of setting, with values at and between their limits. */
+/** Generates random configurations that cover every setting, including boundary values. */
 import { nodeId, nodeName, resourceId } from '@nyx/foundation';
 import { type Condition, conditionText, readCondition } from '@nyx/scheduler';
 import fc from 'fast-check';
@@ -26,7 +26,7 @@ import {
 const identifier = fc.stringMatching(/^[A-Za-z_][A-Za-z0-9_.-]{0,12}$/).filter((text) => text !== '__proto__');
 const hostName = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/).filter((text) => /[a-z]/.test(text));
 
-/** Whatever people may write as a parameter, control characters excepted: the document may not have those. */
+/** Any parameter value without control characters, which a configuration file may not contain. */
 const verbatim = fc
   .oneof(
     fc.string({ unit: 'binary', maxLength: 12 }),
@@ -85,7 +85,7 @@ const operation = (onFail: readonly OperationSettings['onFail'][]): fc.Arbitrary
   fc.record({ timeoutMs: fc.option(between(100, DAY)), onFail: fc.option(fc.constantFrom(...onFail)) });
 const anyOperation = operation(['ignore', 'block', 'stop', 'restart', 'standby', 'fence']);
 
-/** Whether a resource is a clone, and whether its instances have roles. */
+/** Whether a resource is a plain resource, a clone or a promotable clone. */
 type Kind = 'single' | 'clone' | 'promotable';
 
 const monitors = (kind: Kind): fc.Arbitrary<readonly MonitorSettings[]> =>
@@ -264,7 +264,7 @@ const alert = (id: string): fc.Arbitrary<AlertConfiguration> =>
     timeoutMs: between(100, 300_000),
   });
 
-/** A resource, with a role where its instances have one, and the words for both in the id of a constraint. */
+/** A resource reference for a constraint, with a role if the resource is promotable. */
 interface Subject {
   readonly id: string;
   readonly role: InstanceRole | null;
@@ -302,7 +302,7 @@ function location(resources: readonly Subject[], nodes: readonly string[]): fc.A
 
 type Relation = ConfiguredColocation | ConfiguredOrder;
 
-/** Colocations and orders of resources that stand alone, each pair once; orders only forward, so that there is no circle. */
+/** Generates colocations and orders between top-level resources, one per pair. Orders point forward to avoid cycles. */
 function relations(chunks: readonly Chunk[]): fc.Arbitrary<readonly Relation[]> {
   const pairs = chunks.flatMap((chunk, index) =>
     subjectsOf([chunk]).flatMap((one) => subjectsOf(chunks.slice(index + 1)).map((other) => [one, other] as const)),
@@ -349,7 +349,7 @@ function relations(chunks: readonly Chunk[]): fc.Arbitrary<readonly Relation[]> 
   return fc.uniqueArray(relation, { selector: ({ id }) => id.replace(/^separation/, 'colocation'), maxLength: 4 });
 }
 
-/** Names that are all different, and how the ids of resources are shared out among groups. */
+/** Unique names, and the assignment of resource IDs to groups. */
 const skeleton = fc.record({
   names: fc.uniqueArray(hostName, { minLength: 2, maxLength: 4 }),
   numbers: fc.uniqueArray(fc.integer({ min: 1, max: 65_535 }), { minLength: 4, maxLength: 4 }),

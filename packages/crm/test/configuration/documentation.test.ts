@@ -1,4 +1,4 @@
-/** `docs/reference/configuration.md` shows a document that works, and names every key that there is; `docs/guides/recipes.md` has further ones. */
+/** Checks that the YAML examples in the documentation are valid and that the reference lists every key. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -7,14 +7,14 @@ import { LIMITS } from '../../src/configuration/limits.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../../../docs/reference/configuration.md'), 'utf8');
 
-/** Every key that a mapping of the schema has. */
+/** Returns all keys that the schema defines, at any depth. */
 function keysOf(schema: unknown): readonly string[] {
   if (typeof schema !== 'object' || schema === null) return [];
   const properties = 'properties' in schema ? Object.keys(schema.properties as object) : [];
   return [...properties, ...Object.values(schema).flatMap(keysOf)];
 }
 
-/** What the parts need around them: two nodes, and the resources that their constraints name. */
+/** The context that partial examples need: two nodes and the resources that their constraints refer to. */
 const HEAD = 'cluster: nyx\nnodes: { alpha: { id: 1, links: [10.0.0.1] }, beta: { id: 2, links: [10.0.0.2] } }\n';
 const NAMED = ['web', 'database', 'report'];
 const dummy = (id: string): string => `  ${id}: { agent: ocf:heartbeat:Dummy }\n`;

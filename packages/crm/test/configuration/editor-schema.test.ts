@@ -1,4 +1,4 @@
-/** The schema for editors accepts what the reader accepts. */
+/** The JSON Schema for editors must accept every configuration that Nyx accepts. */
 import fc from 'fast-check';
 import { Compile } from 'typebox/compile';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Which fence devices a new configuration may have, and that a committed configuration keeps all of its devices. */
+/** A new configuration with an unsafe fence device is rejected, but a committed one stays readable. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
@@ -90,7 +90,7 @@ it.each([`apc, targets: [not_a_host]`, `apc, targets: 7`])('a malformed device g
 const MANUALS = '/usr/share/man/man8';
 
 it.skipIf(!existsSync(`${MANUALS}/fence_ipmilan.8.gz`))('every installed agent without plugs takes one target', () => {
-  // The agents' library offers `port_as_ip` where an agent declares no plug. These two use the plug all the same.
+  // The fence agent library adds `port_as_ip` to agents that declare no plug. These two agents use the plug anyway.
   const usePlug = ['powerman', 'vmware'];
   const withoutPlugs = readdirSync(MANUALS)
     .flatMap((name) => /^fence_(.*)\.8\.gz$/.exec(name)?.[1] ?? [])

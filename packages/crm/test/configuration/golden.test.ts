@@ -1,6 +1,5 @@
 /**
- * Each `golden/NAME.yaml` has one mistake, named by its first line, and `golden/NAME.txt` is the whole message
- * about it. `vitest -u` rewrites the messages: read the difference before committing it.
+ * Each `golden/NAME.yaml` contains one error, described in its first line. `golden/NAME.txt` is the expected message.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +18,7 @@ function problemsOf(name: string) {
   return result.ok ? result.warnings : result.errors;
 }
 
-/** Codes whose documents are too large to be kept here, that are about an edit, or that only a new configuration gets. */
+/** Codes without a golden file: the input is too large, or only an edit or a new configuration triggers them. */
 const SHOWN_ELSEWHERE = ['NYX_CONFIG_TOO_LARGE', 'NYX_CONFIG_NOT_EDITED', 'NYX_CONFIG_UNSAFE_FENCE_DEVICE'];
 
 describe('messages about a configuration', () => {

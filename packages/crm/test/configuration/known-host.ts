@@ -1,4 +1,4 @@
-/** A host as the checks of a configuration see it: its name, its agents, its files. The golden files are checked against it. */
+/** A fake host with a name, agents and files. The golden files are validated against it. */
 import type { AgentDescription, FileFacts, Surroundings } from '../../src/configuration/index.ts';
 
 type Parameter = AgentDescription['parameters'][number];

@@ -1,4 +1,4 @@
-/** What a document may cost: it is refused at its limits, and what is said of it is bounded however much is wrong. */
+/** A configuration that exceeds a size limit is rejected, and the error report has a bounded size. */
 import { describe, expect, it } from 'vitest';
 import { checkDocument } from '../../src/configuration/index.ts';
 import { LIMITS } from '../../src/configuration/limits.ts';

@@ -1,4 +1,4 @@
-/** Properties that hold for every document and every configuration. */
+/** Property-based tests for parsing and writing configurations. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -13,7 +13,7 @@ const documents = readdirSync(GOLDEN)
   .filter((name) => name.endsWith('.yaml'))
   .map((name) => readFileSync(join(GOLDEN, name)));
 
-/** Reads, and checks what every answer promises. */
+/** Parses the input and asserts the invariants of every result. */
 function read(document: string | Uint8Array) {
   const result = readConfiguration(document, 'nyx.yaml', KNOWN_HOST);
   agentsNamed(document);

@@ -1,4 +1,4 @@
-/** Writes a configuration as the document that people write. */
+/** Serializes a configuration as YAML. */
 import type { ClusterConfiguration } from '../../src/configuration/cluster-configuration.ts';
 import { toDocument } from '../../src/configuration/to-document.ts';
 import { writeDocument } from '../../src/configuration/write-document.ts';

@@ -1,4 +1,4 @@
-/** Plans a Pacemaker document twice: as it is, and as what it becomes in Nyx, with the same history and the same nodes. */
+/** Runs the scheduler on a CIB and on its imported Nyx configuration, with the same nodes and history. */
 import { type ClusterModel, readCib, type Schedule, schedule } from '@nyx/scheduler';
 import { readConfiguration } from '../../src/configuration/index.ts';
 import { toDocument } from '../../src/configuration/to-document.ts';
@@ -11,11 +11,11 @@ import { bothModels } from '../../src/import/import-cluster.ts';
 export interface BothPlans {
   readonly converted: ConvertedCluster;
   readonly document: string;
-  /** Why the document is refused, or the plans of both. */
+  /** The two plans, or the reason why the imported configuration is invalid. */
   readonly outcome: string | { readonly before: Schedule; readonly after: Schedule };
 }
 
-/** Some corosync.conf that the document could have had beside it. */
+/** Builds a plausible corosync.conf for the CIB's nodes. */
 const corosyncOf = (model: ClusterModel): CorosyncConf => ({
   entries: [],
   nodes: model.nodes.map(({ name }, index) => ({
@@ -40,7 +40,7 @@ export function planBoth(cib: string, nowMs: number): BothPlans {
   return { converted, document, outcome: { before: schedule(before), after: schedule(after) } };
 }
 
-/** What a plan does, in an order that does not depend on names of constraints. */
+/** Returns a plan's actions in an order that does not depend on constraint IDs. */
 export function deeds({ graph, summary }: Schedule): string {
   const names = new Map(graph.actions.map((action) => [action.id, nameOf(action)]));
   const edges = graph.edges.map(({ first, then }) => `${names.get(first)} < ${names.get(then)}`);
@@ -50,6 +50,6 @@ export function deeds({ graph, summary }: Schedule): string {
   return JSON.stringify([changes.sort(), [...names.values()].sort(), edges.sort()], null, 1);
 }
 
-/** How a node is isolated is said at the device. */
+/** Ignores the fencing action type, because Nyx sets it per device. */
 const nameOf = ({ id }: Schedule['graph']['actions'][number]): string =>
   id.replace(/^((clone-)?one-or-more):.*/, '$1').replace(/^fence_(off|reboot)/, 'fence');

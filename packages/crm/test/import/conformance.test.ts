@@ -1,6 +1,6 @@
 /**
- * Pacemaker's documents of the conformance cases, where they are at hand: what each becomes in Nyx is planned as the document itself, wherever all
- * of it could be said.
+ * Imports the CIBs of the scheduler's conformance cases, if they are available. A CIB that imports completely must
+ * produce the same plan as the original.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,7 +11,7 @@ import { accountFor } from '../../src/import/account.ts';
 import { deeds, planBoth } from './both-plans.ts';
 
 const CASES = resolve(import.meta.dirname, '../../../../../shared/scheduler-conformance/cases');
-/** Documents with DLM or OCFS2 resources are not among these: such resources block the import and are left out. */
+/** This count excludes CIBs with DLM or OCFS2 resources, which block the import and are left out. */
 const PLANNED_ALIKE_AT_LEAST = 509;
 
 if (!existsSync(CASES))

@@ -1,4 +1,4 @@
-/** What the import does with corosync.conf, with watchdogs, and with resources that need Corosync or Pacemaker. */
+/** Tests the import of corosync.conf, watchdog settings, and resources that need Corosync or Pacemaker. */
 import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { checkTiming, TIMING_PROFILES } from '@nyx/membership';

@@ -1,4 +1,4 @@
-/** Which node each imported fence device fences, and which devices block the import. */
+/** Tests the targets of imported fence devices, and which devices block the import. */
 import { expect, it } from 'vitest';
 import { ban, imported, type OldCluster, pairs, primitive } from './old-cluster.ts';
 

@@ -1,10 +1,10 @@
-/** When Pacemaker and Nyx may hand over what runs: a cluster whose `web` runs on alpha, and one thing that is otherwise. */
+/** Handover checks between Pacemaker and Nyx. Each case changes one thing in a cluster where `web` runs on alpha. */
 import { describe, expect, it } from 'vitest';
 import { type HandOverInput, handOverObstacles } from '../../src/import/index.ts';
 
 const NOW_MS = 1_700_000_000_000;
 
-/** The digest that Pacemaker notes for a resource without parameters. */
+/** The parameter digest that Pacemaker records for a resource without parameters. */
 const NO_PARAMETERS = 'f2317cad3d54cec5d7d7aa7d0bf35cf8';
 
 const operation = (name: string, code: number): string =>

@@ -1,4 +1,4 @@
-/** What Pacemaker was told of the two ends of a live migration. */
+/** Tests the import of the `migrate_to` and `migrate_from` operations. */
 import { expect, it } from 'vitest';
 import { importCluster } from '../../src/import/index.ts';
 

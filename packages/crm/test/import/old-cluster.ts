@@ -1,4 +1,4 @@
-/** Builds the two files of a small Pacemaker cluster, and imports them. */
+/** Builds the CIB and corosync.conf of a small Pacemaker cluster, and imports them. */
 import { assert } from '@nyx/foundation';
 import { readNewConfiguration } from '../../src/configuration/index.ts';
 import { importCluster } from '../../src/import/index.ts';
@@ -10,9 +10,9 @@ export interface OldCluster {
   readonly options?: Pairs;
   readonly resources?: string;
   readonly constraints?: string;
-  /** The devices of each level, by target. */
+  /** The fencing levels, each with its target and devices. */
   readonly levels?: readonly (readonly [target: string, devices: string])[];
-  /** Lines for these sections of corosync.conf, and for its end. */
+  /** Extra lines for the corosync.conf sections of these names, and for the end of the file. */
   readonly totem?: string;
   readonly quorum?: string;
   readonly nodelist?: string;
@@ -28,7 +28,7 @@ export const pairs = (element: string, id: string, values: Pairs): string =>
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('')}</${element}>`;
 
-/** `agent` is written as Pacemaker's tools write it, such as `stonith:fence_apc` or `ocf:heartbeat:Dummy`. */
+/** Builds a primitive. `agent` uses Pacemaker's notation, such as `stonith:fence_apc` or `ocf:heartbeat:Dummy`. */
 export function primitive(id: string, agent: string, parameters: Pairs = {}, more = ''): string {
   const [agentClass, ...rest] = agent.split(':');
   const provider = rest.length > 1 ? `provider="${rest[0]}"` : '';

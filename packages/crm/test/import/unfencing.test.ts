@@ -1,4 +1,4 @@
-/** Devices of Pacemaker that cut nodes off from a disk and leave them running. */
+/** Tests the import of fabric fence devices, which block disk access and leave the node running. */
 import { expect, it } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
 import { importCluster } from '../../src/import/index.ts';
@@ -23,7 +23,7 @@ const cibWith = (agent: string, parameters: string, meta: string): string => `<c
 
 function imported(cib: string) {
   const { document, account } = importCluster({ cib, corosync: null, beside: false, nowMs: NOW_MS });
-  // Its addresses are in the file that is not at hand.
+  // Fill in the addresses, which would come from corosync.conf.
   const read = readConfiguration(
     document.replaceAll('0.0.0.0', '10.0.0.1').replace('10.0.0.1', '10.0.0.2'),
     'nyx.yaml',

@@ -14,7 +14,10 @@ const check = (ip: string): AgentWork => ({
   timeoutMs: 1000,
 });
 
-/** A runner whose fence agents end when the test says so. Its peer was last heard a second ago, and its kernel says `kernel`. */
+/**
+ * A runner whose fence agents finish when the test decides. The peer was last heard 1 s ago; `kernel` is its probe
+ * result.
+ */
 function slowDevices(kernel: KernelAnswer = 'silent') {
   const asked: {
     readonly request: FenceRequest;

@@ -19,7 +19,7 @@ const NEWS: AlertPayload = {
 const DEADLINE = { timeout: 30_000 };
 
 let webhook: string;
-/** What has arrived at the one address where somebody listens. */
+/** The deliveries received at the only working address. */
 let arrived: AlertDelivery[];
 let troubles: (string | null)[];
 let told: string[];

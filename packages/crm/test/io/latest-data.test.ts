@@ -1,4 +1,4 @@
-/** A copy writes alone only under a claim, and the claim lasts exactly as long as the peer may lack data. */
+/** A DRBD primary writes without its peer only under a claim, which lasts as long as the peer may be outdated. */
 import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
@@ -11,7 +11,7 @@ const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, par
 const WHOLE = { name: 'r0', disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 };
 const FROZEN = { ...WHOLE, connection: 'Connecting', frozen: true };
 
-/** The node alpha, whose DRBD has told of `copy` and says `peerDisk` when it is asked. */
+/** Sets up node alpha. DRBD's last event reported `copy`, and a fresh query reports the peer's disk as `peerDisk`. */
 function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null) {
   const reading = readConfiguration(document(DISK), 'test');
   assert(reading.ok, 'the document is one');

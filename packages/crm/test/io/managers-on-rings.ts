@@ -1,6 +1,6 @@
 /**
- * Real managers on real rings in one process: sockets on loopback, files, timers. Agents and power are modelled, because
- * what they do on a host is the agents' package's business.
+ * Runs real managers on real rings in one process, with loopback sockets, files and timers. Agents and fence devices
+ * are faked, because the agents package tests their effects on a host.
  */
 
 import { randomBytes, randomInt } from 'node:crypto';
@@ -23,7 +23,7 @@ import { loopbackAddress } from '../../../membership/test/loopback-address.ts';
 import { type RunningManager, startManager } from '../../src/index.ts';
 import type { OperationExecutorPort } from '../../src/ports.ts';
 
-/** A log that keeps its lines. */
+/** A log that records its lines. */
 class KeptLog implements Log {
   readonly lines: string[] = [];
   log(level: string, message: string, fields?: Readonly<Record<string, unknown>>): void {
@@ -36,10 +36,10 @@ class KeptLog implements Log {
 
 const random: Random = { bytes: (count) => randomBytes(count), below: (bound) => randomInt(bound) };
 
-/** What there is to tell of a run that took no time and said nothing. */
+/** The common result fields of an agent run that is instant and prints nothing. */
 const QUIET_RUN = { exitReason: '', stdoutTail: '', stderrTail: '', startedAtMs: 0, durationMs: 1 } as const;
 
-/** Agents that act on a set of names: what is active on a host. */
+/** A fake agent executor that tracks a host's active resources in a set. */
 export class ModelledExecutor implements OperationExecutorPort {
   readonly active = new Set<string>();
   readonly requests: OperationRequest[] = [];
@@ -126,7 +126,7 @@ export interface NodeUnderTest {
   manager: RunningManager | null;
 }
 
-/** Two nodes; everything is removed by `close`. */
+/** A two-node test cluster. `close` stops it and deletes its files. */
 export class ManagerBed {
   readonly directory = mkdtempSync(join(tmpdir(), 'nyx-managers-'));
   readonly nodes = new Map<string, NodeUnderTest>();
@@ -151,12 +151,12 @@ export class ManagerBed {
     return manager;
   }
 
-  /** The node's own configuration file. */
+  /** Returns the path of the node's local configuration file. */
   fileOf(name: string): string {
     return join(this.directory, `${name}.yaml`);
   }
 
-  /** Switches a node on: nothing of its earlier life is left but its disk. */
+  /** Boots a node. Only its disk survives from the previous boot. */
   async boot(name: string): Promise<void> {
     const log = new KeptLog();
     rmSync(join(this.directory, `run-${name}`), { recursive: true, force: true });
@@ -223,7 +223,7 @@ export class ManagerBed {
     });
   }
 
-  /** The manager's process dies; what runs on the node stays. */
+  /** Simulates a manager crash. The node's resources keep running. */
   async killManager(name: string): Promise<void> {
     const node = this.node(name);
     node.client?.close();
@@ -235,7 +235,7 @@ export class ManagerBed {
     for (const resource of active) node.executor.active.add(resource);
   }
 
-  /** A power cut. */
+  /** Simulates a power loss. */
   async kill(name: string): Promise<void> {
     const node = this.nodes.get(name);
     if (!node?.ring) return;
@@ -243,7 +243,7 @@ export class ManagerBed {
     node.ring = null;
     node.executor.close();
     node.executor.active.clear();
-    // The ring first: a manager that ends before it would be seen to, and a node that answers without one is known to decide nothing.
+    // Stop the ring first. If the manager stopped first, peers would see a manager exit instead of a lost node.
     await ring.close();
     node.client?.close();
     await node.manager?.stop();
@@ -259,12 +259,12 @@ export class ManagerBed {
     return { operationId, device, action, target, ...ending, ...QUIET_RUN };
   }
 
-  /** Where a resource really runs. */
+  /** Returns the nodes on which the resource is really active. */
   placesOf(resource: string): readonly string[] {
     return [...this.nodes.values()].filter((node) => node.executor.active.has(resource)).map((node) => node.name);
   }
 
-  /** What each node knows, for a failing test. */
+  /** Returns each node's status and recent log, for failure messages. */
   describe(): string {
     return [...this.nodes.values()]
       .map(
@@ -281,7 +281,7 @@ export class ManagerBed {
 
 const POLL_MS = 5;
 
-/** Waits until `isReached`, looking again and again; fails after `deadlineMs` with what `describe` gives. */
+/** Polls until `isReached` is true. After `deadlineMs`, fails with the output of `describe`. */
 export async function reached(isReached: () => boolean, describe: () => string, deadlineMs = 20_000): Promise<void> {
   const startMs = performance.now();
   while (!isReached()) {

@@ -122,7 +122,7 @@ describe('managers on real rings', () => {
             ({ code, message }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && message.startsWith(bed.fileOf(name)),
           ),
       );
-    // Nobody warns of a file that is about to follow.
+    // Only the edited file may cause a warning, not the one that is about to be updated.
     await reached(
       () => warned().join() === 'alpha' && readFileSync(bed.fileOf('beta'), 'utf8') === changed,
       () => bed.describe(),

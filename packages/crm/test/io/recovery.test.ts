@@ -1,4 +1,4 @@
-/** Nobody who shows himself on a network is called off. */
+/** An operator cannot confirm a node as powered off while it responds on any network. */
 import { describe, expect, it } from 'vitest';
 import type { Recovery, UnconfirmedNode } from '../../src/contract/recovery.ts';
 import { refuseUnlessSilent, withAnswers } from '../../src/io/recovery.ts';

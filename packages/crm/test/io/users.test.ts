@@ -1,4 +1,4 @@
-/** Users are known to every member, outlive what a configuration outlives, and are shown to nobody. */
+/** Users are replicated to every member and persist like the configuration. Their credentials are never exposed. */
 import { afterEach, expect, it } from 'vitest';
 import { document } from '../controller/two-nodes.ts';
 import { ManagerBed, reached } from './managers-on-rings.ts';
@@ -41,7 +41,7 @@ it('users are the same on every node, over restarts of managers and a power cut 
   expect(told).toEqual([['alice'], ['alice', 'bob']]);
 
   await bed.killManager('beta');
-  // While the members that are left come together, commands are refused.
+  // Wait for the membership change to finish, because commands are rejected during it.
   await reached(
     () => alpha?.status().nodes.every(({ name, state }) => (state === 'online') === (name === 'alpha')) === true,
     () => bed.describe(),
