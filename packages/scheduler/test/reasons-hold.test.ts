@@ -65,13 +65,13 @@ function unexplainedNodes(name: string, model: ClusterModel): readonly string[] 
   if (model.options.stopAllResources) return [];
   const plan = schedule(model);
   return plan.assignment.resources.flatMap((member) => {
-    const survey = new PlanIndex(model, plan);
-    const lineage = survey.lineage(member.resource);
+    const lookup = new PlanIndex(model, plan);
+    const lineage = lookup.lineage(member.resource);
     const isConfigured = lineage.length > 0 && lineage.every(({ kind }) => kind !== 'bundle');
-    if (!isConfigured || !member.managed || plannedNodes(survey, stripInstance(member.resource)).length > 0) return [];
-    if (member.nextNode !== null || whyNowhere(survey, member.resource).some((each) => each.isEverywhere)) return [];
-    return allNodes(survey)
-      .filter((node) => whyBanned(survey, member, node).length === 0)
+    if (!isConfigured || !member.managed || plannedNodes(lookup, stripInstance(member.resource)).length > 0) return [];
+    if (member.nextNode !== null || whyNowhere(lookup, member.resource).some((each) => each.isEverywhere)) return [];
+    return allNodes(lookup)
+      .filter((node) => whyBanned(lookup, member, node).length === 0)
       .map((node) => `${name}: ${member.resource} on ${node}`);
   });
 }

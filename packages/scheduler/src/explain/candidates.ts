@@ -44,12 +44,12 @@ function standing({ node, score, contributions, available }: Candidate, chosen: 
 
 /** Returns the promotion candidates of a promotable clone, best first. Empty for other resources. */
 export function promotionReasons(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   members: readonly ResourceAssignment[],
 ): readonly CandidateReasons[] {
   const seen = new Set<string>();
   const words = (part: ScoreContribution): string => {
-    if (isDependentBanned(survey, part)) return `${stripInstance(part.source)} cannot run there`;
+    if (isDependentBanned(lookup, part)) return `${stripInstance(part.source)} cannot run there`;
     return part.source.startsWith('#') ? 'colocated resources' : contributionWords(part);
   };
   return bestFirst(
@@ -58,7 +58,7 @@ export function promotionReasons(
       seen.add(promotion.node);
       const { node } = promotion;
       const contributions = promotion.contributions.map((part) =>
-        isDependentBanned(survey, part) ? { ...part, score: -INFINITY } : part,
+        isDependentBanned(lookup, part) ? { ...part, score: -INFINITY } : part,
       );
       const isRefused = contributions.some(({ score }) => score <= -INFINITY);
       const score = isRefused ? -INFINITY : promotion.score;

@@ -37,7 +37,7 @@ export function consequences(before: ClusterModel, changed: ClusterModel): Conse
   const after = withoutAttributes(changed, attributesSet(before), attributesSet(changed));
   const without = schedule(before);
   const planned = schedule(after);
-  const survey = new PlanIndex(after, planned);
+  const lookup = new PlanIndex(after, planned);
   const known = new Set(without.summary.map(changeWords));
   const blocked = new Set(blockedIn(without).map(({ resource }) => resource));
   const configured = new Set(after.resources.flatMap(configuredTree).map(({ id }) => id));
@@ -45,7 +45,7 @@ export function consequences(before: ClusterModel, changed: ClusterModel): Conse
     changes: planned.summary
       .filter((entry) => !known.has(changeWords(entry)))
       .map((entry) => ({
-        sentence: sentenceOf(survey, entry, configured),
+        sentence: sentenceOf(lookup, entry, configured),
         interrupts: !entry.blocked && INTERRUPTING.has(entry.verb),
       })),
     blocked: blockedIn(planned).filter(({ resource }) => !blocked.has(resource)),
@@ -67,12 +67,12 @@ function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, aft
 }
 
 /** Describes a planned change and, if it interrupts a running resource, its cause. */
-function sentenceOf(survey: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string {
+function sentenceOf(lookup: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string {
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && !configured.has(stripInstance(resource));
   if (isRemoved) return `${changeWords(entry)}: it is no longer configured`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
-  const [cause] = isPlain ? [] : causesToReasons(whyChanged(survey, resource));
+  const [cause] = isPlain ? [] : causesToReasons(whyChanged(lookup, resource));
   if (cause) return `${changeWords(entry)}: ${cause.sentence}`;
   const words = reason === null ? null : reasonWords(reason);
   return words === null || words === reason ? changeWords(entry) : `${changeWords(entry)}: ${words}`;

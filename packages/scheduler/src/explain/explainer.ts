@@ -19,7 +19,7 @@ export class Explainer {
   readonly model: ClusterModel;
   readonly plan: Schedule;
   readonly members: Members;
-  readonly survey: PlanIndex;
+  readonly lookup: PlanIndex;
   readonly #limits: SearchLimits;
   #facts: readonly Fact[] | null = null;
 
@@ -29,7 +29,7 @@ export class Explainer {
     this.model = model;
     this.plan = schedule(model);
     this.members = membersIn(model);
-    this.survey = new PlanIndex(model, this.plan);
+    this.lookup = new PlanIndex(model, this.plan);
     this.#limits = limits;
   }
 
@@ -68,7 +68,7 @@ export class Explainer {
   #otherwise(other: Schedule, subject: string): string {
     const ids = this.members(other, subject);
     const words = describeOutcome(new PlanIndex(this.model, other), subject);
-    if (words !== describeOutcome(this.survey, subject)) return words;
+    if (words !== describeOutcome(this.lookup, subject)) return words;
     const changes = other.summary.filter(({ resource }) => resource !== null && ids.has(resource)).map(changeWords);
     return changes.length === 0 ? words : changes.join(', ');
   }

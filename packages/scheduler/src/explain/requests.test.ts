@@ -18,14 +18,14 @@ import { inject } from '../simulate/inject.ts';
 import type { WhyAnswer } from './reasons.ts';
 
 const [HERE, THERE] = ['nyx-primary', 'nyx-secondary'];
-const ASKED = { at: '2026-12-21T12:00:00.000Z', by: 'root', reason: 'upgrade' } as const;
+const REQUESTER = { at: '2026-12-21T12:00:00.000Z', by: 'root', reason: 'upgrade' } as const;
 const WORDS = 'by root at 2026-12-21 12:00 UTC ("upgrade")';
 
 const override = (kind: OverrideModel['kind'], resource: string | null, node: string | null = null): OverrideModel => ({
   kind,
   resource,
   node,
-  ...ASKED,
+  ...REQUESTER,
 });
 
 const promotedOn = (node: string, resource: string): ResourceHistory => {

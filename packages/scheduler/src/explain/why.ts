@@ -31,12 +31,12 @@ export const why = (model: ClusterModel, resource: string): WhyAnswer => runToCo
 export function* askWhy(model: ClusterModel, resource: string): Paused<WhyAnswer> {
   const explainer = new Explainer(model);
   const members = requireResource(explainer, resource);
-  const { survey } = explainer;
+  const { lookup } = explainer;
   const question = { about: 'change', resource } as const;
   return {
-    ...(yield* explained(explainer, resource, diagnose(survey, resource), question)),
-    actions: stepsOf(survey, new Set(members.map((member) => member.resource))),
-    orders: orderWords(survey, resource),
+    ...(yield* explained(explainer, resource, diagnose(lookup, resource), question)),
+    actions: stepsOf(lookup, new Set(members.map((member) => member.resource))),
+    orders: orderWords(lookup, resource),
   };
 }
 
@@ -64,8 +64,8 @@ export function* askWhyNot(
   const isAssigned = members.some(
     ({ nextNode, nextRole }) => nextNode === node && nextRole !== 'Stopped' && (role === null || nextRole === role),
   );
-  const { survey } = explainer;
-  const diagnosis = isAssigned ? diagnose(survey, resource) : diagnoseAbsence(survey, resource, node, role);
+  const { lookup } = explainer;
+  const diagnosis = isAssigned ? diagnose(lookup, resource) : diagnoseAbsence(lookup, resource, node, role);
   const question = { about: 'presence', resource, node, ...(role === null ? {} : { role }) } as const;
   return { ...(yield* explained(explainer, resource, diagnosis, question)), node, role, isAssigned };
 }
@@ -76,26 +76,26 @@ function* explained(
   { sentence, causes, isHealthy, isDecidedByScore }: Diagnosis,
   question: Question,
 ): Paused<Omit<WhyAnswer, 'actions' | 'orders'>> {
-  const { survey } = explainer;
-  const members = survey.members(resource);
+  const { lookup } = explainer;
+  const members = lookup.members(resource);
   return {
     resource,
     sentence,
     reasons: causesToReasons(causes),
     because: isHealthy || causes.length > 0 ? null : yield* explainer.because(question, resource),
-    remarks: ineffectiveConstraints(survey)
-      .filter(({ resources }) => resources.some((id) => members.some((member) => survey.refersTo(id, member.resource))))
+    remarks: ineffectiveConstraints(lookup)
+      .filter(({ resources }) => resources.some((id) => members.some((member) => lookup.refersTo(id, member.resource))))
       .map((ineffective) => ineffective.sentence),
     suggestion: remedyOf(causes),
     isDecidedByScore,
     members: members.map(memberReasons),
-    promotions: promotionReasons(survey, members),
+    promotions: promotionReasons(lookup, members),
   };
 }
 
 /** Returns the members of the resource. If it does not exist, throws an error that suggests the closest name. */
-function requireResource({ model, survey }: Explainer, resource: string): readonly ResourceAssignment[] {
-  const members = survey.members(resource);
+function requireResource({ model, lookup }: Explainer, resource: string): readonly ResourceAssignment[] {
+  const members = lookup.members(resource);
   if (members.length > 0) return members;
   if (nodeNames(model).includes(resource)) {
     throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', `${resource} is a node, not a resource`, {
@@ -105,7 +105,7 @@ function requireResource({ model, survey }: Explainer, resource: string): readon
   }
   const known = new Set([
     ...model.resources.flatMap(configuredTree).map(({ id }) => id),
-    ...survey.plan.assignment.resources.map((each) => stripInstance(each.resource)),
+    ...lookup.plan.assignment.resources.map((each) => stripInstance(each.resource)),
   ]);
   throw unknownName('resource', resource, [...known]);
 }

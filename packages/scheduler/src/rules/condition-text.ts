@@ -91,7 +91,7 @@ class ConditionReader {
 
   whole(): Condition {
     const condition = this.#combined('or', 0);
-    if (this.#next < this.#tokens.length) this.#misfit('`and` or `or`');
+    if (this.#next < this.#tokens.length) this.#fail('`and` or `or`');
     return condition;
   }
 
@@ -106,14 +106,14 @@ class ConditionReader {
 
   #part(depth: number): Condition {
     if (this.#take('(')) {
-      if (depth === DEPTH_MAX) this.#misfit(`at most ${DEPTH_MAX} levels of parentheses`);
+      if (depth === DEPTH_MAX) this.#fail(`at most ${DEPTH_MAX} levels of parentheses`);
       const condition = this.#combined('or', depth + 1);
-      if (!this.#take(')')) this.#misfit('`)`');
+      if (!this.#take(')')) this.#fail('`)`');
       return condition;
     }
     if (this.#isComparison()) return this.#comparison();
     if (this.#take('not')) {
-      if (!this.#take('defined')) this.#misfit('`defined` after `not`');
+      if (!this.#take('defined')) this.#fail('`defined` after `not`');
       return { kind: 'attribute', attribute: this.#name(), comparison: 'notDefined' };
     }
     if (this.#take('defined')) return { kind: 'attribute', attribute: this.#name(), comparison: 'defined' };
@@ -122,7 +122,7 @@ class ConditionReader {
     const field = CALENDAR_FIELDS.find((word) => this.#take(word));
     if (field !== undefined) return { kind: 'date', operation: 'date-spec', spec: { [field]: this.#range() } };
     this.#name();
-    return this.#misfit('one of =, !=, <, <=, >, >=');
+    return this.#fail('one of =, !=, <, <=, >, >=');
   }
 
   /**
@@ -136,7 +136,7 @@ class ConditionReader {
 
   #comparison(): AttributeCondition {
     const attribute = this.#name();
-    const comparison = OPERATORS[this.#tokens[this.#next++]?.text ?? ''] ?? this.#misfit('a comparison');
+    const comparison = OPERATORS[this.#tokens[this.#next++]?.text ?? ''] ?? this.#fail('a comparison');
     const isValueNext = this.#tokens[this.#next + 1] !== undefined && !this.#isEnd(this.#next + 1);
     const type = isValueNext ? VALUE_TYPES.find((word) => this.#take(word)) : undefined;
     const source = isValueNext ? VALUE_SOURCES.find((word) => this.#take(word)) : undefined;
@@ -157,7 +157,7 @@ class ConditionReader {
 
   #moment(word: (typeof MOMENTS)[number]): DateCondition {
     const ms = parseMoment(this.#tokens[this.#next]?.text ?? '');
-    if (ms === null) return this.#misfit('a date such as 2030-01-31 or 2030-01-31T18:00Z');
+    if (ms === null) return this.#fail('a date such as 2030-01-31 or 2030-01-31T18:00Z');
     this.#next += 1;
     switch (word) {
       case 'from':
@@ -173,7 +173,7 @@ class ConditionReader {
 
   #range(): NonNullable<DateSpec['hours']> {
     const [, from = '', dash = '', to = ''] = /^(\d*)(-?)(\d*)$/.exec(this.#tokens[this.#next]?.text ?? '') ?? [];
-    if (from === '' && to === '') return this.#misfit('a number or a range such as 9-17');
+    if (from === '' && to === '') return this.#fail('a number or a range such as 9-17');
     this.#next += 1;
     return {
       ...(from === '' ? {} : { from: Number(from) }),
@@ -189,7 +189,7 @@ class ConditionReader {
   #word(expected: string): Token {
     const token = this.#tokens[this.#next];
     const isSign = token !== undefined && !token.isQuoted && /^[()=<>!]/.test(token.text);
-    if (token === undefined || isSign) return this.#misfit(expected);
+    if (token === undefined || isSign) return this.#fail(expected);
     this.#next += 1;
     return token;
   }
@@ -201,7 +201,7 @@ class ConditionReader {
     return true;
   }
 
-  #misfit(expected: string): never {
+  #fail(expected: string): never {
     throw new ConditionSyntaxError(expected, this.#tokens[this.#next]?.text ?? '');
   }
 }

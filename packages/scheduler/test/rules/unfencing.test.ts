@@ -127,7 +127,7 @@ describe('a device that cuts nodes off and leaves them running', () => {
     const model = twoNodes({ fenceDevices: [disk], nodes, history: serviceOn('nyx-primary') });
     expect(placesOf(model)).toEqual(['nyx-secondary']);
     const [first] = whyNot(model, 'nyx-service', 'nyx-primary').reasons;
-    expect(first?.sentence).toBe(`nyx-primary is cut off: ${reason}`);
+    expect(first?.sentence).toBe(`nyx-primary is fabric-fenced: ${reason}`);
   });
 
   it('leaves there what does not need it', () => {

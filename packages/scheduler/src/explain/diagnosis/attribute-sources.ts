@@ -62,11 +62,11 @@ export const attributesSet = (model: ClusterModel): ReadonlySet<string> =>
   );
 
 /** Explains why a node attribute has its value, or is unset, on the node. Empty if there is nothing to add. */
-export function attributeCauses(survey: PlanIndex, attribute: string, node: string): readonly Cause[] {
-  for (const { primitive } of configuredPrimitives(survey.model)) {
+export function attributeCauses(lookup: PlanIndex, attribute: string, node: string): readonly Cause[] {
+  for (const { primitive } of configuredPrimitives(lookup.model)) {
     const measure = setBy(primitive).find((each) => each.attribute(primitive) === attribute);
     if (!measure) continue;
-    const members = survey.members(primitive.id);
+    const members = lookup.members(primitive.id);
     if (members.some(({ currentNodes }) => currentNodes.includes(node))) {
       return [plainCause(`${attribute} is set by ${primitive.id}, which ${measure.description(primitive)}`)];
     }
@@ -76,23 +76,23 @@ export function attributeCauses(survey: PlanIndex, attribute: string, node: stri
         nodes: [node],
         say: (nodes) => `${attribute} is set by ${primitive.id}, which is not running on ${listed(nodes)}`,
         remedy: remedy({ command: `why-not ${primitive.id} ${node}` }),
-        behind: whyAbsent(survey, primitive.id, node),
+        behind: whyAbsent(lookup, primitive.id, node),
       },
     ];
   }
-  const isSet = survey.model.nodes.some(({ name }) => survey.attribute(name, attribute) !== null);
+  const isSet = lookup.model.nodes.some(({ name }) => lookup.attribute(name, attribute) !== null);
   return isSet || attribute.startsWith('#') ? [] : [unset(attribute)];
 }
 
 /** Checks the common reasons why the resource that sets an attribute is not running on the node. */
-function whyAbsent(survey: PlanIndex, resource: string, node: string): readonly Cause[] {
-  const unavailable = nodeUnavailableCause(survey, node);
+function whyAbsent(lookup: PlanIndex, resource: string, node: string): readonly Cause[] {
+  const unavailable = nodeUnavailableCause(lookup, node);
   if (unavailable) return [unavailable];
-  const [member] = survey.members(resource).filter(({ nextNode }) => nextNode === null);
+  const [member] = lookup.members(resource).filter(({ nextNode }) => nextNode === null);
   const parts = member?.candidates.find((each) => each.node === node)?.contributions ?? [];
   if (!member) return [];
-  if (parts.some(({ kind }) => kind === 'target-role')) return [stoppedOnPurpose(survey, resource)];
-  return failuresBehind(survey, member, node);
+  if (parts.some(({ kind }) => kind === 'target-role')) return [stoppedOnPurpose(lookup, resource)];
+  return failuresBehind(lookup, member, node);
 }
 
 /** Returns the cause "no resource sets this attribute", which is typical after the resource was removed. */

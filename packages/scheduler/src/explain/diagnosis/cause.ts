@@ -32,7 +32,9 @@ export const remedy = ({ instructions = null, command = null, assumption = null 
 /** Creates a cause that is not specific to nodes. */
 export const plainCause = (
   sentence: string,
-  more: Partial<Pick<Cause, 'remedy' | 'behind' | 'isEverywhere' | 'isCompany' | 'isOutdone' | 'isWeighed'>> = {},
+  more: Partial<
+    Pick<Cause, 'remedy' | 'behind' | 'isEverywhere' | 'isGroupColocation' | 'isOutscored' | 'isWeighed'>
+  > = {},
 ): Cause => ({ key: sentence, nodes: [], say: () => sentence, remedy: null, behind: [], ...more });
 
 /** Yields each cause in the tree once, underlying causes first. */

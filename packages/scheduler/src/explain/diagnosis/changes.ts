@@ -16,58 +16,58 @@ import type { PlanIndex } from './plan-index.ts';
 import { plannedNodes } from './root-causes.ts';
 
 /** Returns the causes of all planned changes to the resource. Empty if there are none, or only an ordinary start. */
-export function whyChanged(survey: PlanIndex, resource: string): readonly Cause[] {
-  return survey.questions.ask(`${resource} changes`, () => {
-    const members = new Map(survey.members(resource).map((member) => [member.resource, member]));
+export function whyChanged(lookup: PlanIndex, resource: string): readonly Cause[] {
+  return lookup.questions.ask(`${resource} changes`, () => {
+    const members = new Map(lookup.members(resource).map((member) => [member.resource, member]));
     // List recoveries first: a failure is the most informative cause, and other changes often follow from it.
-    const entries = survey.plan.summary.toSorted(
+    const entries = lookup.plan.summary.toSorted(
       (left, right) => Number(right.verb === 'Recover') - Number(left.verb === 'Recover'),
     );
     return informativeCauses(
       mergeCauses(
         entries.flatMap((entry) => {
           const member = members.get(entry.resource ?? '');
-          return member ? causesOf(survey, member, entry) : [];
+          return member ? causesOf(lookup, member, entry) : [];
         }),
       ),
     );
   });
 }
 
-function causesOf(survey: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
+function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryEntry): readonly Cause[] {
   const { verb, fromNode, toNode, reason, blocked } = entry;
-  if (member.currentNodes.length > 1 && !survey.cloneOf(member.resource)) return [multipleActiveCause(survey, member)];
+  if (member.currentNodes.length > 1 && !lookup.cloneOf(member.resource)) return [multipleActiveCause(lookup, member)];
   if (blocked || reason !== null) {
-    const named = becauseOf(survey, member, reason ?? '');
+    const named = becauseOf(lookup, member, reason ?? '');
     if (named.length > 0) return named;
   }
   if (fromNode !== null && fromNode !== toNode) {
-    if (toNode === null) return whyStopped(survey, member, fromNode);
-    const kept = whyBanned(survey, member, fromNode);
-    const causes = kept.length > 0 ? followed(survey, member, kept) : whyPrefersNode(survey, member, fromNode, toNode);
-    return verb === 'Move' ? [...causes, ...notMigrated(survey, member)] : causes;
+    if (toNode === null) return whyStopped(lookup, member, fromNode);
+    const kept = whyBanned(lookup, member, fromNode);
+    const causes = kept.length > 0 ? followed(lookup, member, kept) : whyPrefersNode(lookup, member, fromNode, toNode);
+    return verb === 'Move' ? [...causes, ...notMigrated(lookup, member)] : causes;
   }
   if (verb === 'Recover' && fromNode !== null) {
-    const failure = failureOn(survey, member.resource, fromNode);
+    const failure = failureOn(lookup, member.resource, fromNode);
     return failure ? [failureCause(failure)] : [];
   }
   if (verb === 'Reload') return [changedParameters(member)];
   if (verb === 'Re-promote' && fromNode !== null) {
-    const failure = failureOn(survey, member.resource, fromNode);
+    const failure = failureOn(lookup, member.resource, fromNode);
     return failure ? [failureCause(failure)] : [];
   }
   if (verb === 'Demote' && fromNode !== null) {
-    const causes = whyNotPromoted(survey, member.top, fromNode);
-    return causes.length === 0 && !survey.model.quorate ? [withoutQuorum(survey)] : causes;
+    const causes = whyNotPromoted(lookup, member.top, fromNode);
+    return causes.length === 0 && !lookup.model.quorate ? [withoutQuorum(lookup)] : causes;
   }
-  return verb === 'Start' && toNode !== null ? preferencesFor(survey, member, toNode) : [];
+  return verb === 'Start' && toNode !== null ? preferencesFor(lookup, member, toNode) : [];
 }
 
 const changedParameters = ({ resource }: ResourceAssignment): Cause =>
   plainCause(`the parameters of ${stripInstance(resource)} have changed since it was started`);
 
-function multipleActiveCause(survey: PlanIndex, { resource, currentNodes }: ResourceAssignment): Cause {
-  const policy = survey.setting(resource, 'multiple-active')?.value ?? 'stop_start';
+function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: ResourceAssignment): Cause {
+  const policy = lookup.setting(resource, 'multiple-active')?.value ?? 'stop_start';
   const base = stripInstance(resource);
   return plainCause(
     `${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
@@ -80,12 +80,12 @@ function multipleActiveCause(survey: PlanIndex, { resource, currentNodes }: Reso
 }
 
 /** If the resource leaves a node only to follow a colocation primary, adds the reason why the primary moves. */
-function followed(survey: PlanIndex, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
+function followed(lookup: PlanIndex, member: ResourceAssignment, kept: readonly Cause[]): readonly Cause[] {
   if (kept.some(({ isOutscored, behind }) => !isOutscored || behind.length > 0)) return kept;
-  const leaders = survey.model.constraints.colocations.flatMap((each) =>
-    'sets' in each || each.score < INFINITY || !survey.refersTo(each.dependent, member.resource) ? [] : [each.primary],
+  const leaders = lookup.model.constraints.colocations.flatMap((each) =>
+    'sets' in each || each.score < INFINITY || !lookup.refersTo(each.dependent, member.resource) ? [] : [each.primary],
   );
-  const behind = mergeCauses(leaders.flatMap((primary) => whyChanged(survey, primary)));
+  const behind = mergeCauses(leaders.flatMap((primary) => whyChanged(lookup, primary)));
   return kept.map((cause) => ({ ...cause, behind }));
 }
 
@@ -93,11 +93,11 @@ function followed(survey: PlanIndex, member: ResourceAssignment, kept: readonly 
  * Explains why a resource that allows live migration is stopped and started instead: it is ordered after a resource
  * that also changes.
  */
-function notMigrated(survey: PlanIndex, { resource }: ResourceAssignment): readonly Cause[] {
-  if (survey.setting(resource, 'allow-migrate')?.value !== 'true') return [];
-  const changing = survey.plan.summary.flatMap((entry) => entry.resource ?? []);
-  const [order] = survey.model.constraints.orders.flatMap((each) =>
-    'sets' in each || !survey.refersTo(each.then, resource) || !changing.some((id) => survey.refersTo(each.first, id))
+function notMigrated(lookup: PlanIndex, { resource }: ResourceAssignment): readonly Cause[] {
+  if (lookup.setting(resource, 'allow-migrate')?.value !== 'true') return [];
+  const changing = lookup.plan.summary.flatMap((entry) => entry.resource ?? []);
+  const [order] = lookup.model.constraints.orders.flatMap((each) =>
+    'sets' in each || !lookup.refersTo(each.then, resource) || !changing.some((id) => lookup.refersTo(each.first, id))
       ? []
       : [each],
   );
@@ -113,28 +113,28 @@ function notMigrated(survey: PlanIndex, { resource }: ResourceAssignment): reado
  * Explains a stop. A clone instance may stop because of its own node or the instance limit; any other resource stops
  * because no node can run it.
  */
-function whyStopped(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
-  const kept = survey.cloneOf(member.resource) ? whyBanned(survey, member, node) : [];
-  return kept.length > 0 ? kept : whyNowhere(survey, member.resource);
+function whyStopped(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+  const kept = lookup.cloneOf(member.resource) ? whyBanned(lookup, member, node) : [];
+  return kept.length > 0 ? kept : whyNowhere(lookup, member.resource);
 }
 
 /** Converts the reason that the scheduler recorded for an action into causes. */
-function becauseOf(survey: PlanIndex, member: ResourceAssignment, reason: string): readonly Cause[] {
+function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: string): readonly Cause[] {
   const [, how, named = '', task] = /^(required|unrunnable) (\S+) (\S+)$/.exec(reason) ?? [];
-  if (how === 'unrunnable' && task === 'monitor') return [notProbed(survey, named)];
+  if (how === 'unrunnable' && task === 'monitor') return [notProbed(lookup, named)];
   const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
-  if (gate !== undefined) return tooFewBefore(survey, member, gate, isClone !== undefined);
+  if (gate !== undefined) return tooFewBefore(lookup, member, gate, isClone !== undefined);
   // "Start required by its own stop" explains nothing. Look for the earlier resource that forced the stop.
-  const other = survey.refersTo(named, member.resource) ? changingPredecessor(survey, member) : named || undefined;
+  const other = lookup.refersTo(named, member.resource) ? changingPredecessor(lookup, member) : named || undefined;
   if (other !== undefined) {
-    const behind = how === 'required' ? whyChanged(survey, other) : whyNotStarted(survey, other);
-    const order = orderWords(survey, other, member.resource);
+    const behind = how === 'required' ? whyChanged(lookup, other) : whyNotStarted(lookup, other);
+    const order = orderWords(lookup, other, member.resource);
     const what =
-      how === 'required' ? describeOutcome(survey, stripInstance(other)) : `${stripInstance(other)} cannot start`;
-    return [...nonInterleavedCauses(survey, other, member), plainCause(`${order}, and ${what}`, { behind })];
+      how === 'required' ? describeOutcome(lookup, stripInstance(other)) : `${stripInstance(other)} cannot start`;
+    return [...nonInterleavedCauses(lookup, other, member), plainCause(`${order}, and ${what}`, { behind })];
   }
   if (reason === 'resource definition change') return [changedParameters(member)];
-  if (reason === 'no quorum' || reason === 'quorum freeze') return [withoutQuorum(survey)];
+  if (reason === 'no quorum' || reason === 'quorum freeze') return [withoutQuorum(lookup)];
   return reason === '' || reason === 'node availability' || named !== '' ? [] : [plainCause(reasonWords(reason))];
 }
 
@@ -142,12 +142,12 @@ function becauseOf(survey: PlanIndex, member: ResourceAssignment, reason: string
  * Explains an ordering that needs a minimum number of `first` resources when too few can run. `id` is the constraint's
  * ID for a clone, and the resource set's ID otherwise.
  */
-function tooFewBefore(survey: PlanIndex, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
+function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
   const name = stripInstance(member.resource);
-  return survey.model.constraints.orders.flatMap((order) => {
+  return lookup.model.constraints.orders.flatMap((order) => {
     if (isClone) {
       if (order.id !== id || 'sets' in order) return [];
-      const wanted = survey.cloneOf(order.first)?.meta['clone-min'] ?? '1';
+      const wanted = lookup.cloneOf(order.first)?.meta['clone-min'] ?? '1';
       const enough =
         wanted === '1'
           ? `an instance of ${order.first} is running`
@@ -156,15 +156,15 @@ function tooFewBefore(survey: PlanIndex, member: ResourceAssignment, id: string,
     }
     const set = 'sets' in order ? order.sets.find((each) => each.id === id) : undefined;
     if (!set) return [];
-    const behind = set.resources.flatMap((each) => whyNowhere(survey, each));
+    const behind = set.resources.flatMap((each) => whyNowhere(lookup, each));
     const words = `${name} starts only after one of ${listed(set.resources)} (constraint ${order.id}), and none of them can start`;
     return [plainCause(words, { behind })];
   });
 }
 
 /** Returns the cause "the resource cannot be probed yet". Starting it without a probe could make it multiple-active. */
-function notProbed(survey: PlanIndex, resource: string): Cause {
-  const away = survey.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
+function notProbed(lookup: PlanIndex, resource: string): Cause {
+  const away = lookup.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
   const where =
     away.length === 0 ? 'everywhere' : `on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
   return plainCause(`${stripInstance(resource)} cannot yet be probed ${where}`, {
@@ -175,9 +175,9 @@ function notProbed(survey: PlanIndex, resource: string): Cause {
 /**
  * Returns a resource with a planned change that precedes the given resource in its group or by an ordering constraint.
  */
-function changingPredecessor(survey: PlanIndex, { resource }: ResourceAssignment): string | undefined {
-  const changing = new Set(survey.plan.summary.map((entry) => entry.resource));
-  const [own, group] = survey.lineage(resource);
+function changingPredecessor(lookup: PlanIndex, { resource }: ResourceAssignment): string | undefined {
+  const changing = new Set(lookup.plan.summary.map((entry) => entry.resource));
+  const [own, group] = lookup.lineage(resource);
   if (own !== undefined && group?.kind === 'group') {
     const before = group.members.slice(
       0,
@@ -186,23 +186,23 @@ function changingPredecessor(survey: PlanIndex, { resource }: ResourceAssignment
     const first = before.map(({ id }) => id + resource.slice(own.id.length)).find((id) => changing.has(id));
     if (first !== undefined) return first;
   }
-  const firsts = survey.model.constraints.orders.flatMap((each) =>
-    'sets' in each || !survey.refersTo(each.then, resource) ? [] : [each.first],
+  const firsts = lookup.model.constraints.orders.flatMap((each) =>
+    'sets' in each || !lookup.refersTo(each.then, resource) ? [] : [each.first],
   );
-  return firsts.find((id) => survey.members(id).some((member) => changing.has(member.resource)));
+  return firsts.find((id) => lookup.members(id).some((member) => changing.has(member.resource)));
 }
 
-export function whyNotStarted(survey: PlanIndex, resource: string): readonly Cause[] {
-  const changed = whyChanged(survey, resource);
-  return changed.length > 0 ? changed : whyNowhere(survey, resource);
+export function whyNotStarted(lookup: PlanIndex, resource: string): readonly Cause[] {
+  const changed = whyChanged(lookup, resource);
+  return changed.length > 0 ? changed : whyNowhere(lookup, resource);
 }
 
-function withoutQuorum(survey: PlanIndex): Cause {
-  const away = survey.model.nodes.filter(({ name }) => survey.verdict(name)?.online !== true).map(({ name }) => name);
+function withoutQuorum(lookup: PlanIndex): Cause {
+  const away = lookup.model.nodes.filter(({ name }) => lookup.verdict(name)?.online !== true).map(({ name }) => name);
   const absent = away.length === 0 ? '' : ` because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} offline`;
-  const { noQuorumPolicy } = survey.model.options;
+  const { noQuorumPolicy } = lookup.model.options;
   return plainCause(
-    `this partition has no quorum${absent} (${survey.nameOf('no-quorum-policy')} is ${noQuorumPolicy})`,
+    `this partition has no quorum${absent} (${lookup.nameOf('no-quorum-policy')} is ${noQuorumPolicy})`,
     {
       remedy: remedy({
         instructions: away.length === 0 ? null : `bring ${away.length === 1 ? away[0] : 'enough nodes'} back online`,
@@ -214,11 +214,11 @@ function withoutQuorum(survey: PlanIndex): Cause {
 }
 
 /** Describes the ordering constraint or group order that makes `then` wait for `first`. */
-function orderWords(survey: PlanIndex, first: string, then: string): string {
-  const order = survey.model.constraints.orders.find((each) =>
+function orderWords(lookup: PlanIndex, first: string, then: string): string {
+  const order = lookup.model.constraints.orders.find((each) =>
     'sets' in each
-      ? [first, then].every((id) => each.sets.some((set) => set.resources.some((one) => survey.refersTo(one, id))))
-      : survey.refersTo(each.first, first) && survey.refersTo(each.then, then),
+      ? [first, then].every((id) => each.sets.some((set) => set.resources.some((one) => lookup.refersTo(one, id))))
+      : lookup.refersTo(each.first, first) && lookup.refersTo(each.then, then),
   );
   const [after, before] = [stripInstance(then), stripInstance(first)];
   if (!order) return `${after} comes after ${before} in its group`;
@@ -232,17 +232,17 @@ function orderWords(survey: PlanIndex, first: string, then: string): string {
  * dependent clone.
  */
 function nonInterleavedCauses(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   other: string,
   { resource, top }: ResourceAssignment,
 ): readonly Cause[] {
-  const [first, then] = [survey.cloneOf(other), survey.cloneOf(resource)];
+  const [first, then] = [lookup.cloneOf(other), lookup.cloneOf(resource)];
   if (!first || !then || first === then || then.meta.interleave === 'true') return [];
-  const ids = new Set(survey.members(other).map((each) => each.resource));
-  const touched = survey.plan.summary.flatMap((entry) =>
+  const ids = new Set(lookup.members(other).map((each) => each.resource));
+  const touched = lookup.plan.summary.flatMap((entry) =>
     entry.resource !== null && ids.has(entry.resource) ? (entry.fromNode ?? []) : [],
   );
-  const places = new Set(plannedNodes(survey, top));
+  const places = new Set(plannedNodes(lookup, top));
   if (touched.length === 0 || touched.length >= places.size) return [];
   return [
     plainCause(
@@ -257,13 +257,13 @@ function nonInterleavedCauses(
  * opposes it.
  */
 export function whyPrefersNode(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   from: string,
   to: string,
 ): readonly Cause[] {
-  const family = survey.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
-  const members = survey.members(family);
+  const family = lookup.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
+  const members = lookup.members(family);
   const partsOn = (node: string): readonly ScoreContribution[] =>
     members.flatMap(({ candidates }) => candidates.find((each: Candidate) => each.node === node)?.contributions ?? []);
   const speaking = [
@@ -274,11 +274,11 @@ export function whyPrefersNode(
       .filter(({ score }) => score < 0)
       .map((part) => ({ part, node: from })),
   ];
-  const causes = mergeCauses(speaking.flatMap(({ part, node }) => scoreCauses(survey, member, part, node)));
+  const causes = mergeCauses(speaking.flatMap(({ part, node }) => scoreCauses(lookup, member, part, node)));
   const stickiness = partsOn(from).filter(({ kind }) => kind === 'stickiness');
   const stickinessScore = stickiness.reduce((sum, { score }) => sum + score, 0);
   const base = stripInstance(family);
-  const name = survey.nameOf('resource-stickiness');
+  const name = lookup.nameOf('resource-stickiness');
   const weak = `${base} has ${stickinessScore === 0 ? 'no' : 'too little'} preference for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
   const tie = `${weak}; ties go to the node with fewer resources, then to the first by name`;
   const enough = strongerThan(partsOn(to));
@@ -291,27 +291,27 @@ export function whyPrefersNode(
 
 /** Explains why the resource stays on its current node although node `other` could also run it. */
 export function whyStays(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   place: string,
   other: string,
 ): readonly Cause[] {
-  const family = survey.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
+  const family = lookup.lineage(member.resource).find(({ kind }) => kind === 'group')?.id ?? member.resource;
   const partsOn = (node: string): readonly ScoreContribution[] =>
-    survey
+    lookup
       .members(family)
       .flatMap(({ candidates }) => candidates.find((each) => each.node === node)?.contributions ?? []);
   const stickinessScore = partsOn(place).reduce((sum, { kind, score }) => sum + (kind === 'stickiness' ? score : 0), 0);
   const speak = (node: string, isFor: boolean): readonly Cause[] =>
     partsOn(node)
       .filter(({ score }) => score > 0 === isFor)
-      .flatMap((part) => scoreCauses(survey, member, part, node));
+      .flatMap((part) => scoreCauses(lookup, member, part, node));
   const causes = mergeCauses([...speak(place, true), ...speak(other, false)]);
   const preferences = mergeCauses(speak(other, true));
   const move = remedy({ command: `move ${member.top} ${other}`, assumption: `move ${member.top} to ${other}` });
   const stays =
     stickinessScore > 0
-      ? `it is already running on ${place}, which ${preferences.length > 0 ? 'carries more weight' : 'favors that node'} (${survey.nameOf('resource-stickiness')} is ${formatScore(stickinessScore)})`
+      ? `it is already running on ${place}, which ${preferences.length > 0 ? 'carries more weight' : 'favors that node'} (${lookup.nameOf('resource-stickiness')} is ${formatScore(stickinessScore)})`
       : 'both nodes have the same score; ties go to the node with fewer resources, then to the first by name';
   return [
     ...causes,
@@ -324,10 +324,10 @@ export function whyStays(
 }
 
 /** Returns the location constraints that prefer the node on which the resource will start. */
-function preferencesFor(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+function preferencesFor(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   const parts = member.candidates.find((each) => each.node === node)?.contributions ?? [];
   return parts.flatMap((part) =>
-    part.kind === 'location' && part.score > 0 ? scoreCauses(survey, member, part, node) : [],
+    part.kind === 'location' && part.score > 0 ? scoreCauses(lookup, member, part, node) : [],
   );
 }
 
@@ -336,33 +336,33 @@ const strongerThan = (parts: readonly ScoreContribution[]): number =>
 
 /** Converts one positive or negative contribution to a node's score into causes. */
 export function scoreCauses(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   { kind, source, score }: ScoreContribution,
   node: string,
 ): readonly Cause[] {
-  if (kind === 'location') return preferringLocation(survey, source, member.resource, node);
+  if (kind === 'location') return preferringLocation(lookup, source, member.resource, node);
   if (kind === 'node-score')
     return [plainCause(`${node} has a node score that applies to every resource (${formatScore(score)})`)];
   if (kind !== 'colocation' || source.startsWith('#')) return [];
-  const [constraint] = survey.colocations(source, member.resource);
+  const [constraint] = lookup.colocations(source, member.resource);
   if (!constraint || 'sets' in constraint) {
     return constraint
       ? [plainCause(`constraint ${source} colocates it with other resources (${formatScore(score)})`)]
       : [];
   }
   const { dependent, primary, primaryRole } = constraint;
-  if (survey.refersTo(dependent, member.resource)) {
-    const where = plannedNodes(survey, primary, primaryRole);
+  if (lookup.refersTo(dependent, member.resource)) {
+    const where = plannedNodes(lookup, primary, primaryRole);
     const tie = constraint.score < 0 ? 'away from' : 'with';
     const place = where.length === 0 ? '' : `, which is assigned to ${listed(where)}`;
     const words = `constraint ${source} prefers to place ${dependent} ${tie} ${primary} (${formatScore(constraint.score)})${place}`;
-    return [plainCause(words, { behind: whyChanged(survey, primary) })];
+    return [plainCause(words, { behind: whyChanged(lookup, primary) })];
   }
   // This resource is the colocation primary, so the dependent's location preferences add to its scores.
-  const behind = survey.members(dependent).flatMap((each) => {
+  const behind = lookup.members(dependent).flatMap((each) => {
     const parts = each.candidates.find((candidate) => candidate.node === node)?.contributions ?? [];
-    return parts.flatMap((part) => (part.kind === 'location' ? scoreCauses(survey, each, part, node) : []));
+    return parts.flatMap((part) => (part.kind === 'location' ? scoreCauses(lookup, each, part, node) : []));
   });
   const better = score < 0 ? 'worse' : 'better';
   return behind.length === 0

@@ -42,58 +42,58 @@ const healthyDiagnosis = (sentence: string): Diagnosis => ({
 });
 
 /** Returns the diagnosis of the resource as a whole. */
-export function diagnose(survey: PlanIndex, resource: string): Diagnosis {
-  const outcome = describeOutcome(survey, resource);
-  const idle = explainInaction(survey, resource);
+export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
+  const outcome = describeOutcome(lookup, resource);
+  const idle = explainInaction(lookup, resource);
   if (idle) return problemDiagnosis(idle.sentence === '' ? `${outcome}, and is unmanaged` : idle.sentence, idle.causes);
-  const members = survey.members(resource);
+  const members = lookup.members(resource);
   const ids = new Set(members.map((member) => member.resource));
-  const changes = survey.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
+  const changes = lookup.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
   if (changes.length > 0) {
-    const causes = whyChanged(survey, resource);
+    const causes = whyChanged(lookup, resource);
     const isStart = changes.every(({ verb, blocked }) => ['Start', 'Promote'].includes(verb) && !blocked);
     return causes.length > 0 || !isStart ? problemDiagnosis(outcome, causes) : healthyDiagnosis(outcome);
   }
-  const absent = absentOf(survey, resource, members);
-  if (absent !== null) return problemDiagnosis(outcome, whyNowhere(survey, absent));
-  if (isPromotedNowhere(survey, resource, members)) {
-    return problemDiagnosis(outcome, whyPromotedNowhere(survey, resource));
+  const absent = absentOf(lookup, resource, members);
+  if (absent !== null) return problemDiagnosis(outcome, whyNowhere(lookup, absent));
+  if (isPromotedNowhere(lookup, resource, members)) {
+    return problemDiagnosis(outcome, whyPromotedNowhere(lookup, resource));
   }
-  return placed(survey, resource, members, outcome);
+  return placed(lookup, resource, members, outcome);
 }
 
 /**
  * Returns the ID of the first part of the resource that will not run anywhere: a group member, or a cloned resource
  * with no instance. Returns `null` if all parts run.
  */
-function absentOf(survey: PlanIndex, resource: string, members: readonly ResourceAssignment[]): string | null {
-  if (survey.cloneOf(resource)) {
-    if (plannedNodes(survey, resource).length === 0) return resource;
+function absentOf(lookup: PlanIndex, resource: string, members: readonly ResourceAssignment[]): string | null {
+  if (lookup.cloneOf(resource)) {
+    if (plannedNodes(lookup, resource).length === 0) return resource;
     const bases = members.map((member) => stripInstance(member.resource));
-    return bases.find((base) => plannedNodes(survey, base).length === 0) ?? null;
+    return bases.find((base) => plannedNodes(lookup, base).length === 0) ?? null;
   }
   return members.find(({ nextNode, nextRole }) => nextNode === null || nextRole === 'Stopped')?.resource ?? null;
 }
 
-const isPromotedNowhere = (survey: PlanIndex, resource: string, members: readonly ResourceAssignment[]): boolean =>
-  survey.isPromotable(resource) &&
+const isPromotedNowhere = (lookup: PlanIndex, resource: string, members: readonly ResourceAssignment[]): boolean =>
+  lookup.isPromotable(resource) &&
   members.some(({ promotion }) => promotion !== null) &&
-  plannedNodes(survey, resource, 'Promoted').length === 0;
+  plannedNodes(lookup, resource, 'Promoted').length === 0;
 
 /** Diagnoses a resource that is running and stays in place, by checking whether it could fail over to another node. */
 function placed(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   resource: string,
   members: readonly ResourceAssignment[],
   outcome: string,
 ): Diagnosis {
-  const here = plannedNodes(survey, resource);
-  const others = allNodes(survey).filter((node) => !here.includes(node));
-  const kept = new Map(others.map((node) => [node, hardCauses(whyNotOn(survey, members, node))]));
+  const here = plannedNodes(lookup, resource);
+  const others = allNodes(lookup).filter((node) => !here.includes(node));
+  const kept = new Map(others.map((node) => [node, hardCauses(whyNotOn(lookup, members, node))]));
   const free = others.filter((node) => kept.get(node)?.length === 0);
-  if (survey.cloneOf(resource)) return clonePlaced(survey, resource, outcome, kept);
+  if (lookup.cloneOf(resource)) return clonePlaced(lookup, resource, outcome, kept);
   if (free.length > 0) {
-    const obstacles = whyNoFailover(survey, resource, here);
+    const obstacles = whyNoFailover(lookup, resource, here);
     if (obstacles === null) return healthyDiagnosis(`${outcome}, and can fail over to ${listed(free)}`);
     // Failover would not work, but no cause was found, so say nothing about failover.
     if (obstacles.length === 0) return healthyDiagnosis(outcome);
@@ -109,15 +109,15 @@ function placed(
  * promoted.
  */
 function clonePlaced(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   clone: string,
   outcome: string,
   kept: ReadonlyMap<string, readonly Cause[]>,
 ): Diagnosis {
   const missing = [...kept].filter(([, causes]) => causes.length > 0).map(([node]) => node);
-  const promoted = plannedNodes(survey, clone, 'Promoted');
-  const others = allNodes(survey).filter((node) => !promoted.includes(node));
-  const unfit = promoted.length === 0 ? [] : others.map((node) => whyNotPromoted(survey, clone, node));
+  const promoted = plannedNodes(lookup, clone, 'Promoted');
+  const others = allNodes(lookup).filter((node) => !promoted.includes(node));
+  const unfit = promoted.length === 0 ? [] : others.map((node) => whyNotPromoted(lookup, clone, node));
   if (unfit.length > 0 && unfit.every((causes) => hardCauses(causes).length > 0)) {
     return problemDiagnosis(`${outcome}, and cannot be promoted on any other node`, unfit.flat());
   }
@@ -130,55 +130,55 @@ function clonePlaced(
 /**
  * Explains why the resource is not on the node. For a clone, uses the unassigned instance with the fewest obstacles.
  */
-function whyNotOn(survey: PlanIndex, members: readonly ResourceAssignment[], node: string): readonly Cause[] {
+function whyNotOn(lookup: PlanIndex, members: readonly ResourceAssignment[], node: string): readonly Cause[] {
   const [first] = members;
-  if (!first || survey.cloneOf(first.resource) === null) {
-    const causes = mergeCauses(members.flatMap((member) => whyBanned(survey, member, node)));
+  if (!first || lookup.cloneOf(first.resource) === null) {
+    const causes = mergeCauses(members.flatMap((member) => whyBanned(lookup, member, node)));
     return members.length > 1
       ? causes.filter(({ isGroupColocation }) => !isGroupColocation)
       : informativeCauses(causes);
   }
   const spare = members.filter(({ nextNode }) => nextNode === null);
-  if (spare.length === 0) return [enoughInstances(survey, first)];
+  if (spare.length === 0) return [enoughInstances(lookup, first)];
   return (
-    spare.map((member) => whyBanned(survey, member, node)).toSorted((left, right) => left.length - right.length)[0] ??
+    spare.map((member) => whyBanned(lookup, member, node)).toSorted((left, right) => left.length - right.length)[0] ??
     []
   );
 }
 
 /** Explains why the resource will not run on the node, or will not be promoted there if `role` is given. */
-export function diagnoseAbsence(survey: PlanIndex, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
-  const members = survey.members(resource);
-  const outcome = describeOutcome(survey, resource);
+export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
+  const members = lookup.members(resource);
+  const outcome = describeOutcome(lookup, resource);
   const couldRun = `${resource} could run on ${node}, but ${outcome.slice(resource.length + 1)}`;
   if (role === 'Promoted') {
-    const causes = whyNotPromoted(survey, resource, node);
+    const causes = whyNotPromoted(lookup, resource, node);
     return problemDiagnosis(`${resource} will not be promoted on ${node}`, causes);
   }
-  const kept = whyNotOn(survey, members, node);
-  const [, group] = survey.lineage(resource);
+  const kept = whyNotOn(lookup, members, node);
+  const [, group] = lookup.lineage(resource);
   // If the only cause is that group members run together, explain the placement of the group instead.
   if (
     group?.kind === 'group' &&
-    !survey.cloneOf(resource) &&
+    !lookup.cloneOf(resource) &&
     kept.length > 0 &&
     kept.every(({ isGroupColocation }) => isGroupColocation)
   ) {
-    const ofGroup = diagnoseAbsence(survey, group.id, node, null);
+    const ofGroup = diagnoseAbsence(lookup, group.id, node, null);
     return { ...ofGroup, sentence: `${resource} runs with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
   }
   if (kept.length > 0) {
-    const isFree = hardCauses(kept).length === 0 && plannedNodes(survey, resource).length > 0;
+    const isFree = hardCauses(kept).length === 0 && plannedNodes(lookup, resource).length > 0;
     return problemDiagnosis(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
   }
-  const idle = explainInaction(survey, resource);
+  const idle = explainInaction(lookup, resource);
   if (idle) return problemDiagnosis(`${resource} will not move to ${node} because it is unmanaged`, idle.causes);
   const [first] = members;
   const place = first?.nextNode;
   if (!first || !place)
-    return problemDiagnosis(outcome, whyNowhere(survey, absentOf(survey, resource, members) ?? resource));
+    return problemDiagnosis(outcome, whyNowhere(lookup, absentOf(lookup, resource, members) ?? resource));
   const causes = first.currentNodes.includes(place)
-    ? whyStays(survey, first, place, node)
-    : whyPrefersNode(survey, first, node, place);
+    ? whyStays(lookup, first, place, node)
+    : whyPrefersNode(lookup, first, node, place);
   return problemDiagnosis(couldRun, causes);
 }

@@ -26,12 +26,12 @@ export function whyNoFailover(
     model,
     gone.map((node) => ({ kind: 'node', node, state: 'down' })),
   );
-  const survey = new PlanIndex(assumed, schedule(assumed));
-  const members = new Set(survey.members(resource).map((member) => member.resource));
-  const waits = survey.plan.summary.some((entry) => entry.blocked && members.has(entry.resource ?? ''));
-  if (!waits && plannedNodes(survey, resource).length > 0) return null;
-  const absent = survey.members(resource).find(({ nextNode }) => nextNode === null);
-  const causes = waits ? whyChanged(survey, resource) : whyNowhere(survey, absent?.resource ?? resource);
+  const lookup = new PlanIndex(assumed, schedule(assumed));
+  const members = new Set(lookup.members(resource).map((member) => member.resource));
+  const waits = lookup.plan.summary.some((entry) => entry.blocked && members.has(entry.resource ?? ''));
+  if (!waits && plannedNodes(lookup, resource).length > 0) return null;
+  const absent = lookup.members(resource).find(({ nextNode }) => nextNode === null);
+  const causes = waits ? whyChanged(lookup, resource) : whyNowhere(lookup, absent?.resource ?? resource);
   return withoutNodes(causes, new Set(gone), new Map());
 }
 

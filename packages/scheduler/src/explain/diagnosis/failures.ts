@@ -63,12 +63,12 @@ export const failureCause = (failure: NodeFailure): Cause =>
   });
 
 /** Explains that a primitive is banned from a node because its fail count reached the migration threshold. */
-export function tooManyFailures(survey: PlanIndex, failure: NodeFailure): Cause {
+export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause {
   const { resource, node, count } = failure;
-  const threshold = parseScore(survey.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
-  const timeout = survey.setting(resource, 'failure-timeout')?.value ?? '0';
+  const threshold = parseScore(lookup.setting(resource, 'migration-threshold')?.value ?? '') ?? INFINITY;
+  const timeout = lookup.setting(resource, 'failure-timeout')?.value ?? '0';
   const timeoutMs = metaDurationMs({ timeout }, 'timeout');
-  const last = survey.model.failCounts
+  const last = lookup.model.failCounts
     .filter((each) => each.node === node && stripInstance(each.resource) === resource)
     .reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
   const until = timeoutMs > 0 && last > 0 ? `${momentWords(last + timeoutMs)} (failure-timeout)` : 'a cleanup';
@@ -80,16 +80,16 @@ export function tooManyFailures(survey: PlanIndex, failure: NodeFailure): Cause 
 }
 
 /** Returns failures of operations with `on-fail=stop`. Such a failure on any node bans the primitive from all nodes. */
-function stoppedByFailure(survey: PlanIndex, resource: string): readonly Cause[] {
-  const [own] = survey.lineage(resource);
+function stoppedByFailure(lookup: PlanIndex, resource: string): readonly Cause[] {
+  const [own] = lookup.lineage(resource);
   const stopping = own?.kind === 'primitive' ? own.operations.filter(({ onFail }) => onFail === 'stop') : [];
   return stopping.flatMap(({ name, intervalMs }) =>
-    survey.model.history
+    lookup.model.history
       .filter((entry) => stripInstance(entry.resource) === own?.id)
       .filter(({ operations }) =>
         operations.some((each) => each.operation === name && each.intervalMs === intervalMs && isBad(each)),
       )
-      .flatMap(({ node }) => failureOn(survey, resource, node) ?? [])
+      .flatMap(({ node }) => failureOn(lookup, resource, node) ?? [])
       .map((failure) => ({
         ...failureCause(failure),
         say: () => `${failureWords(failure)}, and its ${name} operation has on-fail=stop`,
@@ -98,13 +98,13 @@ function stoppedByFailure(survey: PlanIndex, resource: string): readonly Cause[]
 }
 
 /** Returns the failures that ban the resource from the node: its own, or those of another member of the same clone. */
-export function failuresBehind(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
-  const stopped = stoppedByFailure(survey, member.resource);
+export function failuresBehind(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+  const stopped = stoppedByFailure(lookup, member.resource);
   if (stopped.length > 0) return mergeCauses(stopped);
-  const own = failureOn(survey, member.resource, node);
-  const all = own ? [own] : survey.members(member.top).map(({ resource }) => failureOn(survey, resource, node));
-  const here = all.flatMap((failure) => (failure ? banOfNode(survey, failure) : []));
-  return mergeCauses(here.length > 0 ? here : bansOfAllNodes(survey, member));
+  const own = failureOn(lookup, member.resource, node);
+  const all = own ? [own] : lookup.members(member.top).map(({ resource }) => failureOn(lookup, resource, node));
+  const here = all.flatMap((failure) => (failure ? banOfNode(lookup, failure) : []));
+  return mergeCauses(here.length > 0 ? here : bansOfAllNodes(lookup, member));
 }
 
 /** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
@@ -115,19 +115,19 @@ const LACKS: Readonly<Record<number, string>> = {
   [OCF.notInstalled]: 'required software is not installed',
 };
 
-function banOfNode(survey: PlanIndex, failure: NodeFailure): readonly Cause[] {
+function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const { resource, node, count, last } = failure;
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
-  if (!lack) return count > 0 && last?.exitCode !== OCF.notConfigured ? [tooManyFailures(survey, failure)] : [];
+  if (!lack) return count > 0 && last?.exitCode !== OCF.notConfigured ? [tooManyFailures(lookup, failure)] : [];
   const how = `${isProbe(last) ? 'probe' : last.operation}: ${quoted(last)}`;
   return [{ ...failureCause(failure), say: () => `${resource} cannot run on ${node}: ${lack} (${how})` }];
 }
 
 /** Returns failures with the OCF exit code "not configured", which bans the resource from every node. */
-function bansOfAllNodes(survey: PlanIndex, { top }: ResourceAssignment): readonly Cause[] {
-  return survey
+function bansOfAllNodes(lookup: PlanIndex, { top }: ResourceAssignment): readonly Cause[] {
+  return lookup
     .members(top)
-    .flatMap(({ resource }) => survey.model.nodes.flatMap(({ name }) => failureOn(survey, resource, name) ?? []))
+    .flatMap(({ resource }) => lookup.model.nodes.flatMap(({ name }) => failureOn(lookup, resource, name) ?? []))
     .filter(({ last }) => last?.exitCode === OCF.notConfigured)
     .map((failure) => ({
       ...failureCause(failure),

@@ -21,15 +21,15 @@ export interface IneffectiveConstraint {
 }
 
 /** Returns all constraints that have no effect, in configuration order within each kind of problem. */
-export function ineffectiveConstraints(survey: PlanIndex): readonly IneffectiveConstraint[] {
-  const { locations } = survey.model.constraints;
+export function ineffectiveConstraints(lookup: PlanIndex): readonly IneffectiveConstraint[] {
+  const { locations } = lookup.model.constraints;
   const seen = new Set<string>();
   return [
-    ...unknownResources(survey.model),
+    ...unknownResources(lookup.model),
     ...locations.flatMap(
-      (constraint) => unknownNode(survey.model, constraint) ?? ruleThatNeverHolds(survey, constraint) ?? [],
+      (constraint) => unknownNode(lookup.model, constraint) ?? ruleThatNeverHolds(lookup, constraint) ?? [],
     ),
-    ...rolesThatNeverAre(survey),
+    ...rolesThatNeverAre(lookup),
   ].filter(({ sentence }) => !seen.has(sentence) && seen.add(sentence));
 }
 
@@ -59,16 +59,16 @@ function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstr
 
 /** Reports only rules with a positive score. A ban rule normally matches no node while the cluster is healthy. */
 function ruleThatNeverHolds(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   { id, resource, rules }: LocationConstraint,
 ): IneffectiveConstraint | null {
-  const nodes = allNodes(survey).filter((node) => survey.verdict(node)?.online === true);
+  const nodes = allNodes(lookup).filter((node) => lookup.verdict(node)?.online === true);
   if (!rules || rules.some(({ score, scoreAttribute }) => score <= 0 || scoreAttribute !== undefined)) return null;
-  if (nodes.length === 0 || rules.some(({ condition }) => nodes.some((node) => holdsOn(survey, condition, node))))
+  if (nodes.length === 0 || rules.some(({ condition }) => nodes.some((node) => holdsOn(lookup, condition, node))))
     return null;
   const asked = rules.map(({ condition }) => conditionWords(condition)).join(' or ');
   const found = rules
-    .map(({ condition }) => describeMatchingValues(survey, condition, nodes))
+    .map(({ condition }) => describeMatchingValues(lookup, condition, nodes))
     .filter((words) => words !== '');
   return {
     constraint: id,
@@ -77,8 +77,8 @@ function ruleThatNeverHolds(
   };
 }
 
-function rolesThatNeverAre(survey: PlanIndex): readonly IneffectiveConstraint[] {
-  const { locations, colocations, orders } = survey.model.constraints;
+function rolesThatNeverAre(lookup: PlanIndex): readonly IneffectiveConstraint[] {
+  const { locations, colocations, orders } = lookup.model.constraints;
   const named: readonly (readonly [id: string, resource: string | undefined, role: string | undefined])[] = [
     ...locations.map(({ id, resource, role }) => [id, resource, role] as const),
     ...colocations.flatMap((each) =>
@@ -94,8 +94,8 @@ function rolesThatNeverAre(survey: PlanIndex): readonly IneffectiveConstraint[] 
   ];
   return named.flatMap(([constraint, resource, role]) => {
     const isOfPromotion = role === 'Promoted' || role === 'promote' || role === 'demote';
-    if (resource === undefined || !isOfPromotion || survey.lineage(resource).length === 0) return [];
-    if (survey.isPromotable(resource)) return [];
+    if (resource === undefined || !isOfPromotion || lookup.lineage(resource).length === 0) return [];
+    if (lookup.isPromotable(resource)) return [];
     const sentence = `constraint ${constraint} has no effect: ${resource} is never promoted because it does not have promotable=true`;
     const all = named.flatMap(([id, other]) => (id === constraint ? (other ?? []) : []));
     return [{ constraint, resources: all, sentence }];

@@ -13,8 +13,8 @@ import { conditionWords, describeMatchingValues, forbiddingRule, holdsOn, isForP
  * Returns the location constraints with this ID that apply to the resource. A resource set expands to one constraint
  * per resource.
  */
-const constraintsOf = (survey: PlanIndex, id: string, resource: string): readonly LocationConstraint[] =>
-  survey.model.constraints.locations.filter((each) => each.id === id && survey.refersTo(each.resource, resource));
+const constraintsOf = (lookup: PlanIndex, id: string, resource: string): readonly LocationConstraint[] =>
+  lookup.model.constraints.locations.filter((each) => each.id === id && lookup.refersTo(each.resource, resource));
 
 /**
  * Matches the IDs of constraints created by the move and ban commands of other tools. They are easily forgotten and
@@ -33,25 +33,25 @@ const undoing = (id: string): Remedy | null =>
 const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; it is left over from a move or ban' : '');
 
 /** Explains how the location constraint bans the resource from the node. */
-export function forbiddingLocation(survey: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
-  if (id === 'resource-discovery=exclusive') return notLookedFor(survey, resource, node);
-  return constraintsOf(survey, id, resource).flatMap((constraint) => {
+export function forbiddingLocation(lookup: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
+  if (id === 'resource-discovery=exclusive') return notLookedFor(lookup, resource, node);
+  return constraintsOf(lookup, id, resource).flatMap((constraint) => {
     if (!constraint.rules) return constraint.node === node ? [banCause(constraint, node, '')] : [];
     return constraint.rules
-      .filter((rule) => rule.score <= -INFINITY && holdsOn(survey, rule.condition, node))
+      .filter((rule) => rule.score <= -INFINITY && holdsOn(lookup, rule.condition, node))
       .map((rule) => {
         const end = endOfBan(rule.condition, node);
         return end === null
-          ? forbiddingRule(survey, constraint, rule, node)
+          ? forbiddingRule(lookup, constraint, rule, node)
           : banCause(constraint, node, ` until ${momentWords(end)}`);
       });
   });
 }
 
 /** With `resource-discovery=exclusive`, a resource may run only on the nodes where it is probed. */
-function notLookedFor(survey: PlanIndex, resource: string, node: string): readonly Cause[] {
-  return survey.model.constraints.locations
-    .filter((each) => each.discovery === 'exclusive' && survey.refersTo(each.resource, resource))
+function notLookedFor(lookup: PlanIndex, resource: string, node: string): readonly Cause[] {
+  return lookup.model.constraints.locations
+    .filter((each) => each.discovery === 'exclusive' && lookup.refersTo(each.resource, resource))
     .map(({ id, resource: named }) => ({
       ...plainCause(`constraint ${id} allows no other node`),
       nodes: [node],
@@ -89,16 +89,16 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, unti
 }
 
 /** Describes a location preference for or against the node, such as `constraint home prefers alpha for web (100)`. */
-export function preferringLocation(survey: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
-  return constraintsOf(survey, id, resource).flatMap((constraint) => {
+export function preferringLocation(lookup: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
+  return constraintsOf(lookup, id, resource).flatMap((constraint) => {
     if (!constraint.rules) {
       const { score = 0 } = constraint;
       return constraint.node === node && score !== 0 ? [preference(constraint, score, node, '')] : [];
     }
     return constraint.rules
-      .filter((rule) => !isForPromotion(constraint, rule) && holdsOn(survey, rule.condition, node))
+      .filter((rule) => !isForPromotion(constraint, rule) && holdsOn(lookup, rule.condition, node))
       .map((rule) => {
-        const isNamed = describeMatchingValues(survey, rule.condition, [node]) === '';
+        const isNamed = describeMatchingValues(lookup, rule.condition, [node]) === '';
         return preference(constraint, rule.score, node, isNamed ? '' : `, where ${conditionWords(rule.condition)}`);
       });
   });

@@ -47,8 +47,8 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
 }
 
 /** Returns the reason why no resource can start on the node, or `null` if the node is available. */
-export function nodeUnavailableCause(survey: PlanIndex, name: string): Cause | null {
-  const unavailable = unavailabilityOf(survey, name);
+export function nodeUnavailableCause(lookup: PlanIndex, name: string): Cause | null {
+  const unavailable = unavailabilityOf(lookup, name);
   if (!unavailable) return null;
   return {
     key: `node ${unavailable.words}`,

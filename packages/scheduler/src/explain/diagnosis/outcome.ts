@@ -35,8 +35,8 @@ function placesNext(members: readonly ResourceAssignment[]): Places {
  * Describes where a resource is now, such as `runs on alpha`, including where it is promoted. Uses "may be" for
  * unreachable nodes.
  */
-function restWords(survey: PlanIndex, { on, promoted }: Places, isPromotable: boolean): string {
-  const isOffline = (node: string): boolean => survey.verdict(node)?.online === false;
+function restWords(lookup: PlanIndex, { on, promoted }: Places, isPromotable: boolean): string {
+  const isOffline = (node: string): boolean => lookup.verdict(node)?.online === false;
   const offline = { on: on.filter(isOffline), promoted: promoted.filter(isOffline) };
   const known = { on: on.filter((node) => !isOffline(node)), promoted: promoted.filter((node) => !isOffline(node)) };
   if (offline.on.length === 0) return knownWords(known, isPromotable);
@@ -85,9 +85,9 @@ function treatmentWords(entries: readonly SummaryEntry[]): string {
   return [...nodes].map(([words, where]) => `${words} on ${listed(sorted(where))}`).join(' and ');
 }
 
-function changeOfPlaces(survey: PlanIndex, now: Places, next: Places, isPromotable: boolean): string {
+function changeOfPlaces(lookup: PlanIndex, now: Places, next: Places, isPromotable: boolean): string {
   if (now.on.length === 0) return `will start ${whereWords(next, isPromotable)}`;
-  if (next.on.length === 0) return `${restWords(survey, now, isPromotable)}, and will be stopped`;
+  if (next.on.length === 0) return `${restWords(lookup, now, isPromotable)}, and will be stopped`;
   if (now.promoted.join() !== next.promoted.join()) {
     if (next.promoted.length === 0) return `will be demoted on ${listed(now.promoted)}`;
     const former = now.promoted.filter((node) => !next.promoted.includes(node));
@@ -99,44 +99,44 @@ function changeOfPlaces(survey: PlanIndex, now: Places, next: Places, isPromotab
   const fewer = now.on.filter((node) => !next.on.includes(node));
   const starts = more.length === 0 ? [] : [`start on ${listed(more)}`];
   const stops = fewer.length === 0 ? [] : [`be stopped on ${listed(fewer)}`];
-  return `${restWords(survey, now, isPromotable)}, and will ${listed([...starts, ...stops])}`;
+  return `${restWords(lookup, now, isPromotable)}, and will ${listed([...starts, ...stops])}`;
 }
 
 /**
  * Describes the state and planned changes of one primitive and all its instances. The text follows the resource name.
  */
-function predicate(survey: PlanIndex, members: readonly ResourceAssignment[]): string {
+function predicate(lookup: PlanIndex, members: readonly ResourceAssignment[]): string {
   const ids = new Set(members.map(({ resource }) => resource));
-  const entries = survey.plan.summary.filter(({ resource }) => resource !== null && ids.has(resource));
-  const isPromotable = members.some(({ resource }) => survey.isPromotable(resource));
+  const entries = lookup.plan.summary.filter(({ resource }) => resource !== null && ids.has(resource));
+  const isPromotable = members.some(({ resource }) => lookup.isPromotable(resource));
   const now = placesNow(members);
   const next = placesNext(members);
   if (entries.some(({ verb, blocked }) => verb === 'Stop' && blocked)) {
     // While a node's cluster manager is down, the plan shows a blocked stop there. The resource will in fact stay once
     // the manager is back, so do not report a stop.
     const isAway = (node: string): boolean =>
-      survey.model.nodes.some(({ name, presence }) => name === node && presence === 'joining');
+      lookup.model.nodes.some(({ name, presence }) => name === node && presence === 'joining');
     if (now.on.every(isAway)) return `may be running on ${listed(now.on)}, where the cluster manager is not responding`;
     return `must be stopped on ${listed(now.on)}, but the stop is blocked`;
   }
   if (entries.length > 0 && entries.every(({ blocked }) => blocked)) {
-    return `${restWords(survey, now, isPromotable)}, and cannot be ${treatmentWords(entries)} yet`;
+    return `${restWords(lookup, now, isPromotable)}, and cannot be ${treatmentWords(entries)} yet`;
   }
-  if (!isSame(now, next)) return changeOfPlaces(survey, now, next, isPromotable);
-  return entries.length > 0 ? `will be ${treatmentWords(entries)}` : restWords(survey, now, isPromotable);
+  if (!isSame(now, next)) return changeOfPlaces(lookup, now, next, isPromotable);
+  return entries.length > 0 ? `will be ${treatmentWords(entries)}` : restWords(lookup, now, isPromotable);
 }
 
 /**
  * Returns a sentence such as `web runs on alpha`. Group members that differ are listed as exceptions:
  * `site runs on alpha, but web runs nowhere`.
  */
-export function describeOutcome(survey: PlanIndex, resource: string): string {
-  const members = survey.members(resource);
+export function describeOutcome(lookup: PlanIndex, resource: string): string {
+  const members = lookup.members(resource);
   const bases = [...new Set(members.map((each) => stripInstance(each.resource)))];
   const byWords = new Map<string, string[]>();
   for (const base of bases) {
     const words = predicate(
-      survey,
+      lookup,
       members.filter((each) => stripInstance(each.resource) === base),
     );
     byWords.set(words, [...(byWords.get(words) ?? []), base]);

@@ -32,21 +32,21 @@ export const allNodes = ({ model }: PlanIndex): readonly string[] =>
   model.nodes.filter(({ kind }) => kind !== 'ping').map(({ name }) => name);
 
 /** Returns the causes that prevent the primitive or instance from running on the node. Empty if there are none. */
-export function whyBanned(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
-  return survey.questions.ask(placeOn(member.resource, node), () => {
-    const unavailable = nodeUnavailableCause(survey, node);
+export function whyBanned(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+  return lookup.questions.ask(placeOn(member.resource, node), () => {
+    const unavailable = nodeUnavailableCause(lookup, node);
     // An offline node has lost its transient attributes, so other causes cannot be evaluated.
-    if (unavailable && survey.verdict(node)?.online !== true) return [unavailable];
+    if (unavailable && lookup.verdict(node)?.online !== true) return [unavailable];
     const candidate = member.candidates.find((each) => each.node === node);
-    if (!candidate) return [...(unavailable ? [unavailable] : []), notAllowed(survey, member, node)];
+    if (!candidate) return [...(unavailable ? [unavailable] : []), notAllowed(lookup, member, node)];
     // Prefer the resource's own scores. Colocation and clone-limit scores often just reflect them.
-    const own = against(survey, member, candidate, isOwn);
+    const own = against(lookup, member, candidate, isOwn);
     if (unavailable)
       return mergeCauses([unavailable, ...(own ?? []).filter((cause) => !followsFrom(cause, unavailable.key))]);
     if (own) return mergeCauses(own);
-    const lacking = missingInterleavedInstance(survey, member, node);
+    const lacking = missingInterleavedInstance(lookup, member, node);
     if (lacking.length > 0) return lacking;
-    return mergeCauses(against(survey, member, candidate, () => true) ?? disconnected(member, candidate));
+    return mergeCauses(against(lookup, member, candidate, () => true) ?? disconnected(member, candidate));
   });
 }
 
@@ -57,31 +57,31 @@ const isOwn = ({ kind }: ScoreContribution): boolean => kind !== 'colocation' &&
  * allow the node.
  */
 function against(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   { node, score, contributions }: Candidate,
   counts: (part: ScoreContribution) => boolean,
 ): readonly Cause[] | null {
   const parts = contributions.filter(counts);
   const bans = parts.filter((part) => part.score <= -INFINITY);
-  if (bans.length > 0) return bans.flatMap((part) => causeOf(survey, member, node, part));
+  if (bans.length > 0) return bans.flatMap((part) => causeOf(lookup, member, node, part));
   const sum = parts.reduce((all, part) => addScores(all, part.score), 0);
   // For a resource that is moving away, the better target node is a more useful explanation than the negative score.
   const isLeaving = member.nextNode !== null && member.currentNodes.includes(node);
   if (score >= 0 || sum >= 0 || member.nextNode === node || isLeaving) return null;
-  const behind = parts.filter((part) => part.score < 0).flatMap((part) => lowering(survey, member, node, part));
+  const behind = parts.filter((part) => part.score < 0).flatMap((part) => lowering(lookup, member, node, part));
   return [belowZero(member, node, sum, behind)];
 }
 
 function lowering(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   node: string,
   part: ScoreContribution,
 ): readonly Cause[] {
-  if (part.kind === 'health') return [unhealthyNodeCause(survey, node, part.source)];
-  if (part.kind === 'location') return preferringLocation(survey, part.source, member.resource, node);
-  if (part.source.startsWith('#')) return besideMembers(survey, member, node);
+  if (part.kind === 'health') return [unhealthyNodeCause(lookup, node, part.source)];
+  if (part.kind === 'location') return preferringLocation(lookup, part.source, member.resource, node);
+  if (part.source.startsWith('#')) return besideMembers(lookup, member, node);
   return [plainCause(`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
 }
 
@@ -95,25 +95,25 @@ function disconnected(member: ResourceAssignment, { node, available }: Candidate
  * not show this requirement.
  */
 function missingInterleavedInstance(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   { resource, nextNode }: ResourceAssignment,
   node: string,
 ): readonly Cause[] {
-  if (nextNode !== null || survey.cloneOf(resource)?.meta.interleave !== 'true') return [];
-  return survey.model.constraints.orders.flatMap((order) => {
-    if ('sets' in order || !survey.refersTo(order.then, resource) || !survey.cloneOf(order.first)) return [];
+  if (nextNode !== null || lookup.cloneOf(resource)?.meta.interleave !== 'true') return [];
+  return lookup.model.constraints.orders.flatMap((order) => {
+    if ('sets' in order || !lookup.refersTo(order.then, resource) || !lookup.cloneOf(order.first)) return [];
     const { id, first, firstAction, then, thenAction, kind } = order;
     const isNeeded =
       kind === 'mandatory' && [firstAction, thenAction].every((each) => each === 'start' || each === 'promote');
-    const places = plannedNodes(survey, first);
+    const places = plannedNodes(lookup, first);
     if (!isNeeded || places.includes(node)) return [];
     const after = `${then} runs only on nodes where ${first} has started (constraint ${id}, with interleave)`;
     if (places.length === 0)
       return [
-        plainCause(`${after}, and ${first} runs nowhere`, { behind: whyNowhere(survey, first), isEverywhere: true }),
+        plainCause(`${after}, and ${first} runs nowhere`, { behind: whyNowhere(lookup, first), isEverywhere: true }),
       ];
-    const absent = survey.members(first).filter((each) => each.nextNode === null);
-    const behind = fewest(absent.map((each) => whyNotTaken(survey, each, node)));
+    const absent = lookup.members(first).filter((each) => each.nextNode === null);
+    const behind = fewest(absent.map((each) => whyNotTaken(lookup, each, node)));
     return [plainCause(`${after}, and ${first} does not run on ${node}`, { behind })];
   });
 }
@@ -123,7 +123,7 @@ const followsFrom = ({ behind }: Cause, key: string): boolean =>
   behind.length > 0 && behind.every((each) => each.key === key || followsFrom(each, key));
 
 function causeOf(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   node: string,
   part: ScoreContribution,
@@ -132,25 +132,25 @@ function causeOf(
   const base = stripInstance(member.resource);
   switch (kind) {
     case 'location':
-      return forbiddingLocation(survey, source, member.resource, node);
+      return forbiddingLocation(lookup, source, member.resource, node);
     case 'failures': {
-      const failures = failuresBehind(survey, member, node);
+      const failures = failuresBehind(lookup, member, node);
       return failures.length > 0 ? failures : [asScored(member, node, part)];
     }
     case 'target-role': {
-      const failures = source === 'target-role' ? [] : failuresBehind(survey, member, node);
-      return failures.length > 0 ? failures : [stoppedOnPurpose(survey, member.resource)];
+      const failures = source === 'target-role' ? [] : failuresBehind(lookup, member, node);
+      return failures.length > 0 ? failures : [stoppedOnPurpose(lookup, member.resource)];
     }
     case 'colocation':
-      return source.startsWith('#') ? besideMembers(survey, member, node) : byColocation(survey, member, node, source);
+      return source.startsWith('#') ? besideMembers(lookup, member, node) : byColocation(lookup, member, node, source);
     case 'clone-limit':
-      return [enoughInstances(survey, member)];
+      return [enoughInstances(lookup, member)];
     case 'ticket':
-      return [ticketNotHeld(survey, source, base)];
+      return [ticketNotHeld(lookup, source, base)];
     case 'utilization':
-      return [insufficientCapacityCause(survey, member, node)];
+      return [insufficientCapacityCause(lookup, member, node)];
     case 'health':
-      return [unhealthyNodeCause(survey, node, source)];
+      return [unhealthyNodeCause(lookup, node, source)];
     case 'fabric-fenced':
       return [fabricFencedCause(node, source)];
     case 'shutdown-lock':
@@ -171,14 +171,14 @@ function causeOf(
 }
 
 /** Group members run together, so a cause that bans one member from the node applies to all members. */
-function besideMembers(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
-  const [own, group] = survey.lineage(member.resource);
+function besideMembers(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+  const [own, group] = lookup.lineage(member.resource);
   if (own === undefined || group?.kind !== 'group') return [];
   const suffix = member.resource.slice(own.id.length);
   const others = group.members
-    .flatMap(({ id }) => survey.plan.assignment.resources.find(({ resource }) => resource === id + suffix) ?? [])
+    .flatMap(({ id }) => lookup.plan.assignment.resources.find(({ resource }) => resource === id + suffix) ?? [])
     .filter(({ resource }) => resource !== member.resource);
-  const kept = others.flatMap((each) => (each.nextNode === null ? whyNotTaken : whyBanned)(survey, each, node));
+  const kept = others.flatMap((each) => (each.nextNode === null ? whyNotTaken : whyBanned)(lookup, each, node));
   if (kept.length > 0) return kept;
   const elsewhere = others.find(({ nextNode }) => nextNode !== null && nextNode !== node);
   return elsewhere
@@ -193,11 +193,11 @@ function besideMembers(survey: PlanIndex, member: ResourceAssignment, node: stri
     : [];
 }
 
-function byColocation(survey: PlanIndex, member: ResourceAssignment, node: string, id: string): readonly Cause[] {
-  return survey
+function byColocation(lookup: PlanIndex, member: ResourceAssignment, node: string, id: string): readonly Cause[] {
+  return lookup
     .colocations(id, member.resource)
     .flatMap((constraint) =>
-      'sets' in constraint ? withinSets(survey, member, node, constraint) : besides(survey, member, node, constraint),
+      'sets' in constraint ? withinSets(lookup, member, node, constraint) : besides(lookup, member, node, constraint),
     );
 }
 
@@ -206,16 +206,16 @@ function byColocation(survey: PlanIndex, member: ResourceAssignment, node: strin
  * applying to all of them.
  */
 function withinSets(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   node: string,
   { id, sets, score }: ColocationSetConstraint,
 ): readonly Cause[] {
   const all = sets.flatMap(({ resources }) => resources);
-  const others = all.filter((other) => !survey.refersTo(other, member.resource));
-  const behind = survey.questions.ask(`${id} on ${node}`, () =>
+  const others = all.filter((other) => !lookup.refersTo(other, member.resource));
+  const behind = lookup.questions.ask(`${id} on ${node}`, () =>
     mergeCauses(
-      others.flatMap((other) => survey.members(other).slice(0, 1)).flatMap((each) => whyBanned(survey, each, node)),
+      others.flatMap((other) => lookup.members(other).slice(0, 1)).flatMap((each) => whyBanned(lookup, each, node)),
     ),
   );
   const opposed = hardCauses(behind);
@@ -227,19 +227,19 @@ function withinSets(
 const inRole = (role: string | undefined): string => (role === 'Promoted' ? ' is promoted' : ' runs');
 
 function besides(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   node: string,
   { id, dependent, dependentRole, primary, primaryRole, score }: ColocationConstraint,
 ): readonly Cause[] {
-  if (!survey.refersTo(dependent, member.resource)) {
+  if (!lookup.refersTo(dependent, member.resource)) {
     // This resource is the primary. It avoids nodes where its mandatory dependent cannot run.
-    const behind = hardCauses(survey.members(dependent).flatMap((each) => whyBanned(survey, each, node)));
+    const behind = hardCauses(lookup.members(dependent).flatMap((each) => whyBanned(lookup, each, node)));
     const how = dependentRole === 'Promoted' ? 'be promoted' : 'run';
     const tie = `${dependent} must ${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
     return behind.length === 0 ? [] : [plainCause(`${tie}, but cannot run on ${node}`, { behind })];
   }
-  const places = plannedNodes(survey, primary, primaryRole);
+  const places = plannedNodes(lookup, primary, primaryRole);
   const other = `${primary}${inRole(primaryRole)}`;
   if (score < 0) {
     const words = `${dependent} must not run where ${other} (constraint ${id}), which is on ${listed(places)}`;
@@ -247,22 +247,22 @@ function besides(
   }
   const isPromotion = primaryRole === 'Promoted';
   // Avoid a circular explanation: we are already explaining why the primary is not promoted on this node.
-  if (survey.questions.isOpen(promotionOn(primary, node))) return [];
+  if (lookup.questions.isOpen(promotionOn(primary, node))) return [];
   const must = `${dependent} must run where ${other} (constraint ${id})`;
   if (places.length === 0) {
-    const behind = isPromotion ? whyPromotedNowhere(survey, primary) : whyNowhere(survey, primary);
+    const behind = isPromotion ? whyPromotedNowhere(lookup, primary) : whyNowhere(lookup, primary);
     const nowhere = isPromotion ? 'is not promoted on any node' : 'runs nowhere';
     return [plainCause(`${must}, and ${primary} ${nowhere}`, { behind, isEverywhere: true })];
   }
-  const [first] = survey.members(primary);
-  const behind = isPromotion ? whyNotPromoted(survey, primary, node) : first ? whyNotTaken(survey, first, node) : [];
+  const [first] = lookup.members(primary);
+  const behind = isPromotion ? whyNotPromoted(lookup, primary, node) : first ? whyNotTaken(lookup, first, node) : [];
   const isOutscored = behind.every((cause) => cause.isOutscored || cause.isGroupColocation);
   return [plainCause(`${must}, which is on ${listed(places)}`, { behind, isOutscored })];
 }
 
 /** Returns the causes that would prevent the resource from starting on the node, including being unmanaged. */
-const whyNotTaken = (survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] =>
-  member.managed ? whyBanned(survey, member, node) : whyUnmanaged(survey, member);
+const whyNotTaken = (lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] =>
+  member.managed ? whyBanned(lookup, member, node) : whyUnmanaged(lookup, member);
 
 const placeOn = (resource: string, node: string): string => `${resource} on ${node}`;
 const promotionOn = (clone: string, node: string): string => `${clone} promoted on ${node}`;
@@ -271,18 +271,18 @@ const promotionOn = (clone: string, node: string): string => `${clone} promoted 
  * Explains why the resource is not assigned to any node: one cause that applies to all nodes if there is one, otherwise
  * the causes for each node.
  */
-export function whyNowhere(survey: PlanIndex, resource: string): readonly Cause[] {
-  return survey.questions.ask(`${resource} nowhere`, () => {
-    if (survey.model.options.stopAllResources) {
+export function whyNowhere(lookup: PlanIndex, resource: string): readonly Cause[] {
+  return lookup.questions.ask(`${resource} nowhere`, () => {
+    if (lookup.model.options.stopAllResources) {
       return [
         plainCause('all resources must be stopped (stop-all-resources is true)', {
           remedy: remedy({ assumption: 'set cluster stop-all-resources=false' }),
         }),
       ];
     }
-    const absent = survey.members(resource).filter(({ nextNode }) => nextNode === null);
+    const absent = lookup.members(resource).filter(({ nextNode }) => nextNode === null);
     const causes = mergeCauses(
-      allNodes(survey).flatMap((node) => fewest(absent.map((member) => whyNotTaken(survey, member, node)))),
+      allNodes(lookup).flatMap((node) => fewest(absent.map((member) => whyNotTaken(lookup, member, node)))),
     );
     const everywhere = causes.find(({ isEverywhere }) => isEverywhere);
     return everywhere ? [everywhere] : causes;
@@ -297,33 +297,33 @@ const fewest = (all: readonly (readonly Cause[])[]): readonly Cause[] =>
   all.toSorted((left, right) => left.length - right.length)[0] ?? [];
 
 /** Explains why no instance of the clone is promoted. */
-export function whyPromotedNowhere(survey: PlanIndex, clone: string): readonly Cause[] {
-  return survey.questions.ask(`${clone} promoted nowhere`, () => {
-    return mergeCauses(allNodes(survey).flatMap((node) => whyNotPromoted(survey, clone, node)));
+export function whyPromotedNowhere(lookup: PlanIndex, clone: string): readonly Cause[] {
+  return lookup.questions.ask(`${clone} promoted nowhere`, () => {
+    return mergeCauses(allNodes(lookup).flatMap((node) => whyNotPromoted(lookup, clone, node)));
   });
 }
 
 /** Explains why the clone is not promoted on the node. Empty if it is promoted there. */
-export function whyNotPromoted(survey: PlanIndex, clone: string, node: string): readonly Cause[] {
-  return survey.questions.ask(promotionOn(clone, node), () => {
-    if (!survey.isPromotable(clone)) return [neverPromoted(survey, clone)];
-    const members = survey.members(clone);
+export function whyNotPromoted(lookup: PlanIndex, clone: string, node: string): readonly Cause[] {
+  return lookup.questions.ask(promotionOn(clone, node), () => {
+    if (!lookup.isPromotable(clone)) return [neverPromoted(lookup, clone)];
+    const members = lookup.members(clone);
     const here = members.find((each) => each.nextNode === node && each.nextRole !== 'Stopped');
-    if (!here) return informativeCauses(fewest(members.map((member) => whyNotTaken(survey, member, node))));
+    if (!here) return informativeCauses(fewest(members.map((member) => whyNotTaken(lookup, member, node))));
     if (here.nextRole === 'Promoted') return [];
     const { promotion } = here;
-    const unavailable = nodeUnavailableCause(survey, node);
-    const opposed = (promotion?.contributions ?? []).flatMap((part) => againstPromotion(survey, here, node, part));
+    const unavailable = nodeUnavailableCause(lookup, node);
+    const opposed = (promotion?.contributions ?? []).flatMap((part) => againstPromotion(lookup, here, node, part));
     const found = mergeCauses([...(unavailable ? [unavailable] : []), ...opposed]);
     if (found.length > 0) return found;
-    if (!here.managed) return whyUnmanaged(survey, here);
-    if (promotion && promotion.score < 0) return [promotionScoreCause(survey, here, node)];
-    return outscoredCauses(survey, clone, here);
+    if (!here.managed) return whyUnmanaged(lookup, here);
+    if (promotion && promotion.score < 0) return [promotionScoreCause(lookup, here, node)];
+    return outscoredCauses(lookup, clone, here);
   });
 }
 
-function neverPromoted(survey: PlanIndex, resource: string): Cause {
-  const id = survey.cloneOf(resource)?.id;
+function neverPromoted(lookup: PlanIndex, resource: string): Cause {
+  const id = lookup.cloneOf(resource)?.id;
   return plainCause(`${resource} is never promoted because it does not have promotable=true`, {
     remedy: id === undefined ? null : remedy({ assumption: `set ${id} promotable=true` }),
   });
@@ -347,24 +347,24 @@ export function informativeCauses(causes: readonly Cause[]): readonly Cause[] {
 }
 
 function againstPromotion(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   member: ResourceAssignment,
   node: string,
   part: ScoreContribution,
 ): readonly Cause[] {
   const { kind, source, score } = part;
-  if (isDependentBanned(survey, part)) return bannedDependents(survey, member, node);
+  if (isDependentBanned(lookup, part)) return bannedDependents(lookup, member, node);
   if (score > -INFINITY) return [];
-  if (kind === 'promotion') return [promotionScoreCause(survey, member, node)];
-  if (kind === 'target-role') return [stoppedOnPurpose(survey, member.resource)];
+  if (kind === 'promotion') return [promotionScoreCause(lookup, member, node)];
+  if (kind === 'target-role') return [stoppedOnPurpose(lookup, member.resource)];
   if (kind === 'ticket') {
-    const [need] = survey.model.constraints.tickets.filter(({ resource }) =>
-      survey.refersTo(resource, member.resource),
+    const [need] = lookup.model.constraints.tickets.filter(({ resource }) =>
+      lookup.refersTo(resource, member.resource),
     );
-    return need ? [ticketNotHeld(survey, need.ticket, need.resource)] : [];
+    return need ? [ticketNotHeld(lookup, need.ticket, need.resource)] : [];
   }
-  if (kind === 'location') return forbiddingLocation(survey, source, member.resource, node);
-  return kind === 'colocation' ? byColocation(survey, member, node, source) : [];
+  if (kind === 'location') return forbiddingLocation(lookup, source, member.resource, node);
+  return kind === 'colocation' ? byColocation(lookup, member, node, source) : [];
 }
 
 /**
@@ -375,14 +375,14 @@ export const isDependentBanned = ({ model }: PlanIndex, { kind, source }: ScoreC
   kind === 'colocation' && !source.startsWith('#') && !model.constraints.colocations.some(({ id }) => id === source);
 
 /** Explains which mandatory dependents of the promoted instance cannot run on the node. */
-function bannedDependents(survey: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
-  return survey.model.constraints.colocations.flatMap((constraint) => {
+function bannedDependents(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
+  return lookup.model.constraints.colocations.flatMap((constraint) => {
     if ('sets' in constraint || constraint.score < INFINITY || constraint.primaryRole !== 'Promoted') return [];
     const { id, dependent, primary } = constraint;
-    const followers = survey.members(dependent);
-    const isAsked = followers.some(({ resource }) => survey.questions.isOpen(placeOn(resource, node)));
-    if (isAsked || !survey.refersTo(primary, member.resource)) return [];
-    const behind = informativeCauses(followers.flatMap((each) => whyBanned(survey, each, node))).filter(
+    const followers = lookup.members(dependent);
+    const isAsked = followers.some(({ resource }) => lookup.questions.isOpen(placeOn(resource, node)));
+    if (isAsked || !lookup.refersTo(primary, member.resource)) return [];
+    const behind = informativeCauses(followers.flatMap((each) => whyBanned(lookup, each, node))).filter(
       ({ isGroupColocation }) => !isGroupColocation,
     );
     const must = `${dependent} must run where ${primary} is promoted (constraint ${id})`;
@@ -391,7 +391,7 @@ function bannedDependents(survey: PlanIndex, member: ResourceAssignment, node: s
 }
 
 /** Returns the cause "the agent has set no promotion score on the node, or a negative one". */
-function promotionScoreCause(survey: PlanIndex, { resource, promotion }: ResourceAssignment, node: string): Cause {
+function promotionScoreCause(lookup: PlanIndex, { resource, promotion }: ResourceAssignment, node: string): Cause {
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
   const ask = remedy({
@@ -399,7 +399,7 @@ function promotionScoreCause(survey: PlanIndex, { resource, promotion }: Resourc
     assumption: `set ${node} master-${base}=100`,
   });
   const attribute = `master-${base}`;
-  const isAnywhere = allNodes(survey).some((each) => survey.attribute(each, attribute) !== null);
+  const isAnywhere = allNodes(lookup).some((each) => lookup.attribute(each, attribute) !== null);
   if (own === undefined || own.source === '') {
     return {
       key: `${base} has no promotion score`,
@@ -417,13 +417,13 @@ function promotionScoreCause(survey: PlanIndex, { resource, promotion }: Resourc
 }
 
 /** Returns the cause "instances on other nodes rank higher for promotion". */
-function outscoredCauses(survey: PlanIndex, clone: string, here: ResourceAssignment): readonly Cause[] {
-  const promoted = survey.members(clone).filter(({ nextRole }) => nextRole === 'Promoted');
+function outscoredCauses(lookup: PlanIndex, clone: string, here: ResourceAssignment): readonly Cause[] {
+  const promoted = lookup.members(clone).filter(({ nextRole }) => nextRole === 'Promoted');
   if (promoted.length === 0) return [];
   const scores = promoted.map(({ nextNode, promotion }) => `${nextNode} ${formatScore(promotion?.score ?? 0)}`);
   const own = `${here.nextNode} ${formatScore(here.promotion?.score ?? 0)}`;
-  const max = survey.cloneOf(here.resource)?.meta['promoted-max'] ?? '1';
-  const places = listed(plannedNodes(survey, clone, 'Promoted'));
+  const max = lookup.cloneOf(here.resource)?.meta['promoted-max'] ?? '1';
+  const places = listed(plannedNodes(lookup, clone, 'Promoted'));
   return [
     plainCause(
       `promotion is preferred on ${places} (scores: ${[...scores, own].join(', ')}), and promoted-max is ${max}`,

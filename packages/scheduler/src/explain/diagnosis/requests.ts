@@ -14,9 +14,9 @@ const describeRequester = ({ by, at, reason }: OverrideModel): string =>
   `by ${by} at ${writtenMomentWords(at)}${reason === '' ? '' : ` ("${reason}")`}`;
 
 /** Returns the override of the given kind on the resource or on one of its parents. */
-function overrideOf(survey: PlanIndex, kind: OverrideModel['kind'], resource: string): OverrideModel | undefined {
-  return survey.model.overrides?.find(
-    (override) => override.kind === kind && override.resource !== null && survey.refersTo(override.resource, resource),
+function overrideOf(lookup: PlanIndex, kind: OverrideModel['kind'], resource: string): OverrideModel | undefined {
+  return lookup.model.overrides?.find(
+    (override) => override.kind === kind && override.resource !== null && lookup.refersTo(override.resource, resource),
   );
 }
 
@@ -30,8 +30,8 @@ export function otherSetting({ name, owner }: Setting, value: string): Remedy {
 }
 
 /** Explains why the resource is deliberately stopped: a stop command, a restart in progress, or its `target-role`. */
-export function stoppedOnPurpose(survey: PlanIndex, resource: string): Cause {
-  const override = overrideOf(survey, 'stop', resource);
+export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
+  const override = overrideOf(lookup, 'stop', resource);
   if (override) {
     return plainCause(`${override.resource} was stopped ${describeRequester(override)}`, {
       remedy: remedy({
@@ -41,14 +41,14 @@ export function stoppedOnPurpose(survey: PlanIndex, resource: string): Cause {
       isEverywhere: true,
     });
   }
-  const restarted = survey.model.restarting?.find((id) => survey.refersTo(id, resource));
+  const restarted = lookup.model.restarting?.find((id) => lookup.refersTo(id, resource));
   if (restarted !== undefined) {
     return plainCause(`${restarted} is being restarted and will start again after it has stopped`, {
       remedy: remedy({ command: 'status' }),
       isEverywhere: true,
     });
   }
-  const setting = survey.setting(resource, 'target-role');
+  const setting = lookup.setting(resource, 'target-role');
   return setting && setting.value.toLowerCase() !== 'started'
     ? plainCause(settingWords(setting), { remedy: otherSetting(setting, 'Started'), isEverywhere: true })
     : plainCause(`${stripInstance(resource)} is set to be stopped`, { isEverywhere: true });
@@ -57,8 +57,8 @@ export function stoppedOnPurpose(survey: PlanIndex, resource: string): Cause {
 /**
  * Returns the overrides and settings on the resource or its parents that make it unmanaged. Empty if there are none.
  */
-export function unmanaged(survey: PlanIndex, resource: string): readonly Cause[] {
-  const override = overrideOf(survey, 'maintenance', resource);
+export function unmanaged(lookup: PlanIndex, resource: string): readonly Cause[] {
+  const override = overrideOf(lookup, 'maintenance', resource);
   const asked = override && [
     plainCause(`${override.resource} was put in maintenance mode ${describeRequester(override)}`, {
       remedy: remedy({
@@ -68,7 +68,7 @@ export function unmanaged(survey: PlanIndex, resource: string): readonly Cause[]
     }),
   ];
   const written = (name: string, isIdle: boolean): readonly Cause[] => {
-    const setting = survey.setting(resource, name);
+    const setting = lookup.setting(resource, name);
     if (!setting || isIdle !== /^(?:true|on|yes|y|1)$/i.test(setting.value)) return [];
     return [plainCause(settingWords(setting), { remedy: otherSetting(setting, String(!isIdle)) })];
   };
@@ -119,8 +119,8 @@ export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: strin
  * Returns the cause "only the node with up-to-date data may be promoted", or `null` if no such restriction is recorded.
  * `away` gives the reasons why that node is unavailable.
  */
-export function upToDateDataCause(survey: PlanIndex, resource: string, away: readonly Cause[]): Cause | null {
-  const override = overrideOf(survey, 'promotion', resource);
+export function upToDateDataCause(lookup: PlanIndex, resource: string, away: readonly Cause[]): Cause | null {
+  const override = overrideOf(lookup, 'promotion', resource);
   if (!override) return null;
   const { node, at } = override;
   const lost = `bring ${node} back online. Only if it is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;

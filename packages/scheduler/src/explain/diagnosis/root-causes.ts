@@ -10,9 +10,9 @@ import type { PlanIndex } from './plan-index.ts';
 /**
  * Returns the nodes that the resource is assigned to; if `role` is `Promoted`, only those where it will be promoted.
  */
-export const plannedNodes = (survey: PlanIndex, resource: string, role?: string): readonly string[] => [
+export const plannedNodes = (lookup: PlanIndex, resource: string, role?: string): readonly string[] => [
   ...new Set(
-    survey
+    lookup
       .members(resource)
       .filter(({ nextRole }) => nextRole !== 'Stopped' && (role !== 'Promoted' || nextRole === 'Promoted'))
       .flatMap(({ nextNode }) => nextNode ?? []),
@@ -63,10 +63,10 @@ export const asScored = ({ resource }: ResourceAssignment, node: string, part: S
   say: (nodes) => `${stripInstance(resource)} is banned from ${listed(nodes)}: ${contributionWords(part)}`,
 });
 
-export function enoughInstances(survey: PlanIndex, { resource, top }: ResourceAssignment): Cause {
-  const clone = survey.cloneOf(resource);
+export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAssignment): Cause {
+  const clone = lookup.cloneOf(resource);
   const max = clone?.meta['clone-max'];
-  const limit = max === undefined ? '' : ` (${survey.nameOf('clone-max')} is ${max})`;
+  const limit = max === undefined ? '' : ` (${lookup.nameOf('clone-max')} is ${max})`;
   return plainCause(`${top} already has its maximum number of instances${limit}`, {
     remedy: max === undefined ? null : remedy({ assumption: `set ${top} clone-max=${Number(max) + 1}` }),
     isOutscored: true,
@@ -88,14 +88,14 @@ export function ticketNotHeld({ model }: PlanIndex, ticket: string, resource: st
   });
 }
 
-export function insufficientCapacityCause(survey: PlanIndex, { resource }: ResourceAssignment, node: string): Cause {
-  const needs = neededBy(survey, resource);
-  const others = survey.plan.assignment.resources.filter(
+export function insufficientCapacityCause(lookup: PlanIndex, { resource }: ResourceAssignment, node: string): Cause {
+  const needs = neededBy(lookup, resource);
+  const others = lookup.plan.assignment.resources.filter(
     (each) => each.nextNode === node && each.resource !== resource,
   );
   const short = Object.entries(needs).flatMap(([name, amount]) => {
-    const size = survey.node(node)?.utilization?.[name] ?? 0;
-    const free = size - others.reduce((sum, each) => sum + (neededBy(survey, each.resource)[name] ?? 0), 0);
+    const size = lookup.node(node)?.utilization?.[name] ?? 0;
+    const free = size - others.reduce((sum, each) => sum + (neededBy(lookup, each.resource)[name] ?? 0), 0);
     return free < amount ? [`${amount} ${name} but ${node} has only ${Math.max(0, free)} of ${size} free`] : [];
   });
   const words = short.length === 0 ? 'more capacity than the node has free' : listed(short);
@@ -106,8 +106,8 @@ export function insufficientCapacityCause(survey: PlanIndex, { resource }: Resou
   });
 }
 
-function neededBy(survey: PlanIndex, resource: string): Readonly<Record<string, number>> {
-  const [own] = survey.lineage(resource);
+function neededBy(lookup: PlanIndex, resource: string): Readonly<Record<string, number>> {
+  const [own] = lookup.lineage(resource);
   return own?.kind === 'primitive' ? (own.utilization ?? {}) : {};
 }
 
@@ -120,8 +120,8 @@ export const fabricFencedCause = (node: string, reason: string): Cause =>
     }),
   });
 
-export function unhealthyNodeCause(survey: PlanIndex, node: string, strategy: string): Cause {
-  const { attributes = {}, transientAttributes = {} } = survey.node(node) ?? {};
+export function unhealthyNodeCause(lookup: PlanIndex, node: string, strategy: string): Cause {
+  const { attributes = {}, transientAttributes = {} } = lookup.node(node) ?? {};
   const bad = Object.entries({ ...attributes, ...transientAttributes }).filter(
     ([name, value]) => name.startsWith('#health') && value !== 'green' && !(Number(value) >= 0),
   );

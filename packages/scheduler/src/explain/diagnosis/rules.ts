@@ -82,38 +82,38 @@ function oneAttributeWords({ kind, parts }: CombinedCondition): string | null {
   return `${name} is ${asked.join(` ${kind} `)}`;
 }
 
-const contextOn = (survey: PlanIndex, node: string): RuleContext => ({
-  nowMs: survey.model.nowMs,
-  nodeAttribute: (name) => survey.attribute(node, name),
+const contextOn = (lookup: PlanIndex, node: string): RuleContext => ({
+  nowMs: lookup.model.nowMs,
+  nodeAttribute: (name) => lookup.attribute(node, name),
 });
 
 /** True if the condition matches on the node. Ignores values that a rule takes from resource parameters. */
-export const holdsOn = (survey: PlanIndex, condition: Condition, node: string): boolean =>
-  holds(condition, contextOn(survey, node));
+export const holdsOn = (lookup: PlanIndex, condition: Condition, node: string): boolean =>
+  holds(condition, contextOn(lookup, node));
 
 /** Returns the individual comparisons and date expressions that make the condition match on the node. */
-function groundsOf(survey: PlanIndex, condition: Condition, node: string): readonly Condition[] {
+function groundsOf(lookup: PlanIndex, condition: Condition, node: string): readonly Condition[] {
   if (condition.kind !== 'and' && condition.kind !== 'or') return [condition];
-  return condition.parts.filter((part) => holdsOn(survey, part, node)).flatMap((part) => groundsOf(survey, part, node));
+  return condition.parts.filter((part) => holdsOn(lookup, part, node)).flatMap((part) => groundsOf(lookup, part, node));
 }
 
 /**
  * Describes the attribute values or the current time that make the condition match, such as
  * `pingd is 0 on alpha and beta`.
  */
-export function describeMatchingValues(survey: PlanIndex, condition: Condition, nodes: readonly string[]): string {
-  const grounds = nodes.flatMap((node) => groundsOf(survey, condition, node));
+export function describeMatchingValues(lookup: PlanIndex, condition: Condition, nodes: readonly string[]): string {
+  const grounds = nodes.flatMap((node) => groundsOf(lookup, condition, node));
   const attributes = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   attributes.delete('#uname');
-  const values = [...attributes].map((attribute) => valueWords(survey, attribute, nodes));
-  const dated = grounds.some(({ kind }) => kind === 'date') ? [`it is now ${momentWords(survey.model.nowMs)}`] : [];
+  const values = [...attributes].map((attribute) => valueWords(lookup, attribute, nodes));
+  const dated = grounds.some(({ kind }) => kind === 'date') ? [`it is now ${momentWords(lookup.model.nowMs)}`] : [];
   return listed([...values, ...dated]);
 }
 
-function valueWords(survey: PlanIndex, attribute: string, nodes: readonly string[]): string {
+function valueWords(lookup: PlanIndex, attribute: string, nodes: readonly string[]): string {
   const byValue = new Map<string | null, string[]>();
   for (const node of nodes) {
-    const value = survey.attribute(node, attribute);
+    const value = lookup.attribute(node, attribute);
     byValue.set(value, [...(byValue.get(value) ?? []), node]);
   }
   const places = [...byValue].map(([value, own]) => `${value === null ? 'not set' : value} on ${listed(own)}`);
@@ -139,7 +139,7 @@ export const isForPromotion = ({ role }: Pick<LocationConstraint, 'role'>, rule?
 
 /** Explains a rule that bans the resource from a node: its condition, and why the condition matches there. */
 export function forbiddingRule(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   constraint: LocationConstraint,
   rule: LocationRule,
   node: string,
@@ -147,36 +147,36 @@ export function forbiddingRule(
   const { id, resource } = constraint;
   const promotion = isForPromotion(constraint, rule);
   const only = exceptNodes(rule.condition);
-  if (only) return onlyOn(survey, constraint, only, promotion);
+  if (only) return onlyOn(lookup, constraint, only, promotion);
   const where = conditionWords(rule.condition);
   const isTimed = attributesIn(rule.condition).length === 0;
   const link = isTimed ? 'while' : 'where';
   const forbids = promotion
     ? `bans ${resource} from being promoted ${link}`
     : `bans ${resource} from ${isTimed ? 'every node' : 'nodes'} ${link}`;
-  const grounds = groundsOf(survey, rule.condition, node);
+  const grounds = groundsOf(lookup, rule.condition, node);
   const read = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   return {
     key: `rule ${id} ${where}`,
     nodes: [node],
     say: (nodes) =>
-      [`constraint ${id} ${forbids} ${where}`, describeMatchingValues(survey, rule.condition, nodes)]
+      [`constraint ${id} ${forbids} ${where}`, describeMatchingValues(lookup, rule.condition, nodes)]
         .filter((clause) => clause !== '')
         .join('; '),
-    remedy: otherValue(survey, rule.condition, grounds, node),
-    behind: [...read].flatMap((attribute) => attributeCauses(survey, attribute, node)),
+    remedy: otherValue(lookup, rule.condition, grounds, node),
+    behind: [...read].flatMap((attribute) => attributeCauses(lookup, attribute, node)),
     isEverywhere: isTimed,
   };
 }
 
 function onlyOn(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   { id, resource }: LocationConstraint,
   only: readonly string[],
   promotion: boolean,
 ): Cause {
-  const away = only.flatMap((name) => nodeUnavailableCause(survey, name) ?? []);
-  const claim = promotion ? upToDateDataCause(survey, resource, away) : null;
+  const away = only.flatMap((name) => nodeUnavailableCause(lookup, name) ?? []);
+  const claim = promotion ? upToDateDataCause(lookup, resource, away) : null;
   if (claim) return claim;
   const names = listed(only);
   const guard = `replication adds this kind of constraint when other nodes may have outdated data: remove it only if ${names} is permanently lost`;
@@ -190,7 +190,7 @@ function onlyOn(
  * Finds an attribute value with which the rule would not match on the node, and offers it as a `what-if` assumption.
  */
 function otherValue(
-  survey: PlanIndex,
+  lookup: PlanIndex,
   condition: Condition,
   grounds: readonly Condition[],
   node: string,
@@ -201,10 +201,10 @@ function otherValue(
     const named = attributesIn(condition).flatMap((each) => (each.attribute === attribute ? (each.value ?? []) : []));
     const numbers = named.map(Number).filter(Number.isFinite);
     const values = [...named, ...numbers.flatMap((value) => [value + 1, value - 1]).map(String), '1'];
-    const context = contextOn(survey, node);
+    const context = contextOn(lookup, node);
     const value = values.find((other) => {
       const nodeAttribute = (name: string): string | null =>
-        name === attribute ? other : survey.attribute(node, name);
+        name === attribute ? other : lookup.attribute(node, name);
       return !holds(condition, { ...context, nodeAttribute });
     });
     if (value !== undefined) return remedy({ assumption: `set ${node} ${attribute}=${value}` });

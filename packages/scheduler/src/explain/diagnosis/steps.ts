@@ -55,8 +55,8 @@ class Steps {
 /**
  * Returns the fencing actions that the resource waits for, followed by the resource's own actions in dependency order.
  */
-export function stepsOf(survey: PlanIndex, ids: ReadonlySet<string>): readonly ActionReason[] {
-  const { plan } = survey;
+export function stepsOf(lookup: PlanIndex, ids: ReadonlySet<string>): readonly ActionReason[] {
+  const { plan } = lookup;
   const own = plan.graph.actions.filter(
     ({ resource, kind }) => resource !== null && ids.has(resource) && kind !== 'pseudo',
   );
@@ -79,14 +79,14 @@ export function stepsOf(survey: PlanIndex, ids: ReadonlySet<string>): readonly A
  * Describes the ordering constraints that apply to the resource, such as `start a, then start b`, including their
  * reverse order.
  */
-export function orderWords(survey: PlanIndex, resource: string): readonly string[] {
-  return survey.model.constraints.orders.flatMap((order) => {
+export function orderWords(lookup: PlanIndex, resource: string): readonly string[] {
+  return lookup.model.constraints.orders.flatMap((order) => {
     if ('sets' in order) {
       const all = order.sets.map(({ resources }) => resources.join(' and '));
-      const isNamed = order.sets.some(({ resources }) => resources.some((id) => survey.refersTo(id, resource)));
+      const isNamed = order.sets.some(({ resources }) => resources.some((id) => lookup.refersTo(id, resource)));
       return isNamed ? [`constraint ${order.id}: ${all.join(', then ')}`] : [];
     }
-    const isNamed = survey.refersTo(order.first, resource) || survey.refersTo(order.then, resource);
+    const isNamed = lookup.refersTo(order.first, resource) || lookup.refersTo(order.then, resource);
     return isNamed ? [simpleOrder(order)] : [];
   });
 }

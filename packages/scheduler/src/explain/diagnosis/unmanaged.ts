@@ -21,56 +21,56 @@ export interface Inaction {
  * Explains why the cluster takes no action on the resource, reporting failed members first. Returns `null` if the
  * resource is managed normally.
  */
-export function explainInaction(survey: PlanIndex, resource: string): Inaction | null {
-  const members = survey.members(resource);
+export function explainInaction(lookup: PlanIndex, resource: string): Inaction | null {
+  const members = lookup.members(resource);
   const idle = members.filter(({ managed, blocked }) => !managed || blocked);
-  const activities = idle.length === 0 ? [] : resourceActivity(survey.model);
+  const activities = idle.length === 0 ? [] : resourceActivity(lookup.model);
   // Ignore past failures of a resource that is running again.
   const isHealthy = ({ resource: id, currentNodes }: ResourceAssignment): boolean =>
     currentNodes.length > 0 && activities.some((each) => each.resource === id && each.failure === null);
   const failed = idle
     .filter((member) => !isHealthy(member))
-    .flatMap((member) => failuresOf(survey, member).map((failure) => ({ member, failure })));
+    .flatMap((member) => failuresOf(lookup, member).map((failure) => ({ member, failure })));
   const [first] = failed;
   if (first) {
     const { resource: name, node } = first.failure;
     return {
       sentence: `${name} has failed on ${node} and will not be recovered`,
-      causes: mergeCauses([...whyUnmanaged(survey, first.member), failureCause(first.failure)]),
+      causes: mergeCauses([...whyUnmanaged(lookup, first.member), failureCause(first.failure)]),
     };
   }
-  const ignored = ignoredFailure(survey, members);
+  const ignored = ignoredFailure(lookup, members);
   if (ignored) return ignored;
   const [member] = idle;
   if (!member || idle.length < members.length) return null;
-  return { sentence: '', causes: mergeCauses(idle.flatMap((each) => whyUnmanaged(survey, each))) };
+  return { sentence: '', causes: mergeCauses(idle.flatMap((each) => whyUnmanaged(lookup, each))) };
 }
 
 /** Returns the resource's failures on the nodes where it is active, or on all nodes if it is stopped. */
-function failuresOf(survey: PlanIndex, { resource, currentNodes }: ResourceAssignment): readonly NodeFailure[] {
-  const nodes = currentNodes.length > 0 ? currentNodes : survey.model.nodes.map(({ name }) => name);
-  return nodes.flatMap((node) => failureOn(survey, resource, node) ?? []);
+function failuresOf(lookup: PlanIndex, { resource, currentNodes }: ResourceAssignment): readonly NodeFailure[] {
+  const nodes = currentNodes.length > 0 ? currentNodes : lookup.model.nodes.map(({ name }) => name);
+  return nodes.flatMap((node) => failureOn(lookup, resource, node) ?? []);
 }
 
 /** Describes the `on-fail` setting of the failed operation. Empty if none is configured. */
-function onFail(survey: PlanIndex, { resource, last }: NodeFailure): string {
-  const [own] = survey.lineage(resource);
+function onFail(lookup: PlanIndex, { resource, last }: NodeFailure): string {
+  const [own] = lookup.lineage(resource);
   const named = own?.kind === 'primitive' ? own.operations.filter(({ name }) => name === last?.operation) : [];
   const operation = named.find(({ intervalMs }) => intervalMs === last?.intervalMs) ?? named[0];
-  const setting = operation?.onFail ?? survey.model.operationDefaults?.onFail;
+  const setting = operation?.onFail ?? lookup.model.operationDefaults?.onFail;
   return setting === undefined ? '' : `its ${last?.operation} operation has on-fail=${setting}`;
 }
 
-function ignoredFailure(survey: PlanIndex, members: readonly ResourceAssignment[]): Inaction | null {
+function ignoredFailure(lookup: PlanIndex, members: readonly ResourceAssignment[]): Inaction | null {
   const ids = new Set(members.map(({ resource }) => resource));
-  for (const { resource, failure } of resourceActivity(survey.model)) {
+  for (const { resource, failure } of resourceActivity(lookup.model)) {
     if (!failure?.ignored || !ids.has(resource)) continue;
-    const found = failureOn(survey, resource, failure.node);
+    const found = failureOn(lookup, resource, failure.node);
     if (!found) continue;
     return {
       sentence: `${found.resource} has failed on ${failure.node}, and the failure is ignored`,
       causes: [
-        plainCause(onFail(survey, found) || 'it has on-fail=ignore', {
+        plainCause(onFail(lookup, found) || 'it has on-fail=ignore', {
           remedy: remedy({ instructions: `change on-fail if the cluster should recover ${found.resource}` }),
         }),
         failureCause(found),
@@ -81,24 +81,24 @@ function ignoredFailure(survey: PlanIndex, members: readonly ResourceAssignment[
 }
 
 /** Returns the reasons why the resource is unmanaged or blocked. */
-export function whyUnmanaged(survey: PlanIndex, member: ResourceAssignment): readonly Cause[] {
-  const { model } = survey;
+export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): readonly Cause[] {
+  const { model } = lookup;
   const { resource, currentNodes, blocked } = member;
-  if (model.options.maintenanceMode) return [clusterMaintenance(survey)];
-  const nodes = currentNodes.length > 0 ? currentNodes : failuresOf(survey, member).map(({ node }) => node);
+  if (model.options.maintenanceMode) return [clusterMaintenance(lookup)];
+  const nodes = currentNodes.length > 0 ? currentNodes : failuresOf(lookup, member).map(({ node }) => node);
   const kept = nodes
-    .filter((node) => survey.verdict(node)?.maintenance)
-    .flatMap((node) => nodeUnavailableCause(survey, node) ?? []);
-  const found = [...kept, ...unmanaged(survey, resource)];
+    .filter((node) => lookup.verdict(node)?.maintenance)
+    .flatMap((node) => nodeUnavailableCause(lookup, node) ?? []);
+  const found = [...kept, ...unmanaged(lookup, resource)];
   if (found.length > 0) return found;
   if (!blocked) return [withoutFencing()];
-  const twice = multipleActiveBlock(survey, member);
+  const twice = multipleActiveBlock(lookup, member);
   if (twice) return [twice];
-  const [need] = model.constraints.tickets.filter((each) => survey.refersTo(each.resource, resource));
-  const failures = failuresOf(survey, member);
-  if (need && failures.length === 0) return [ticketNotHeld(survey, need.ticket, stripInstance(resource))];
+  const [need] = model.constraints.tickets.filter((each) => lookup.refersTo(each.resource, resource));
+  const failures = failuresOf(lookup, member);
+  if (need && failures.length === 0) return [ticketNotHeld(lookup, need.ticket, stripInstance(resource))];
   return failures.map((failure) => {
-    const setting = onFail(survey, failure);
+    const setting = onFail(lookup, failure);
     const why = setting === '' ? 'without fencing the cluster cannot confirm that it has stopped' : setting;
     return plainCause(`${why}, so an operator must intervene`, { behind: [failureCause(failure)] });
   });
@@ -107,12 +107,12 @@ export function whyUnmanaged(survey: PlanIndex, member: ResourceAssignment): rea
 /**
  * Returns a cause if the primitive or a member of its group is active on several nodes and has `multiple-active=block`.
  */
-function multipleActiveBlock(survey: PlanIndex, member: ResourceAssignment): Cause | null {
-  const [, parent] = survey.lineage(member.resource);
-  const company = parent?.kind === 'group' ? survey.members(parent.id) : [];
+function multipleActiveBlock(lookup: PlanIndex, member: ResourceAssignment): Cause | null {
+  const [, parent] = lookup.lineage(member.resource);
+  const company = parent?.kind === 'group' ? lookup.members(parent.id) : [];
   const twice = [member, ...company].find(
     ({ resource, currentNodes }) =>
-      currentNodes.length > 1 && survey.setting(resource, 'multiple-active')?.value === 'block',
+      currentNodes.length > 1 && lookup.setting(resource, 'multiple-active')?.value === 'block',
   );
   if (!twice) return null;
   const base = stripInstance(twice.resource);
