@@ -16,13 +16,13 @@ import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { describeAgentBy } from './agent-ports.ts';
+import { checkFoundingFile } from './bootstrap-file.ts';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
 import { DrbdWatch } from './disk/drbd-watch.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
-import { checkFoundingFile } from './founding-file.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
 import { type LocalConfiguration, managerStateIn } from './local-configuration.ts';
 import { leaveOnStop } from './manager-leave.ts';
@@ -71,7 +71,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     executor: agents.executor,
     fencing: agents.fencing,
     describeAgent: describeAgentBy(agents.catalogue),
-    advisorProgram: new URL('./nyx-advisor.ts', import.meta.url),
+    advisorProgram: new URL('./nyx-query-worker.ts', import.meta.url),
     agentsOf,
     resolveSecret: secretsIn(options.secretsDirectory),
     alerts: agents.alerts,
@@ -108,7 +108,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   });
   setInterval(() => void api.renewCertificate(), CERTIFICATE_LOOK_EVERY_MS).unref();
   const end = await firstEnd(manager, ring);
-  log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager ends', { kind: end.kind, reason: end.reason });
+  log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
   // Resources keep running. The next manager process discovers them.
   await Promise.all([api.close(), programCalls.close()]);
@@ -144,7 +144,7 @@ function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddr
 async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
   const { cluster, keyFile, self } = settings;
   const [clusterKey] = readKeyFile(keyFile);
-  assert(clusterKey !== undefined, 'a key file that can be read holds a key');
+  assert(clusterKey !== undefined, 'a valid key file contains at least one key');
   return { cluster, clusterKey, names: await namesOfHost(self, network.watched) };
 }
 
@@ -166,7 +166,7 @@ async function leave(manager: RunningManager, log: Log): Promise<void> {
     await leaveOnStop({ manager, log, announce: tellTerminals });
   } catch (error) {
     const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
-    log.log('error', 'this node cannot leave in order', { reason });
+    log.log('error', 'this node cannot shut down gracefully', { reason });
     process.exit(1);
   }
 }

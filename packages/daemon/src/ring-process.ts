@@ -4,13 +4,13 @@ import type { LocalSettings } from '@nyx/crm/configuration';
 import type { Log } from '@nyx/foundation';
 import { type RingOptions, type SupervisionNews, startRing } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
+import { leaveRing, leaveWhenAsked } from './graceful-shutdown.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { watchdogDevice } from './kernel/watchdog-device.ts';
 import { timingInForce } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
-import { leaveRing, leaveWhenAsked } from './orderly-leave.ts';
 import { ServiceNotices } from './service-notices.ts';
 import { type ManagerChild, superviseManager } from './supervision/manager-child.ts';
 
@@ -49,7 +49,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const ring = await startRing({
     ...ringOptions(parts, realtime),
     operator: operator.actions,
-    manager: () => manager?.view ?? { state: 'restarting', restarts: 0, reason: 'it was not started yet' },
+    manager: () => manager?.view ?? { state: 'restarting', restarts: 0, reason: 'not started yet' },
     onSupervision,
   });
   log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime.reason });
@@ -61,7 +61,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   await manager.end(how === 'left' ? FAREWELL_GRACE_MS : 0);
   notices.close();
   operator.close();
-  log.log('info', how === 'left' ? 'this node has left the cluster' : 'the ring has ended without a farewell');
+  log.log('info', how === 'left' ? 'this node has left the cluster' : 'the ring stopped without a graceful shutdown');
   return how === 'left' ? 0 : 1;
 }
 
@@ -72,7 +72,7 @@ async function realtimeOf(log: Log): Promise<RingOptions['realtime']> {
     return { active: false, reason: outcome.reason };
   }
   process.on('SIGXCPU', () =>
-    log.log('error', 'the ring ran too long without a pause', { limitMs: REALTIME_LIMIT_MS }),
+    log.log('error', 'the ring process exceeded its real-time CPU limit', { limitMs: REALTIME_LIMIT_MS }),
   );
   return { active: true, reason: `SCHED_RR, priority ${outcome.port.priority}` };
 }

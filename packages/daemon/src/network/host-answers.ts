@@ -6,7 +6,7 @@
  */
 import { execFile } from 'node:child_process';
 import { connect, isIPv4 } from 'node:net';
-import type { NeighbourSurvey } from './neighbour-survey.ts';
+import type { NeighbourSurvey } from './arp-prober.ts';
 import { ownInterfaces } from './own-interfaces.ts';
 import { ADDRESS_OF_NOBODY } from './service-network.ts';
 
@@ -58,7 +58,7 @@ function byTcp(address: string, port: number): Promise<string | null> {
     socket.on('connect', () => settle(`${address} accepts connections (TCP, port ${port})`));
     socket.on('timeout', () => settle(null));
     socket.on('error', (error: NodeJS.ErrnoException) =>
-      settle(error.code === 'ECONNREFUSED' ? `${address} refuses connections and so lives (TCP, port ${port})` : null),
+      settle(error.code === 'ECONNREFUSED' ? `${address} is alive: it refuses connections (TCP, port ${port})` : null),
     );
   });
 }

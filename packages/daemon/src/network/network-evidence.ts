@@ -7,10 +7,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KernelAnswer, NetworkEvidencePort, NetworkTrouble, WatchedAddresses } from '@nyx/crm';
 import type { Log, MonotonicClock } from '@nyx/foundation';
 import { openArpSocket } from '../kernel/arp-socket.ts';
+import { NeighbourSurvey } from './arp-prober.ts';
 import { howHostAnswers } from './host-answers.ts';
-import { KernelQuestions } from './kernel-questions.ts';
+import { KernelQuestions } from './kernel-prober.ts';
 import { LinkInterfaces } from './link-interfaces.ts';
-import { NeighbourSurvey } from './neighbour-survey.ts';
 import { interfaceFor, interfaceTrouble, type OwnInterface, ownInterfaces } from './own-interfaces.ts';
 import { ServiceNetwork } from './service-network.ts';
 
@@ -57,7 +57,10 @@ export class NetworkEvidence implements NetworkEvidencePort {
   /** Starts monitoring. Never rejects. Without permission to use ARP, only the state of the interfaces is checked. */
   static async begin(options: NetworkEvidenceOptions): Promise<NetworkEvidence> {
     const socket = await openArpSocket();
-    if (!socket.isAvailable) options.log.log('warn', 'this node sees less of its networks', { reason: socket.reason });
+    if (!socket.isAvailable)
+      options.log.log('warn', 'ARP probes are unavailable, so some local network failures will not be detected', {
+        reason: socket.reason,
+      });
     return new NetworkEvidence(options, socket.isAvailable ? new NeighbourSurvey(socket.port, options.clock) : null);
   }
 

@@ -1,7 +1,7 @@
 /** Monitors one client network: checks this host's interface and probes other hosts on that network with ARP. */
-import type { NeighbourSurvey } from './neighbour-survey.ts';
+import type { NeighbourSurvey } from './arp-prober.ts';
 import { interfaceTrouble, neighboursOn, type OwnInterface } from './own-interfaces.ts';
-import { type Asked, type HeardAnswer, Witnesses } from './witnesses.ts';
+import { type Asked, type HeardAnswer, Witnesses } from './ping-targets.ts';
 
 export interface NetworkLook {
   /** The reason why clients cannot reach the service on this host, or `null`. */
@@ -46,7 +46,7 @@ export class ServiceNetwork {
     const fault = interfaceTrouble(name);
     // An interface that has never existed is a configuration error, not a network failure.
     if (fault !== null && (this.#wasSeen || fault !== 'is gone')) {
-      return { trouble: `${name}, on which clients reach ${this.#floating.join(', ')}, ${fault}`, peerHeard: false };
+      return { trouble: `${name}, the interface for ${this.#floating.join(', ')}, ${fault}`, peerHeard: false };
     }
     this.#wasSeen ||= fault === null;
     const on = options.interfaces.find((each) => each.name === name);
@@ -66,8 +66,8 @@ export class ServiceNetwork {
     });
     const genuine = this.#witnesses.genuine(answers, asked);
     const silent = this.#witnesses.silent(genuine, asked, nowMs, whole);
-    const where = `on ${on.name} any more, on which clients reach ${this.#floating.join(', ')}`;
-    const trouble = silent.length === 0 ? null : `nobody answers ${where} (asked: ${silent.join(', ')})`;
+    const where = `on ${on.name}, the interface for ${this.#floating.join(', ')}`;
+    const trouble = silent.length === 0 ? null : `no host replies ${where} (probed: ${silent.join(', ')})`;
     return { trouble, peerHeard: genuine.some(isOfPeer) };
   }
 

@@ -11,8 +11,8 @@ import type { FrameToSend } from '../boundary.ts';
 import { Handshake } from '../protection/handshake.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
+import { Estrangement } from './conflicting-peers.ts';
 import { DropLedger } from './drop-ledger.ts';
-import { Estrangement } from './estrangement.ts';
 import { type Fragment, type Heartbeat, type Hello, type SettingsReport, sessionMark } from './link-codec.ts';
 import { LinkSender } from './link-sender.ts';
 import {
@@ -282,7 +282,7 @@ export class LinksCore {
         this.#admit(peer, nowMs);
         break;
       case 'format-refused': {
-        const words = `it speaks formats ${outcome.formats.join(', ')}, none of which this node knows`;
+        const words = `it uses only unsupported datagram formats (${outcome.formats.join(', ')})`;
         this.#traceIfAny(this.#ledger.refuse('format-refused', peer.node.name, words, nowMs));
         break;
       }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Asked, Witnesses } from './witnesses.ts';
+import { type Asked, Witnesses } from './ping-targets.ts';
 
 const asked: Asked = { ofPeers: ['10.1.0.2', '192.168.2.235'], ofNobody: '192.0.2.1', gateway: '192.168.2.1' };
 const answer = (address: string, host: string) => ({ address, hardwareAddress: host });
@@ -17,19 +17,19 @@ function silenceAfter(answers: readonly ReturnType<typeof answer>[], silentMs = 
   return witnesses.silent([], asked, 1000 + silentMs, true);
 }
 
-describe('silence on a network', () => {
+describe('loss of ARP replies on a network', () => {
   it.each([
-    ['where nobody ever answered', [], 0, []],
-    ['where only a peer answered, for whichever of its addresses', [peer, peerElsewhere], 0, []],
-    ['of everybody who answered', [client, gateway, peer], 0, [client.address, gateway.address]],
-    ['of a single client at first', [client], 0, [client.address]],
-    ['of a single client for long, which may be off', [client], HOUR_MS, []],
-    ['of the gateway alone, for however long', [gateway], HOUR_MS, [gateway.address]],
+    ['is no failure if no host ever replied', [], 0, []],
+    ['is no failure if only a peer replied before, on any of its addresses', [peer, peerElsewhere], 0, []],
+    ['is a failure if all ping targets stop replying', [client, gateway, peer], 0, [client.address, gateway.address]],
+    ['is a failure at first if the only ping target is a client', [client], 0, [client.address]],
+    ['stops being a failure if the only ping target is a client that may be powered off', [client], HOUR_MS, []],
+    ['remains a failure if the only ping target is the gateway', [gateway], HOUR_MS, [gateway.address]],
   ])('%s', (_, answers, silentMs, expected) => {
     expect(silenceAfter(answers, silentMs)).toEqual(expected);
   });
 
-  it('is none while a peer or any other host answers', () => {
+  it('is no failure while a peer or another host still replies', () => {
     for (const other of [peer, gateway]) {
       const witnesses = new Witnesses();
       witnesses.silent([client, other], asked, 0, true);
@@ -37,7 +37,7 @@ describe('silence on a network', () => {
     }
   });
 
-  it('is not broken by a router that answers for others', () => {
+  it('is not hidden by proxy ARP replies from a router', () => {
     const witnesses = new Witnesses();
     const proxied = [answer(asked.ofNobody, 'gateway'), answer('10.1.0.2', 'gateway'), gateway];
     expect(witnesses.genuine(proxied, asked)).toEqual([gateway]);

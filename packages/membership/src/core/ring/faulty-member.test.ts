@@ -133,7 +133,7 @@ const allConnected = (reserved: Partial<Record<number, number>> = {}): Bus => {
   return bus;
 };
 
-test('a message that was taken for held by all, because a member lied, holds nobody up in recovery', () => {
+test('recovery completes even if a faulty member caused a needed message to be discarded', () => {
   const bus = allConnected();
   bus.run(3000);
   expect(bus.members(ONE)).toEqual(NODES);
@@ -165,7 +165,7 @@ test('a message that was taken for held by all, because a member lied, holds nob
   ]);
 });
 
-test('a ring whose number a member at fault has led far away is followed there', () => {
+test('nodes catch up with a ring sequence number that a faulty member pushed far ahead', () => {
   const bus = allConnected({ 1: 20 * RING_SEQ_JUMP_MAX });
   bus.run(20_000);
   expect(bus.members(ONE)).toEqual(NODES);

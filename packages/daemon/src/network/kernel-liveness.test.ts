@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Asked, KernelWitness } from './kernel-witness.ts';
+import { type Asked, KernelWitness } from './kernel-liveness.ts';
 
 const on = (way: string, outcome: Asked['outcome'], tookMs = 1): Asked => ({ way, outcome, tookMs });
 const thrice = (asked: Asked): readonly Asked[] => [asked, asked, asked];
@@ -10,22 +10,22 @@ function judged(asked: readonly Asked[]): string {
   return witness.judge(asked);
 }
 
-describe('a kernel', () => {
+describe('the kernel liveness probe', () => {
   it.each<[string, readonly Asked[], string]>([
     [
-      'that answers once, on whatever way, lives',
+      'reports a host as alive after one reply on any path',
       [...thrice(on('link 0', 'nothing')), on('new', 'answered')],
       'answers',
     ],
-    ['is silent that has answered there before', thrice(on('link 0', 'nothing')), 'silent'],
-    ['may be alive where a firewall drops what it is asked', thrice(on('behind a firewall', 'nothing')), 'unknown'],
-    ['may be alive where nothing left this host', thrice(on('link 0', 'impossible')), 'unknown'],
-    ['may be alive after two questions', [on('link 0', 'nothing'), on('link 1', 'nothing')], 'unknown'],
+    ['reports a host as silent if it stops replying on a known path', thrice(on('link 0', 'nothing')), 'silent'],
+    ['is inconclusive on a path that has never had a reply', thrice(on('behind a firewall', 'nothing')), 'unknown'],
+    ['is inconclusive if the probes could not be sent', thrice(on('link 0', 'impossible')), 'unknown'],
+    ['is inconclusive after only two probes', [on('link 0', 'nothing'), on('link 1', 'nothing')], 'unknown'],
   ])('%s', (_, asked, expected) => {
     expect(judged(asked)).toBe(expected);
   });
 
-  it('is given more time where answers are slow, within bounds', () => {
+  it('waits longer on slow paths, within limits', () => {
     const witness = new KernelWitness();
     witness.learn([on('near', 'answered', 0.2), on('far', 'answered', 60), on('farther', 'answered', 5000)]);
     expect(['near', 'far', 'farther'].map((way) => witness.waitMs([way]))).toEqual([20, 240, 400]);

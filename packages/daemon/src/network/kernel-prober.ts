@@ -5,8 +5,8 @@
 import { connect, isIPv4 } from 'node:net';
 import type { KernelAnswer } from '@nyx/crm';
 import type { MonotonicClock } from '@nyx/foundation';
-import { type Asked, KernelWitness } from './kernel-witness.ts';
-import type { NeighbourSurvey } from './neighbour-survey.ts';
+import type { NeighbourSurvey } from './arp-prober.ts';
+import { type Asked, KernelWitness } from './kernel-liveness.ts';
 import { ownInterfaces } from './own-interfaces.ts';
 import { ADDRESS_OF_NOBODY } from './service-network.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LinksWorld, type NodeSetup, type Travelling } from '../../../test/links-world.ts';
 import { CHALLENGE_LIFETIME_MS } from '../protection/handshake.ts';
-import { ESTRANGED_MS } from './estrangement.ts';
+import { ESTRANGED_MS } from './conflicting-peers.ts';
 
 const [STAYING, FORMER] = [0, 1];
 const FORMER_FOUND = [{ node: 2, address: expect.stringMatching(/^10\.0\.\d\.2$/), isListed: false }];
@@ -41,19 +41,19 @@ function replay(world: LinksWorld, recorded: readonly Travelling[]): void {
   }
 }
 
-describe('two nodes of which only one lists the other', () => {
+describe('two nodes with conflicting node lists', () => {
   it.each([
-    ['each finds the quorum of the other', [STAYING, FORMER], FORMER_FOUND, STAYING_FOUND],
-    ['one without a quorum is not found', [STAYING], [], STAYING_FOUND],
-    ['nor is a denial without a quorum', [FORMER], FORMER_FOUND, []],
-  ])('%s, and no link comes of it', (_, quorate, byStaying, byFormer) => {
+    ['detect each other if both are quorate', [STAYING, FORMER], FORMER_FOUND, STAYING_FOUND],
+    ['ignore an unlisted node that is inquorate', [STAYING], [], STAYING_FOUND],
+    ['ignore being unlisted by an inquorate node', [FORMER], FORMER_FOUND, []],
+  ])('%s, and bring up no link', (_, quorate, byStaying, byFormer) => {
     const world = estranged(quorate);
     world.run(3 * ESTRANGED_MS);
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([byStaying, byFormer]);
     expect(world.nodes.flatMap(({ events }) => events)).toEqual([]);
   });
 
-  it('find each other where one was taken out in the middle of a session', () => {
+  it('detect the conflict if a node is removed during a session', () => {
     const world = new LinksWorld([{}, {}]);
     world.run(2000);
     list(world, STAYING);
@@ -62,7 +62,7 @@ describe('two nodes of which only one lists the other', () => {
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([FORMER_FOUND, STAYING_FOUND]);
   });
 
-  it('when they fall silent, the former node is forgotten and the denial is not', () => {
+  it('forget a silent unlisted node, but remember being unlisted by a silent peer', () => {
     const world = estranged([STAYING, FORMER]);
     world.run(2000);
     world.passes = () => false;
@@ -70,7 +70,7 @@ describe('two nodes of which only one lists the other', () => {
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], STAYING_FOUND]);
   });
 
-  it('have nothing against each other once the newcomer is listed', () => {
+  it('clear the conflict once the missing node is added', () => {
     const world = estranged([STAYING, FORMER]);
     world.run(2000);
     list(world, STAYING, FORMER);
@@ -79,8 +79,8 @@ describe('two nodes of which only one lists the other', () => {
   });
 });
 
-describe('somebody without the key', () => {
-  it('is neither believed nor answered', () => {
+describe('an attacker without the cluster key', () => {
+  it('is ignored and gets no reply', () => {
     const world = estranged([STAYING, FORMER], { keys: [new Uint8Array(32).fill(9)] });
     const recorded = record(world);
     world.run(5000);
@@ -88,7 +88,7 @@ describe('somebody without the key', () => {
     expect(recorded.filter(({ from }) => from === 1)).toEqual([]);
   });
 
-  it('makes no node that has started since believe a recording', () => {
+  it('cannot fool a restarted node with replayed datagrams', () => {
     const world = estranged([STAYING, FORMER]);
     const recorded = record(world);
     world.run(3000);
@@ -100,7 +100,7 @@ describe('somebody without the key', () => {
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], []]);
   });
 
-  it('does not keep a former node alive by repeating it', () => {
+  it('cannot make a removed node appear alive by replaying its datagrams', () => {
     const world = estranged([STAYING, FORMER]);
     const recorded = record(world);
     world.run(3000);
@@ -109,7 +109,7 @@ describe('somebody without the key', () => {
     expect(found(world, STAYING)).toEqual([]);
   });
 
-  it('draws one answer with a flood of recordings', () => {
+  it('gets only one reply to a flood of replayed datagrams', () => {
     const world = estranged([STAYING]);
     const recorded = record(world);
     world.passes = () => false;

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { silentLog } from '@nyx/foundation';
 import { describe, expect, test } from 'vitest';
-import { leaveWhenAsked } from './orderly-leave.ts';
+import { leaveWhenAsked } from './graceful-shutdown.ts';
 import type { ManagerFarewell } from './supervision/manager-child.ts';
 
 /** Creates a fake ring and a fake manager. The test controls when and how each exits. */
@@ -25,8 +25,8 @@ function bed() {
   return { signals, ended, farewell, calls, errors, outcome };
 }
 
-describe('a node that is asked to leave', () => {
-  test('tells its peers once the manager has moved everything away', async () => {
+describe('graceful shutdown of a node', () => {
+  test('announces the shutdown to peers once the manager has moved all resources away', async () => {
     const { signals, farewell, calls, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
     farewell.resolve('left');
@@ -35,7 +35,7 @@ describe('a node that is asked to leave', () => {
     expect(errors).toEqual([]);
   });
 
-  test('does not tell them where the manager died over it', async () => {
+  test('does not announce the shutdown if the manager dies first', async () => {
     const { signals, farewell, calls, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
     farewell.resolve('died');
@@ -44,7 +44,7 @@ describe('a node that is asked to leave', () => {
     expect(errors).toHaveLength(1);
   });
 
-  test('has left where the ring has, although the manager was cut short after it', async () => {
+  test('succeeds if the ring has left, even if the manager is killed afterwards', async () => {
     const { signals, ended, farewell, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
     ended.resolve('left');
@@ -54,7 +54,7 @@ describe('a node that is asked to leave', () => {
     expect(errors).toEqual([]);
   });
 
-  test('does not wait any longer when it is asked again', async () => {
+  test('stops waiting on a second signal', async () => {
     const { signals, calls, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
     signals.emit('SIGINT', 'SIGINT');

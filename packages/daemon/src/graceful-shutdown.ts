@@ -22,7 +22,7 @@ export async function leaveRing(ring: LeaveParts['ring'], log: Log): Promise<voi
   try {
     await ring.leave();
   } catch (error) {
-    log.log('error', 'the ring could not take leave', { error: isNyxError(error) ? error.code : String(error) });
+    log.log('error', 'could not leave the ring gracefully', { error: isNyxError(error) ? error.code : String(error) });
     await ring.close();
   }
 }
@@ -41,7 +41,7 @@ export function leaveWhenAsked({ ring, manager, notices, signals, log }: LeavePa
     };
     const onSignal = async (signal: NodeJS.Signals) => {
       if (isAsked) {
-        log.log('warn', 'asked again to end: not waiting for an orderly leave', { signal });
+        log.log('warn', 'received a second signal, exiting without a graceful shutdown', { signal });
         return endAbruptly();
       }
       isAsked = true;
@@ -54,7 +54,7 @@ export function leaveWhenAsked({ ring, manager, notices, signals, log }: LeavePa
         await leaveRing(ring, log);
         return resolve('left');
       }
-      log.log('error', 'the manager could not stop what runs here, so the peers are not told that this node has left');
+      log.log('error', 'the manager could not stop the local resources, so peers will treat this node as lost');
       await endAbruptly();
     };
     signals.on('SIGTERM', onSignal);
