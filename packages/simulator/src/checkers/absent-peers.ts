@@ -90,7 +90,9 @@ export class AbsentPeerReportsAreTrue implements Checker {
     const isFormer =
       before.incarnation !== null && (incarnation === null || this.#isBefore(node, incarnation, before.incarnation));
     if (!isFormer && (before.incarnation !== incarnation || RANK[before.state] <= RANK[state])) return;
-    const words = `the view of ${process.name} reported ${node}/${before.incarnation} as ${before.state}, and later ${node}/${incarnation} as ${state}`;
+    const words =
+      `the view of ${process.name} reported ${node}/${before.incarnation} as ${before.state}, ` +
+      `and later ${node}/${incarnation} as ${state}`;
     throw new Violation(this.property, words);
   }
 
@@ -118,7 +120,8 @@ export class AbsentPeerReportsAreTrue implements Checker {
     if (known !== reported)
       throw new Violation(
         this.property,
-        `in ring ${ringName(ring)}, ${process.name} sees the absent peers ${reported}, but another member sees ${known}`,
+        `in ring ${ringName(ring)}, ${process.name} sees the absent peers ${reported}, ` +
+          `but another member sees ${known}`,
       );
   }
 }

@@ -24,7 +24,9 @@ export class AgreedDeliveriesArePrefixesOfOneSequence implements Checker {
     }
     this.evaluations++;
     if (expected === message.id) return;
-    const details = `${process.name} delivered ${message.id} as message ${place.count} of ring ${place.ring}, but others delivered ${expected}`;
+    const details =
+      `${process.name} delivered ${message.id} as message ${place.count} of ring ${place.ring}, ` +
+      `but others delivered ${expected}`;
     throw new Violation(this.property, details);
   }
 }

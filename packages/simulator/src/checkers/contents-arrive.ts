@@ -18,7 +18,9 @@ export class MessagesArriveAsTheyWereSent implements Checker {
     const bytes = this.#bytes.get(id);
     this.evaluations++;
     if (bytes !== undefined && isAsMade(event.payload, id, bytes)) return;
-    const words = `${process.name} delivered a corrupted ${id}: ${event.payload.length} bytes delivered, ${bytes ?? 'none'} sent`;
+    const words =
+      `${process.name} delivered a corrupted ${id}: ${event.payload.length} bytes delivered, ` +
+      `${bytes ?? 'none'} sent`;
     throw new Violation(this.property, words);
   }
 }

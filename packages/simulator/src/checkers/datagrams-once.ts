@@ -15,7 +15,9 @@ export class DatagramsAreAcceptedOnce implements Checker {
     const accepted = entryOf(this.#accepted, process.name, () => new Set());
     this.evaluations++;
     if (packet.isMisdirected) {
-      const details = `${process.name} accepted a misdirected datagram that appeared to come from node ${packet.from} on link ${packet.link}`;
+      const details =
+        `${process.name} accepted a misdirected datagram that appeared to come from node ${packet.from} on ` +
+        `link ${packet.link}`;
       throw new Violation(this.property, details);
     }
     if (accepted.has(packet.id))

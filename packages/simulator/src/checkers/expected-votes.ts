@@ -33,7 +33,9 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
       return Math.min(before, this.#truth.setVotes(node)?.votes ?? 0) <= expectedVotes;
     });
     if (lacking.length < members.length && isLargest) return;
-    const words = `${process.name} uses ${expectedVotes} expected votes, but nodes ${lacking.join(' ')} do not have that value on disk`;
+    const words =
+      `${process.name} uses ${expectedVotes} expected votes, ` +
+      `but nodes ${lacking.join(' ')} do not have that value on disk`;
     throw new Violation(this.property, words);
   }
 
@@ -44,7 +46,9 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
   atEnd(running: readonly SimulatedProcess[]): void {
     const dissenter = this.#dissenter(running);
     if (dissenter === undefined) return;
-    const words = `${dissenter.name} ends with ${this.#reported.get(dissenter.name)} expected votes, but the latest value is ${this.#latest(running)}`;
+    const words =
+      `${dissenter.name} ends with ${this.#reported.get(dissenter.name)} expected votes, ` +
+      `but the latest value is ${this.#latest(running)}`;
     throw new Violation(this.property, words);
   }
 

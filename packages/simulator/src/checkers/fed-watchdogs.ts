@@ -49,7 +49,9 @@ export class WatchdogsAreFedWithAQuorum implements Checker {
     const votes = answering.reduce((sum, node) => sum + (scenario.votes[node - 1] ?? 0), 0);
     this.evaluations++;
     if (2 * votes > expectedVotesMin(scenario)) return;
-    const words = `${process.name} fed its watchdog at ${this.#truth.nowMs().toFixed(0)} ms, but only nodes ${answering.join(' ')} can have answered recently`;
+    const words =
+      `${process.name} fed its watchdog at ${this.#truth.nowMs().toFixed(0)} ms, ` +
+      `but only nodes ${answering.join(' ')} can have answered recently`;
     throw new Violation(this.property, words);
   }
 }

@@ -39,7 +39,9 @@ export class FramesArriveWhole implements Checker {
     const sentCount = this.#sent.get(sender)?.get(print) ?? 0;
     const givenCount = count(entryOf(this.#given, `${process.name} ${sender}`, makeCounts), print);
     if (givenCount <= sentCount) return;
-    const words = `${process.name} received a frame of ${frame.length} bytes ${givenCount} times, but ${sender} sent it ${sentCount} times`;
+    const words =
+      `${process.name} received a frame of ${frame.length} bytes ${givenCount} times, ` +
+      `but ${sender} sent it ${sentCount} times`;
     throw new Violation(this.property, words);
   }
 }

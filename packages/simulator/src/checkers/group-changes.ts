@@ -55,7 +55,8 @@ export class GroupConfigurationsFollowFromEachOther implements Checker {
     if (expected === namesOf(members) && unknown === undefined) return;
     throw new Violation(
       this.property,
-      `${process.name} received the members [${namesOf(members)}] with [${namesOf(left)}] leaving; expected [${expected}]`,
+      `${process.name} received the members [${namesOf(members)}] with [${namesOf(left)}] leaving; ` +
+        `expected [${expected}]`,
     );
   }
 

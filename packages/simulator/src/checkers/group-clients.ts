@@ -79,7 +79,9 @@ export class GroupEventsReachOnlyMembers implements Checker {
     }
     expected.sort((left, right) => left - right);
     if (expected.join() === clients.join()) return;
-    const details = `${process.name} delivered a ${event.type} of ${group} to clients ${clients.join()}; expected clients ${expected.join()}`;
+    const details =
+      `${process.name} delivered a ${event.type} of ${group} to clients ${clients.join()}; ` +
+      `expected clients ${expected.join()}`;
     throw new Violation(this.property, details);
   }
 

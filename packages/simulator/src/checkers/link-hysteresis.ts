@@ -35,7 +35,8 @@ export class FailedLinksNeedSeveralReplies implements Checker {
     if (arrived >= PROOFS_TO_RISE) return;
     throw new Violation(
       this.property,
-      `${process.name} marked link ${trace.link} to ${trace.peer} up after only ${arrived} packets, at ${this.#truth.nowMs()} ms`,
+      `${process.name} marked link ${trace.link} to ${trace.peer} up after only ${arrived} packets, ` +
+        `at ${this.#truth.nowMs()} ms`,
     );
   }
 

@@ -23,7 +23,8 @@ export class OldRingIsFrozenAfterCommit implements Checker {
       if (!effects.trace.some(({ type }) => type === 'frame-dropped'))
         throw new Violation(
           this.property,
-          `${process.name} accepted frame ${received.seq} of ring ${ringName(received.ring)} at ${this.#truth.nowMs().toFixed(1)} ms, after sending the commit token of ring ${forming}`,
+          `${process.name} accepted frame ${received.seq} of ring ${ringName(received.ring)} at ` +
+            `${this.#truth.nowMs().toFixed(1)} ms, after sending the commit token of ring ${forming}`,
         );
     }
     if (effects.trace.some(({ type }) => type === 'gather' || type === 'installed')) this.#forming.delete(process);

@@ -32,7 +32,9 @@ export class NoTwoProcessesDeliverInOppositeOrders implements Checker {
     this.evaluations++;
     const order = compareRings(last.ring, place.ring) || last.seq - place.seq;
     if (order <= 0) return;
-    const where = `${message.id} (${ringName(place.ring)} frame ${place.seq}) after ${last.id} (${ringName(last.ring)} frame ${last.seq})`;
+    const where =
+      `${message.id} (${ringName(place.ring)} frame ${place.seq}) after ${last.id} (${ringName(last.ring)} ` +
+      `frame ${last.seq})`;
     throw new Violation(this.property, `${process.name} delivered ${where}`);
   }
 }

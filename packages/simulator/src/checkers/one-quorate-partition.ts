@@ -20,7 +20,9 @@ export class AtMostOnePartitionIsQuorate implements Checker {
       if (!this.#truth.runs(other.process)) continue;
       this.evaluations++;
       if (other.nodes.some((node) => (nodes as readonly number[]).includes(node))) continue;
-      const details = `${process.name} is quorate with nodes ${nodes.join(' ')}, and ${other.process.name} with nodes ${other.nodes.join(' ')}`;
+      const details =
+        `${process.name} is quorate with nodes ${nodes.join(' ')}, ` +
+        `and ${other.process.name} with nodes ${other.nodes.join(' ')}`;
       throw new Violation(this.property, details);
     }
     this.#quorate.set(process.name, { process, nodes });

@@ -18,7 +18,9 @@ export class FramesComeFromReachablePeers implements Checker {
     this.evaluations++;
     if (effects.trace.some(({ type }) => type === 'frame-dropped')) return;
     const present = this.#reachedBy(process).get(input.from) ?? 'none';
-    const words = `${process.name} accepted a frame from ${input.from}/${input.incarnation}, but the reachable incarnation is ${present}`;
+    const words =
+      `${process.name} accepted a frame from ${input.from}/${input.incarnation}, ` +
+      `but the reachable incarnation is ${present}`;
     throw new Violation(this.property, words);
   }
 

@@ -87,7 +87,8 @@ export class SelfFencingIsWaitedFor implements Checker {
     if (sinceMs >= neededMs * SHARE_OF_TIME) return;
     throw new Violation(
       this.property,
-      `${process.name} considers ${node}/${incarnation} reset ${sinceMs.toFixed(0)} ms after its last heartbeat, but a reset takes ${neededMs} ms`,
+      `${process.name} considers ${node}/${incarnation} reset ${sinceMs.toFixed(0)} ms after its last ` +
+        `heartbeat, but a reset takes ${neededMs} ms`,
     );
   }
 }

@@ -48,7 +48,9 @@ export class StaleJoinsAreIgnored implements Checker {
     if (agreedMs === undefined || sentMs === undefined) return;
     this.evaluations++;
     if (sentMs >= agreedMs) return;
-    const details = `${process.name} left ring ${this.#ring.get(process.name)} because of a join that ${sender} sent at ${sentMs} ms, before committing at ${agreedMs} ms`;
+    const details =
+      `${process.name} left ring ${this.#ring.get(process.name)} because of a join that ${sender} sent at ` +
+      `${sentMs} ms, before committing at ${agreedMs} ms`;
     throw new Violation(this.property, details);
   }
 }

@@ -54,7 +54,8 @@ export class TokenTimeoutsAreRespected implements Checker {
     if (sinceMs >= timeoutMs * SHARE_OF_TIME || this.#truth.lastClockStepMs(process.node) >= last.atMs) return;
     throw new Violation(
       this.property,
-      `${process.name} declared the token of ring ${last.ring} ${word} ${sinceMs.toFixed(1)} ms after forwarding it; the timeout is ${timeoutMs} ms`,
+      `${process.name} declared the token of ring ${last.ring} ${word} ${sinceMs.toFixed(1)} ms after ` +
+        `forwarding it; the timeout is ${timeoutMs} ms`,
     );
   }
 }

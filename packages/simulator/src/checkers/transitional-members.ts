@@ -22,7 +22,8 @@ export class TransitionalMembersComeFromOneOldRing implements Checker {
     if (stranger !== undefined)
       throw new Violation(
         this.property,
-        `${process.name} has ${stranger} in the transitional configuration of ring ${ring}, which that process never installed`,
+        `${process.name} has ${stranger} in the transitional configuration of ring ${ring}, ` +
+          `which that process never installed`,
       );
     if (!names.includes(process.name))
       throw new Violation(

@@ -47,7 +47,8 @@ export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
     if (stay?.ring !== ring || stay.transitional !== null) {
       throw new Violation(
         this.property,
-        `${process.name} received an unexpected transitional configuration for ring ${ring} while in ring ${stay?.ring}`,
+        `${process.name} received an unexpected transitional configuration for ring ${ring} while in ring ` +
+          `${stay?.ring}`,
       );
     }
     stay.transitional = configuration.members.map(({ node, incarnation }) => `${node}/${incarnation}`);
@@ -68,14 +69,19 @@ export class ProcessesThatMoveTogetherDeliverTheSame implements Checker {
         other.stay.transitional?.includes(process) !== together ||
         stay.transitional.includes(other.process) !== together
       ) {
-        const details = `${process} and ${other.process} installed ring ${nextRing} but disagree on whether they came from the same ring`;
+        const details =
+          `${process} and ${other.process} installed ring ${nextRing} but disagree on whether they came from ` +
+          `the same ring`;
         throw new Violation(this.property, details);
       }
       if (!together) continue;
       this.evaluations++;
       const difference = firstDifference(stay.delivered, other.stay.delivered);
       if (difference === null) continue;
-      const details = `between rings ${stay.ring} and ${nextRing}, at position ${difference}, ${process} delivered ${stay.delivered[difference]} but ${other.process} delivered ${other.stay.delivered[difference]}`;
+      const details =
+        `between rings ${stay.ring} and ${nextRing}, at position ${difference}, ` +
+        `${process} delivered ${stay.delivered[difference]} but ${other.process} delivered ` +
+        `${other.stay.delivered[difference]}`;
       throw new Violation(this.property, details);
     }
     others.push(move);

@@ -2,7 +2,8 @@
  * Reads the files in `packages/simulator/mutants` and computes the mutated sources. The format is described in
  * `docs/internals/protocol/simulator.md`.
  *
- * This module must not import a package of the workspace: `mutant-hook.ts` cannot mutate a module that is already loaded.
+ * This module must not import a package of the workspace: `mutant-hook.ts` cannot mutate a module that is already
+ * loaded.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -64,7 +65,8 @@ export function readMutant(name: string): Mutant {
     }
   }
   throw new MutantError(
-    `The mutant ${pathOf(name)} is incomplete. Give it a description, caught-by, and edits with file, find and replace.`,
+    `The mutant ${pathOf(name)} is incomplete. Give it a description, caught-by, and edits with file, ` +
+      `find and replace.`,
   );
 }
 
@@ -87,13 +89,15 @@ export function mutateSources({ name, edits }: Mutant, readSource = readSourceFi
     const [span, ...others] = findCode(source, find);
     if (span === undefined) {
       throw new MutantError(
-        `Mutant ${name} is stale: ${file} does not contain \`${find.trim()}\`. Update ${pathOf(name)} to introduce the same bug in the current code.`,
+        `Mutant ${name} is stale: ${file} does not contain \`${find.trim()}\`. ` +
+          `Update ${pathOf(name)} to introduce the same bug in the current code.`,
       );
     }
     if (others.length > 0) {
       const lines = [span, ...others].map(([start]) => source.slice(0, start).split('\n').length).join(', ');
       throw new MutantError(
-        `Mutant ${name} is ambiguous: ${file} contains \`${find.trim()}\` on lines ${lines}. Add adjacent code to "find" and "replace" in ${pathOf(name)}.`,
+        `Mutant ${name} is ambiguous: ${file} contains \`${find.trim()}\` on lines ${lines}. ` +
+          `Add adjacent code to "find" and "replace" in ${pathOf(name)}.`,
       );
     }
     mutated.set(file, replaceSpan(source, span, replace));

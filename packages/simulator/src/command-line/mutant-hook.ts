@@ -1,6 +1,6 @@
 /**
- * Applies a mutant while Node loads the sources: `node --import ./mutant-hook.ts?NAME`. The working tree is not changed.
- * Forked processes inherit the option, so the workers of `--jobs` run the mutant too.
+ * Applies a mutant while Node loads the sources: `node --import ./mutant-hook.ts?NAME`. The working tree is not
+ * changed. Forked processes inherit the option, so the workers of `--jobs` run the mutant too.
  */
 import { registerHooks } from 'node:module';
 import { join } from 'node:path';

@@ -51,7 +51,9 @@ export interface MutantOutcome {
   readonly detail: string;
 }
 
-/** Runs the `caught-by` command of a mutant. Only a violated property counts as caught; a crash of the process does not. */
+/**
+ * Runs the `caught-by` command of a mutant. Only a violated property counts as caught; a crash of the process does not.
+ */
 export async function runMutant({ name, caughtBy }: Mutant): Promise<MutantOutcome> {
   const child = spawn(process.execPath, nodeArguments(name, [...caughtBy, '--until-violation', '--json']), {
     stdio: ['ignore', 'ignore', 'pipe'],

@@ -129,8 +129,9 @@ export class Watchdogs {
   }
 
   /**
-   * Makes the process stall between its next decision to feed and the write. `stallMs` is called at that decision with the time until the
-   * reset, and returns the length of the stall. Returns false, and does nothing, if the process does not have the device open.
+   * Makes the process stall between its next decision to feed and the write. `stallMs` is called at that decision with
+   * the time until the reset, and returns the length of the stall. Returns false, and does nothing, if the process does
+   * not have the device open.
    */
   stallNextFeed(node: SimulatedNode, stallMs: (leftMs: number) => number): boolean {
     const device = this.#deviceOf(node);

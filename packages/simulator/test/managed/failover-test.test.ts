@@ -6,13 +6,13 @@ import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
-const rehearse = { type: 'rehearse', node: 'node-1' } as const;
+const failoverTest = { type: 'rehearse', node: 'node-1' } as const;
 
 describe('a failover test', () => {
   it('fails over to the other node, powers the tested node back on, and is recorded', () => {
     const cluster = Scene.started();
     cluster.runFor(5000);
-    expect(cluster.ask('node-2', rehearse).acceptance?.summary).toContain('node-1 will be power-cycled');
+    expect(cluster.ask('node-2', failoverTest).acceptance?.summary).toContain('node-1 will be power-cycled');
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2', 30_000, 'the takeover');
     expect(cluster.fenced).toEqual(['fenced node-1 by node-2']);
     cluster.runUntil(() => cluster.host('node-1').isPowered, 30_000, 'the node powered on again');
@@ -29,7 +29,7 @@ describe('a failover test', () => {
   it('does not re-enable the switch port of a fabric-fenced node that is still running', () => {
     const cluster = Scene.started({ document: document().replace('fence_lab', 'fence_brocade') });
     cluster.runFor(5000);
-    cluster.ask('node-2', rehearse);
+    cluster.ask('node-2', failoverTest);
     cluster.runUntil(() => cluster.fenced.length > 0);
     cluster.settle();
     const fenced = cluster.core('node-2').state.journal.find(({ kind }) => kind === 'fencing-succeeded');
@@ -39,10 +39,10 @@ describe('a failover test', () => {
   it('is refused on the node under test, and if a service would have no node to run on', () => {
     const cluster = Scene.started();
     cluster.runFor(5000);
-    expect(cluster.ask('node-1', rehearse).refusal?.message).toContain('the node that runs the command');
+    expect(cluster.ask('node-1', failoverTest).refusal?.message).toContain('the node that runs the command');
     cluster.ask('node-1', { type: 'standby', nodes: ['node-2'], stopServices: false });
     cluster.runFor(5000);
-    expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
+    expect(cluster.ask('node-2', failoverTest).refusal?.message).toContain('node-2 is in standby');
     cluster.runFor(5000);
     cluster.expectService('node-1');
     expect(cluster.fenced).toEqual([]);
@@ -54,7 +54,7 @@ describe('a failover test', () => {
     const cluster = Scene.started({ document: levels, deviceWorks: () => works });
     cluster.runFor(5000);
     works = false;
-    cluster.ask('node-2', rehearse);
+    cluster.ask('node-2', failoverTest);
     cluster.settle();
     const failed = cluster.core('node-2').state.journal.filter(({ kind }) => kind === 'fencing-failed');
     expect(failed.map(({ data }) => data.device)).toEqual(['power-1', 'outlet']);
@@ -70,7 +70,7 @@ describe('a failover test', () => {
     cluster.runFor(5000);
     cluster.ask('node-2', { type: 'standby', nodes: ['node-2'], stopServices: false });
     cluster.settle();
-    expect(cluster.ask('node-2', rehearse).refusal?.message).toContain('node-2 is in standby');
+    expect(cluster.ask('node-2', failoverTest).refusal?.message).toContain('node-2 is in standby');
   });
 
   it('is refused for an idle node whose vote is needed for quorum', () => {
@@ -98,7 +98,7 @@ describe('a fence device that passes its checks but cannot power a node off', ()
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.runFor(5000);
     works = false;
-    cluster.ask('node-2', rehearse);
+    cluster.ask('node-2', failoverTest);
     cluster.settle();
     expect(afterCheck(cluster)).toBe('failing');
     expect(cluster.core('node-1').status().lastFailoverTest?.failure).toContain('could not be powered off');

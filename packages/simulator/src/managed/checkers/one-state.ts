@@ -101,5 +101,8 @@ function markOf({ manager }: ManagedHost): string {
   if (!state) return 'nothing';
   const nodes = state.nodes.map(({ name, condition, caughtUp }) => `${name} ${condition}${caughtUp ? '' : ', behind'}`);
   const attributes = JSON.stringify(state.agentAttributes);
-  return `revision ${state.revision}, entry ${state.lastSeq}, DC ${state.dc ?? 'none'}, ${nodes.join(', ')}, ${attributes}`;
+  return (
+    `revision ${state.revision}, entry ${state.lastSeq}, DC ${state.dc ?? 'none'}, ${nodes.join(', ')}, ` +
+    `${attributes}`
+  );
 }

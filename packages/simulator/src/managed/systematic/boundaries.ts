@@ -1,8 +1,8 @@
 /**
  * The message boundaries of a transition, and the faults that are injected at each.
  *
- * A fault is paired only with the boundaries at which it makes a difference. For example, a one-way cut has the same effect at
- * any moment between two frames in its direction, so it is injected once, before the second frame.
+ * A fault is paired only with the boundaries at which it makes a difference. For example, a one-way cut has the same
+ * effect at any moment between two frames in its direction, so it is injected once, before the second frame.
  */
 import type { NodeId } from '@nyx/foundation';
 import { decodeFrame } from '@nyx/membership/core/ring/frame-codec';
@@ -19,8 +19,8 @@ export type Boundary =
 /**
  * - `partition`: the node's links fail in both directions.
  * - `inbound-cut`, `outbound-cut`: they fail in one direction.
- * - `message-loss`: the node receives tokens but no messages, as behind a link with a broken MTU, and is partitioned soon after.
- *   Its peers get many steps ahead of it.
+ * - `message-loss`: the node receives tokens but no messages, as behind a link with a broken MTU, and is partitioned
+ *   soon after. Its peers get many steps ahead of it.
  */
 export interface BoundaryFault {
   readonly type: 'partition' | 'inbound-cut' | 'outbound-cut' | 'message-loss' | 'power-loss' | 'manager-crash';

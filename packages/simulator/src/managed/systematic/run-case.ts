@@ -1,9 +1,9 @@
 /**
  * The systematic mode: every transition, interrupted by every fault at every message boundary.
  *
- * Random faults almost never hit a window of one frame. Here a transition first runs undisturbed, which lists its boundaries. The
- * simulator is deterministic, so each case replays that run up to one boundary and injects one fault there. All checkers apply
- * throughout, and once the fault is repaired the cluster must recover without an operator.
+ * Random faults almost never hit a window of one frame. Here a transition first runs undisturbed, which lists its
+ * boundaries. The simulator is deterministic, so each case replays that run up to one boundary and injects one fault
+ * there. All checkers apply throughout, and once the fault is repaired the cluster must recover without an operator.
  */
 import { type Environment, rememberingEnvironment } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
@@ -62,7 +62,10 @@ const FAULT_MS = 10_000;
 
 const listed = new Map<string | null, readonly SystematicCase[]>();
 
-/** The cases of one scenario, or of all with `null`, always in the same order. Throws a {@link Violation} if an undisturbed run fails. */
+/**
+ * The cases of one scenario, or of all with `null`, always in the same order. Throws a {@link Violation} if an
+ * undisturbed run fails.
+ */
 export function systematicCases(scenario: string | null): readonly SystematicCase[] {
   const casesOf = (layout: Layout): readonly SystematicCase[] =>
     new Run(layout, () => {})
@@ -231,7 +234,10 @@ class Run {
     return stage;
   }
 
-  /** Returns a condition: every powered host is a member of one cluster, which has changed since this call and has settled again. */
+  /**
+   * Returns a condition: every powered host is a member of one cluster, which has changed since this call and has
+   * settled again.
+   */
   #hasSettledAgain(): () => boolean {
     const { hosts } = this.cluster;
     const lastSeq = Math.max(...hosts.map(({ manager }) => manager?.core.state.lastSeq ?? 0));

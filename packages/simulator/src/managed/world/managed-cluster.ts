@@ -55,9 +55,7 @@ export interface ClusterTerms {
   /** The maximum difference between the times at which two nodes detect that they lost each other. */
   readonly detectionSkewMs: number;
   readonly clockSkewMaxMs: number;
-  /**
-   * True if the hosts can also reach each other over the service network, regardless of the state of the cluster links.
-   */
+  /** True if the hosts can also reach each other over the service network, even while the cluster links are down. */
   readonly hasOtherNetwork: boolean;
   readonly environment?: Environment;
 }
@@ -80,10 +78,7 @@ export class ManagedCluster implements Checker {
   readonly registered = new Set<string>();
   /** The fence agents currently operating on the shared disk, each with the manager that started it. */
   readonly #atDisk: { readonly agents: HostAgents | null; readonly manager: ManagerProcess }[] = [];
-  /**
-   * Simulates a scheduler bug: actions of this kind lose all ordering dependencies, so only the manager's final safety
-   * check delays them.
-   */
+  /** Simulates a scheduler bug: actions of this kind lose their ordering, so only the final safety check delays them. */
   unorderedAction: 'start' | 'promote' | null = null;
   behavior: ClusterBehavior;
   readonly terms: ClusterTerms;
@@ -455,10 +450,7 @@ export class ManagedCluster implements Checker {
     });
   }
 
-  /**
-   * Models SCSI persistent reservations: a host registers itself, and only a registered host can remove another host's
-   * registration.
-   */
+  /** Models SCSI persistent reservations: a host registers itself, and only a registered host can evict another. */
   #register(
     host: ManagedHost,
     manager: ManagerProcess,
@@ -478,10 +470,7 @@ export class ManagedCluster implements Checker {
       const succeeded = succeeds && answerMs <= timeoutMs && (action === 'on' || this.registered.has(host.name));
       if (succeeded && action === 'on') this.registered.add(target);
       else if (succeeded) this.registered.delete(target);
-      if (succeeded)
-        this.#say(
-          `${host.name} ${action === 'on' ? 'registers with' : `revokes the access of ${target} to`} the shared disk`,
-        );
+      if (succeeded) this.#say(`${host.name} ${action === 'on' ? 'registers with' : `fences ${target} from`} the disk`);
       if (succeeded && action === 'on') for (const checker of this.#checkers) checker.onRegistered?.(host);
       const reason = succeeded ? '' : 'reservation conflict';
       manager.take({ type: 'fence-ended', run, target, succeeded, reason, durationMs });
