@@ -8,20 +8,25 @@ import { agentsNamed, type KnownAgents, readNewConfiguration } from '@nyx/crm/co
 import { hostFiles } from '@nyx/doctor/host-files';
 import type { RingClient } from '@nyx/membership/client';
 import type { DaemonOptions } from './command-line.ts';
-import { isFounded, type LocalConfiguration, timingProblem, unusableConfiguration } from './local-configuration.ts';
+import {
+  isBootstrapped,
+  type LocalConfiguration,
+  timingProblem,
+  unusableConfiguration,
+} from './local-configuration.ts';
 
 /**
  * Throws `NYX_HOST_CONFIGURATION_UNUSABLE` if the file is invalid and could become the cluster's first configuration.
  * The check is skipped if this node has stored state or other managers are running, because the node then uses the
  * cluster's configuration.
  */
-export async function checkFoundingFile(
+export async function checkBootstrapFile(
   { configurationFile: path, stateDirectory }: Pick<DaemonOptions, 'configurationFile' | 'stateDirectory'>,
   { document }: Pick<LocalConfiguration, 'document'>,
   ring: Pick<RingClient, 'status'>,
   agentsOf: (names: readonly string[]) => Promise<KnownAgents>,
 ): Promise<void> {
-  if (isFounded(stateDirectory)) return;
+  if (isBootstrapped(stateDirectory)) return;
   const { groups } = await ring.status();
   if (groups.some(({ group, members }) => group === MANAGER_GROUP && members.length > 0)) return;
   const agents = await agentsOf(agentsNamed(document));

@@ -76,18 +76,18 @@ export function equipmentOf(parts: EquipmentParts): Equipment {
   const { agents, examiner } = parts;
   // Agent queries spawn processes. Serialize them so that a read-only user cannot overload the host.
   let last: Promise<unknown> = Promise.resolve();
-  const inTurn = <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
+  const serialized = <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
     const answer = last.then(ask);
     last = answer.catch(() => {});
     return answer;
   };
   return {
     agents: () =>
-      inTurn(async () => ({
+      serialized(async () => ({
         resourceAgents: [...(await agents.catalogue.listResourceAgents())],
         fenceAgents: [...(await agents.catalogue.listFenceAgents())],
       })),
-    manualOf: (agent) => inTurn(() => manualOf(parts, agent)),
+    manualOf: (agent) => serialized(() => manualOf(parts, agent)),
     testDevice: (id) => testDevice(parts, id),
     receivers: () =>
       (examiner.configuration()?.alerts ?? []).map(({ id, receiver, events }) => ({

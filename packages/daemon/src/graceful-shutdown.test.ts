@@ -1,20 +1,20 @@
 import { EventEmitter } from 'node:events';
 import { silentLog } from '@nyx/foundation';
 import { describe, expect, test } from 'vitest';
-import { leaveWhenAsked } from './graceful-shutdown.ts';
-import type { ManagerFarewell } from './supervision/manager-child.ts';
+import { leaveOnSignal } from './graceful-shutdown.ts';
+import type { ManagerExit } from './supervision/manager-child.ts';
 
 /** Creates a fake ring and a fake manager. The test controls when and how each exits. */
 function bed() {
   const signals = new EventEmitter();
   const ended = Promise.withResolvers<'left' | 'closed'>();
-  const farewell = Promise.withResolvers<ManagerFarewell>();
+  const managerExit = Promise.withResolvers<ManagerExit>();
   const calls: string[] = [];
   const errors: string[] = [];
-  const outcome = leaveWhenAsked({
+  const outcome = leaveOnSignal({
     signals,
     notices: { stopping: () => calls.push('stopping') },
-    manager: { leave: () => farewell.promise },
+    manager: { leave: () => managerExit.promise },
     ring: {
       ended: ended.promise,
       leave: async () => void calls.push('leave'),
@@ -22,34 +22,34 @@ function bed() {
     },
     log: { ...silentLog, log: (level, message) => void (level === 'error' && errors.push(message)) },
   });
-  return { signals, ended, farewell, calls, errors, outcome };
+  return { signals, ended, managerExit, calls, errors, outcome };
 }
 
 describe('graceful shutdown of a node', () => {
   test('announces the shutdown to peers once the manager has moved all resources away', async () => {
-    const { signals, farewell, calls, errors, outcome } = bed();
+    const { signals, managerExit, calls, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
-    farewell.resolve('left');
+    managerExit.resolve('left');
     expect(await outcome).toBe('left');
     expect(calls).toEqual(['stopping', 'leave']);
     expect(errors).toEqual([]);
   });
 
   test('does not announce the shutdown if the manager dies first', async () => {
-    const { signals, farewell, calls, errors, outcome } = bed();
+    const { signals, managerExit, calls, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
-    farewell.resolve('died');
+    managerExit.resolve('died');
     expect(await outcome).toBe('closed');
     expect(calls).toEqual(['stopping', 'close']);
     expect(errors).toHaveLength(1);
   });
 
   test('succeeds if the ring has left, even if the manager is killed afterwards', async () => {
-    const { signals, ended, farewell, errors, outcome } = bed();
+    const { signals, ended, managerExit, errors, outcome } = bed();
     signals.emit('SIGTERM', 'SIGTERM');
     ended.resolve('left');
     await ended.promise;
-    farewell.resolve('died');
+    managerExit.resolve('died');
     expect(await outcome).toBe('left');
     expect(errors).toEqual([]);
   });

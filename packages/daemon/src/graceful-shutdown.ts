@@ -32,7 +32,7 @@ export async function leaveRing(ring: LeaveParts['ring'], log: Log): Promise<voi
  * ring. If the manager fails, the ring closes without a leave message, so peers assume that resources still run here. A
  * second signal closes the ring immediately.
  */
-export function leaveWhenAsked({ ring, manager, notices, signals, log }: LeaveParts): Promise<'left' | 'closed'> {
+export function leaveOnSignal({ ring, manager, notices, signals, log }: LeaveParts): Promise<'left' | 'closed'> {
   return new Promise((resolve) => {
     let isAsked = false;
     const endAbruptly = async () => {

@@ -31,7 +31,7 @@ export interface LocalConfiguration {
 
 /** Returns the directory in which the manager stores the replicated state once the cluster is bootstrapped. */
 export const managerStateIn = (stateDirectory: string): string => join(stateDirectory, 'manager');
-export const isFounded = (stateDirectory: string): boolean =>
+export const isBootstrapped = (stateDirectory: string): boolean =>
   existsSync(join(managerStateIn(stateDirectory), 'state.log'));
 
 /**
@@ -47,12 +47,17 @@ export function readLocalConfiguration(
   const host = hostname();
   const surroundings = { hostName: host, files: hostFiles };
   let read = readConfiguration(bytes, path, surroundings);
-  if (!read.ok && isFounded(stateDirectory)) {
+  if (!read.ok && isBootstrapped(stateDirectory)) {
     const part = localPartOf(Buffer.from(bytes).toString('utf8'));
     const local = part === null ? null : readConfiguration(part, path, surroundings);
     if (local?.ok) {
-      for (const mistake of read.errors) log.log('warn', mistake.rendered, { code: mistake.code });
-      log.log('warn', 'the file has mistakes and is not in force; print what is with: nyxctl config show', { path });
+      for (const problem of read.errors) log.log('warn', problem.rendered, { code: problem.code });
+      log.log(
+        'warn',
+        'the configuration file has errors, so only its node-local settings are used; ' +
+          'print the current configuration with: nyxctl config show',
+        { path },
+      );
       read = local;
     }
   }
@@ -60,7 +65,7 @@ export function readLocalConfiguration(
   for (const warning of read.warnings) log.log('warn', warning.rendered, { code: warning.code });
   const settings = settingsOfHost(read.configuration, host);
   if (settings === null) {
-    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `${path}: this host, ${host}, is not among the nodes`);
+    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `${path}: this host (${host}) is not in the node list`);
   }
   return { settings, configuration: read.configuration, document: read.document };
 }
@@ -77,15 +82,15 @@ function bytesOf(path: string): Uint8Array {
   try {
     return readFileSync(path);
   } catch (cause) {
-    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `${path} cannot be read: ${(cause as Error).message}`, {
+    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `Cannot read ${path}: ${(cause as Error).message}`, {
       cause,
-      remedy: `Write the cluster's configuration to ${path}, the same on every node, then check it with: nyxctl config check ${path}`,
+      remedy: `Write the same cluster configuration to ${path} on every node, then run: nyxctl config check ${path}`,
     });
   }
 }
 
 /** Returns the effective timing: the profile's values, overridden by any values set in the configuration. */
-export function timingInForce(settings: Pick<LocalSettings, 'timing'>): TimingView {
+export function effectiveTiming(settings: Pick<LocalSettings, 'timing'>): TimingView {
   const { profile, values } = settings.timing;
   const base = TIMING_PROFILES[profile];
   return Object.keys(values).length === 0 ? base : { ...base, ...values, profile: `${profile}, changed` };
@@ -97,10 +102,10 @@ export function timingInForce(settings: Pick<LocalSettings, 'timing'>): TimingVi
  */
 export const timingProblem: CheckTiming = (timing, watchdogTimeoutMs) => {
   try {
-    checkTiming(timingInForce({ timing }), watchdogTimeoutMs);
+    checkTiming(effectiveTiming({ timing }), watchdogTimeoutMs);
     return null;
   } catch (error) {
     if (!isNyxError(error)) throw error;
-    return error.message.replace(/^[^:]*: /, '').replace(/\.$/, '');
+    return String(error.data.reason);
   }
 };

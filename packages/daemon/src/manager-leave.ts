@@ -9,8 +9,8 @@ import { isNyxError, type Log } from '@nyx/foundation';
 /** How long to wait for this node to catch up with the cluster state. That normally takes a few seconds. */
 const CATCHING_UP_MS = 30_000;
 /** How long to wait for a restarting peer to return, so that it can take over. */
-const TURN_MS = 120_000;
-const LOOK_EVERY_MS = 200;
+const PEER_RESTART_WAIT_MS = 120_000;
+const CHECK_INTERVAL_MS = 200;
 
 export interface StopParts {
   readonly manager: Pick<ClusterService, 'submit' | 'status'>;
@@ -34,12 +34,12 @@ export async function leaveOnStop({ manager, log, announce }: StopParts): Promis
     } catch (error) {
       if (!isNyxError(error)) throw error;
       const nowMs = performance.now();
-      const isOthersTurn = error.code === 'NYX_CLUSTER_OTHER_RESTARTS';
-      if (isOthersTurn && nowMs - begunMs < TURN_MS) {
+      const isPeerRestarting = error.code === 'NYX_CLUSTER_OTHER_RESTARTS';
+      if (isPeerRestarting && nowMs - begunMs < PEER_RESTART_WAIT_MS) {
         readyMs = nowMs;
-        await pause(LOOK_EVERY_MS);
-      } else if (isOthersTurn || error.code === 'NYX_CLUSTER_SERVICE_STOPS') {
-        const text = `Nyx is being stopped on this host, and no other node can take over: ${error.message}.`;
+        await pause(CHECK_INTERVAL_MS);
+      } else if (isPeerRestarting || error.code === 'NYX_CLUSTER_SERVICE_STOPS') {
+        const text = `Nyx is stopping on this host and no other node can take over: ${error.message}.`;
         log.log('warn', text);
         announce(text);
         stopServices = true;
@@ -48,7 +48,7 @@ export async function leaveOnStop({ manager, log, announce }: StopParts): Promis
         isWorthWaiting(manager.status()) &&
         nowMs - readyMs < CATCHING_UP_MS
       ) {
-        await pause(LOOK_EVERY_MS);
+        await pause(CHECK_INTERVAL_MS);
       } else throw error;
     }
   }

@@ -16,7 +16,7 @@ import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { describeAgentBy } from './agent-ports.ts';
-import { checkFoundingFile } from './bootstrap-file.ts';
+import { checkBootstrapFile } from './bootstrap-file.ts';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
 import type { DaemonOptions } from './command-line.ts';
@@ -38,7 +38,7 @@ import { MANAGER_LEFT_STATUS } from './supervision/manager-child.ts';
  */
 const BEAT_LIMIT_MS = 30_000;
 const BEAT_EVERY_MS = 2000;
-const CERTIFICATE_LOOK_EVERY_MS = 60_000;
+const CERTIFICATE_CHECK_INTERVAL_MS = 60_000;
 
 export interface ManagerProcessOptions {
   readonly options: DaemonOptions;
@@ -63,8 +63,8 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const agents = createAgents({ runDirectory, clock: monotonicClock, wallClock, log, programs, ...processes });
   const network = await NetworkEvidence.begin({ watched: linksOf(local), clock: monotonicClock, log });
   const agentsOf = agentsBy(agents.catalogue);
-  await checkFoundingFile(options, local, ring, agentsOf);
-  const stopped = askedToLeave();
+  await checkBootstrapFile(options, local, ring, agentsOf);
+  const stopped = shutdownRequested();
   const disks = new DrbdWatch();
   const manager = await startManager({
     ring,
@@ -106,7 +106,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     socketPath: join(runDirectory, 'api.sock'),
     directory: join(stateDirectory, 'api'),
   });
-  setInterval(() => void api.renewCertificate(), CERTIFICATE_LOOK_EVERY_MS).unref();
+  setInterval(() => void api.renewCertificate(), CERTIFICATE_CHECK_INTERVAL_MS).unref();
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
@@ -119,7 +119,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
  * Resolves on SIGTERM, by which the ring process requests a graceful shutdown. The ring process sends it only after the
  * IPC channel is closed, which signals that the handler is installed.
  */
-function askedToLeave(): Promise<unknown> {
+function shutdownRequested(): Promise<unknown> {
   const asked = once(process, 'SIGTERM');
   // Ctrl-C goes to the whole process group. Ignore it here and let the ring process handle it.
   process.on('SIGINT', () => {});
@@ -163,7 +163,7 @@ const firstEnd = (manager: RunningManager, ring: RingClient): Promise<ManagerEnd
 
 async function leave(manager: RunningManager, log: Log): Promise<void> {
   try {
-    await leaveOnStop({ manager, log, announce: tellTerminals });
+    await leaveOnStop({ manager, log, announce: broadcastToTerminals });
   } catch (error) {
     const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
     log.log('error', 'this node cannot shut down gracefully', { reason });
@@ -172,4 +172,4 @@ async function leave(manager: RunningManager, log: Log): Promise<void> {
 }
 
 /** Broadcasts with `wall`. Errors are ignored, because the message is also logged. */
-const tellTerminals = (text: string): void => void execFile('wall', [text], () => {});
+const broadcastToTerminals = (text: string): void => void execFile('wall', [text], () => {});

@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import type { LocalSettings } from '@nyx/crm/configuration';
 import type { Log } from '@nyx/foundation';
-import { type RingOptions, type SupervisionNews, startRing } from '@nyx/membership';
+import { type RingOptions, type SupervisionReport, startRing } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
-import { leaveRing, leaveWhenAsked } from './graceful-shutdown.ts';
+import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { watchdogDevice } from './kernel/watchdog-device.ts';
-import { timingInForce } from './local-configuration.ts';
+import { effectiveTiming } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
 import { ServiceNotices } from './service-notices.ts';
@@ -34,7 +34,7 @@ const REALTIME_PRIORITY = 2;
 const REALTIME_LIMIT_MS = 2000;
 
 /** Time that the manager has, after the node has left the ring, to reply to the client that requested the shutdown. */
-const FAREWELL_GRACE_MS = 2000;
+const MANAGER_EXIT_GRACE_MS = 2000;
 
 /** Runs the ring until this node leaves, is terminated, or fails. Resolves to the exit status. */
 export async function runRing(parts: RingProcessOptions): Promise<number> {
@@ -42,7 +42,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const service = await openServiceNotification(process.env);
   const realtime = await realtimeOf(log);
   let manager: ManagerChild | null = null;
-  const onSupervision = (event: SupervisionNews) => {
+  const onSupervision = (event: SupervisionReport) => {
     if (event.type === 'missed' && event.name === MANAGER_SUPERVISION_NAME) manager?.unresponsive(event.reason);
   };
   const operator = new Operator({ files: parts, read: parts.read, log });
@@ -57,8 +57,8 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   manager = superviseManager(commandLine, log, () => void leaveRing(ring, log));
   const notices = new ServiceNotices(service.isAvailable ? service.port : null, ring);
   notices.start();
-  const how = await Promise.race([ring.ended, leaveWhenAsked({ ring, manager, notices, signals: process, log })]);
-  await manager.end(how === 'left' ? FAREWELL_GRACE_MS : 0);
+  const how = await Promise.race([ring.ended, leaveOnSignal({ ring, manager, notices, signals: process, log })]);
+  await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();
   operator.close();
   log.log('info', how === 'left' ? 'this node has left the cluster' : 'the ring stopped without a graceful shutdown');
@@ -96,7 +96,7 @@ function ringOptions(
     ...ringNodes(settings),
     port: settings.ports.ring,
     keys,
-    timing: timingInForce(settings),
+    timing: effectiveTiming(settings),
     linkPolicy: settings.linkPolicy,
     ...(settings.watchdog ? watchdogOf(settings.watchdog) : {}),
     stateDirectory: join(options.stateDirectory, 'ring'),

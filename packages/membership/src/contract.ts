@@ -263,7 +263,7 @@ export interface WatchdogView {
  * A node that has proven that it has the cluster key and a separate quorum. The two nodes cannot form a ring, because
  * only one has the other in its node list.
  */
-export interface EstrangedPeer {
+export interface ConflictingPeer {
   readonly node: NodeId;
   /** The source address of the peer's datagrams. */
   readonly address: string;
@@ -293,7 +293,7 @@ export interface RingStatus {
   readonly drops: DropCounters;
   /** Peers rejected for a reason that an operator must fix, such as a different key, cluster name or local settings. */
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
-  readonly conflictingPeers: readonly EstrangedPeer[];
+  readonly conflictingPeers: readonly ConflictingPeer[];
   readonly manager: {
     readonly state: 'up' | 'restarting' | 'down';
     readonly restarts: number;

@@ -4,7 +4,7 @@
  */
 export type * from './contract.ts';
 export type { LinkedNode, LinkPolicy } from './core/links/links-io.ts';
-export type { SupervisionNews } from './core/supervision/terms.ts';
+export type { SupervisionReport } from './core/supervision/terms.ts';
 export { formatKeyFile, generateKey, readKeyFile, replaceKeyFile } from './io/key-file.ts';
 export { keyIdOf } from './io/node-keyring.ts';
 export {

@@ -26,7 +26,7 @@ export interface RingUnderTest {
 }
 
 /** Timing that tolerates a machine running many tests at once. */
-export const PATIENT = {
+export const TOLERANT_TIMING = {
   ...TIMING_PROFILES.default,
   suspicionTimeoutMs: 1500,
   tokenTimeoutMs: 3000,
@@ -57,13 +57,13 @@ export class RingBed {
       })),
       port: 15_405,
       keys: [new Uint8Array(32).fill(1)],
-      timing: PATIENT,
+      timing: TOLERANT_TIMING,
       quorum: { twoNode: this.#nodeCount === 2, waitForAll: this.#nodeCount === 2 },
       stateDirectory: join(this.directory, `state-${index}`),
       runDirectory: join(this.directory, `run-${index}`),
       log,
       realtime: { active: false, reason: 'a test' },
-      manager: () => ({ state: 'down', restarts: 0, reason: 'a test has none' }),
+      manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in this test' }),
       ...changes,
     };
     const ring = await startRing(options);

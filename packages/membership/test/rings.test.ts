@@ -9,7 +9,7 @@ import { type GroupEvent, type GroupHandle, ringConnections } from '../src/clien
 import type { DatagramInFlight } from '../src/index.ts';
 import { ClientFrame } from '../src/protocol/client.ts';
 import { loopbackAddress } from './loopback-address.ts';
-import { membersOf, PATIENT, RingBed, type RingUnderTest, reached } from './real-rings.ts';
+import { membersOf, RingBed, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
 
 const beds: RingBed[] = [];
 
@@ -56,7 +56,7 @@ const absentStates = ({ ring }: RingUnderTest): readonly string[] =>
   ring.status().membership.absent.map(({ name, state }) => `${name} ${state}`);
 
 describe('rings over UDP', () => {
-  it('form a membership of three, agree on one order of messages, and tell of a lost and of a left member', async () => {
+  it('form a three-node membership, agree on message order, and report lost and left members', async () => {
     const bed = newBed(3);
     const rings = await bed.startAll();
     await formed(rings);
@@ -96,7 +96,7 @@ describe('rings over UDP', () => {
     expect(gone().map(({ node, reason }) => `${node} ${reason}`)).toEqual(['3 node-down', '2 node-left']);
   });
 
-  it('keep their members when one link is cut, and show it', async () => {
+  it('keep their membership when one link fails, and report the link as down', async () => {
     const bed = newBed(2);
     let isCut = false;
     const passesDatagram = ({ link }: DatagramInFlight): boolean => !isCut || link !== 0;
@@ -121,7 +121,7 @@ describe('rings over UDP', () => {
     expect(rings.map(({ ring }) => ring.status().membership.configuration.ring)).toEqual(before);
   });
 
-  it('refuse a node with another key and name both, while the others go on', async () => {
+  it('reject a node with a different key and name both keys, while the other nodes form a ring', async () => {
     const bed = newBed(3);
     const rings = [await bed.start(0), await bed.start(1), await bed.start(2, { keys: [new Uint8Array(32).fill(2)] })];
     await reached(
@@ -135,7 +135,7 @@ describe('rings over UDP', () => {
       const refusals = () => rings[index]?.ring.status().refusedPeers ?? [];
       await reached(() => refusals().some((refusal) => refusal.peer === peer), refusals);
       expect(refusals().find((refusal) => refusal.peer === peer)?.reason).toMatch(
-        /^its key is [0-9a-f]{8}; this node has [0-9a-f]{8}$/,
+        /^it uses cluster key [0-9a-f]{8}, but this node has [0-9a-f]{8}$/,
       );
     }
     const third = rings[2] as RingUnderTest;
@@ -145,9 +145,9 @@ describe('rings over UDP', () => {
     );
   });
 
-  it('refuse a node with another timing and name both values on both sides', async () => {
+  it('reject a node with different timing and name both values on both sides', async () => {
     const bed = newBed(2);
-    const timing = { ...PATIENT, tokenTimeoutMs: 3500 };
+    const timing = { ...TOLERANT_TIMING, tokenTimeoutMs: 3500 };
     const rings = [await bed.start(0), await bed.start(1, { timing })];
     const reasons = (): readonly (string | undefined)[] =>
       rings.map(({ ring }) => ring.status().refusedPeers[0]?.reason);
@@ -158,7 +158,7 @@ describe('rings over UDP', () => {
     ]);
   });
 
-  it('count garbage at their ports by reason and go on', async () => {
+  it('count invalid datagrams by reason and keep running', async () => {
     const bed = newBed(2);
     const rings = await bed.startAll();
     await formed(rings);
@@ -179,7 +179,7 @@ describe('rings over UDP', () => {
     expect(membersOf(one)).toHaveLength(2);
   });
 
-  it('start without an address that is missing, and say so', async () => {
+  it('start and log a warning if a link address is missing', async () => {
     const bed = newBed(2);
     const nodes = [0, 1].map((index) => ({
       id: index + 1,
@@ -193,7 +193,7 @@ describe('rings over UDP', () => {
     );
   });
 
-  it('change their links while running and stay one ring', async () => {
+  it('change their links at runtime and remain one ring', async () => {
     const bed = newBed(2);
     const rings = await bed.startAll();
     await formed(rings);
@@ -224,7 +224,7 @@ describe('rings over UDP', () => {
     await expect(alone).rejects.toMatchObject({ code: 'NYX_RING_QUORUM_IMPOSSIBLE' });
   });
 
-  it('grow from one node to three and shrink again while running, and stay quorate', async () => {
+  it('grow from one node to three and shrink again at runtime without losing quorum', async () => {
     const bed = newBed(3);
     const all = [0, 1, 2].map((index) => ({
       id: nodeId(index + 1),
@@ -262,7 +262,7 @@ describe('rings over UDP', () => {
     expect(new Set(wasQuorate)).toEqual(new Set([true]));
   });
 
-  it('take a restarted node for a new incarnation, and both agree again', async () => {
+  it('readmit a restarted node with a new incarnation', async () => {
     const bed = newBed(2);
     const rings = await bed.startAll();
     await formed(rings);
@@ -278,7 +278,7 @@ describe('rings over UDP', () => {
 });
 
 describe('the clients of a ring', () => {
-  it('watch the membership: the present view first, then each change', async () => {
+  it('receive the current membership view first, then each change', async () => {
     const bed = newBed(2);
     const one = await bed.start(0);
     const client = await one.client();
@@ -295,7 +295,7 @@ describe('the clients of a ring', () => {
     expect(counts.slice(0, -1).every((count) => count < 2)).toBe(true);
   });
 
-  it('wait for all again after an orderly leave, not after a crash, and until a client ends the wait', async () => {
+  it('see wait-for-all apply again after a graceful leave but not a crash, and can cancel it', async () => {
     const bed = newBed(2);
     const [one, two] = (await bed.startAll()) as [RingUnderTest, RingUnderTest];
     await formed([one, two]);
@@ -315,12 +315,12 @@ describe('the clients of a ring', () => {
     expect(quorum(left)).toMatchObject({ quorate: false, waitingFor: ['node-2'] });
     await (await left.client()).endWaitForAll('node-2 is switched off');
     expect(quorum(left)).toMatchObject({ quorate: true, waitingFor: [] });
-    expect(left.log.lines).toContain('warn: wait-for-all was ended: all nodes count as seen since the boot');
+    expect(left.log.lines).toContain('warn: wait-for-all was canceled: quorum no longer waits for all nodes');
     await left.ring.close();
     expect(quorum(await startedAlone())).toMatchObject({ quorate: true });
   });
 
-  it('report a fencing, and every member learns of it', async () => {
+  it('can report a fenced node to all members', async () => {
     const bed = newBed(3);
     const rings = await bed.startAll();
     await formed(rings);
@@ -338,7 +338,7 @@ describe('the clients of a ring', () => {
     );
   });
 
-  it('set the expected votes, which hold on every member and after a restart, and are refused the impossible', async () => {
+  it('can set valid expected votes, which apply on all members and survive a restart', async () => {
     const bed = newBed(3);
     const rings = await bed.startAll();
     await formed(rings);
@@ -368,7 +368,7 @@ describe('the clients of a ring', () => {
     );
   });
 
-  it('end with a reason when the ring ends, and are told where no ring is', async () => {
+  it('get an error when the ring stops or is not running', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const client = await one.client();
@@ -380,7 +380,7 @@ describe('the clients of a ring', () => {
     await expect(bed.connect(one.ring.socketPath)).rejects.toMatchObject({ code: 'NYX_RING_UNREACHABLE' });
   });
 
-  it('are given one connection after the other where they ask for it', async () => {
+  it('reconnect to a restarted ring with ringConnections', async () => {
     const bed = newBed(1);
     const first = await bed.start(0);
     const ending = new AbortController();
@@ -397,7 +397,7 @@ describe('the clients of a ring', () => {
     expect(incarnations.size).toBe(2);
   });
 
-  it('are seen to leave their groups when they leave, close or die', async () => {
+  it('leave their groups when they call leave or close', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const watcher = await (await one.client()).join('g');
@@ -413,7 +413,7 @@ describe('the clients of a ring', () => {
     expect(left()).toEqual(['leave', 'leave']);
   });
 
-  it('are seen to leave, and not to die, where they close while the ring has something to tell them', async () => {
+  it('leave cleanly even if they close while the ring is writing to them', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const talker = await (await one.client()).join('g');
@@ -433,7 +433,7 @@ describe('the clients of a ring', () => {
     expect(new Set(left())).toEqual(new Set(['leave']));
   });
 
-  it('are not held up for ever by a ring that does not take their farewell', async () => {
+  it('finish closing even if the ring never processes the disconnect', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const path = `${one.ring.socketPath}.relayed`;
@@ -452,7 +452,7 @@ describe('the clients of a ring', () => {
     relay.close();
   });
 
-  it('are disconnected where they do not read, and seen to leave as too slow', async () => {
+  it('are disconnected as too slow if they do not read', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const group = await (await one.client()).join('g');
@@ -470,11 +470,11 @@ describe('the clients of a ring', () => {
     await reached(() => members() === 1, members);
     const last = events.findLast((event) => event.type === 'configuration');
     expect(last?.left.map(({ reason }) => reason)).toEqual(['too-slow']);
-    expect(one.log.lines).toContain('warn: disconnected a program that does not read what it is sent');
+    expect(one.log.lines).toContain('warn: disconnected a client that was not reading its events');
     deaf.destroy();
   });
 
-  it('make the node take leave of the cluster', async () => {
+  it('can make the node leave the cluster gracefully', async () => {
     const bed = newBed(2);
     const rings = await bed.startAll();
     await formed(rings);
@@ -487,7 +487,7 @@ describe('the clients of a ring', () => {
     );
   });
 
-  it('are refused with a reason when they send what is no frame, and disturb nobody', async () => {
+  it('get an error for invalid frames without affecting other clients', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const answers: string[] = [];
@@ -510,39 +510,39 @@ describe('the clients of a ring', () => {
       );
     }
     expect(answers[0]).toContain('NYX_RING_CLIENT_MALFORMED');
-    expect(answers[1]).toContain('longer than any frame may be');
+    expect(answers[1]).toContain('frame length exceeds the limit');
     expect(answers[2]).toContain('NYX_RING_CLIENT_MALFORMED');
-    expect(answers[3]).toContain('speaks formats 7 to 9');
+    expect(answers[3]).toContain('supports protocol versions 7 to 9');
     expect((await (await one.client()).status()).cluster).toBe('test');
   });
 
-  it('find a socket that only its owner may open', async () => {
+  it('connect to a socket that only its owner can open', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     expect(statSync(one.ring.socketPath).mode & 0o777).toBe(0o600);
   });
 
-  it('are supervised: a missed beat is told once, and so is the recovery', async () => {
+  it('can be supervised, with reports for a missed heartbeat and for recovery', async () => {
     const bed = newBed(1);
-    const told: string[] = [];
-    const one = await bed.start(0, { onSupervision: ({ type, name }) => told.push(`${type} ${name}`) });
+    const reported: string[] = [];
+    const one = await bed.start(0, { onSupervision: ({ type, name }) => reported.push(`${type} ${name}`) });
     const client = await one.client();
     const supervised = await client.supervise({ name: 'worker', intervalMs: 60, recovery: 'report' });
     await supervised.start();
     await reached(
-      () => told.includes('missed worker'),
-      () => told,
+      () => reported.includes('missed worker'),
+      () => reported,
     );
     supervised.beat();
     await reached(
-      () => told.includes('recovered worker'),
-      () => told,
+      () => reported.includes('recovered worker'),
+      () => reported,
     );
     client.close();
     await reached(
-      () => told.at(-1) === 'withdrawn worker',
-      () => told,
+      () => reported.at(-1) === 'withdrawn worker',
+      () => reported,
     );
-    expect(told.filter((line) => line === 'registered worker')).toHaveLength(1);
+    expect(reported.filter((line) => line === 'registered worker')).toHaveLength(1);
   });
 });

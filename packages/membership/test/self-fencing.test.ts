@@ -3,9 +3,9 @@ import { performance } from 'node:perf_hooks';
 import { afterEach, describe, expect, it } from 'vitest';
 import { resetWithinMs } from '../src/core/guard/guard-terms.ts';
 import { EndingWatchdog } from './ending-watchdog.ts';
-import { PATIENT, RingBed, type RingUnderTest, reached } from './real-rings.ts';
+import { RingBed, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
 
-const QUICK = { ...PATIENT, suspicionTimeoutMs: 600, tokenTimeoutMs: 1500, consensusTimeoutMs: 1800 };
+const QUICK = { ...TOLERANT_TIMING, suspicionTimeoutMs: 600, tokenTimeoutMs: 1500, consensusTimeoutMs: 1800 };
 const beds: GuardedBed[] = [];
 
 interface Guarded extends RingUnderTest {
@@ -51,7 +51,7 @@ const stateOf = ({ ring }: RingUnderTest, name: string) =>
   ring.status().membership.absent.find((peer) => peer.name === name)?.state;
 
 describe('a node with an armed watchdog', () => {
-  it('that is cut off from the majority is reset, and counts as fenced only after that', async () => {
+  it('is reset when partitioned from the majority, and counts as fenced only afterwards', async () => {
     const bed = newBed(3);
     const [one, two, three] = await bed.startGuarded(3);
     if (!one || !two || !three) throw new Error('three were started');
@@ -80,11 +80,11 @@ describe('a node with an armed watchdog', () => {
     expect(two.watchdog.firedAtMs).toBeNull();
   });
 
-  it('that runs nothing is not reset for want of quorum, and the minority holds nobody for fenced', async () => {
+  it('is not reset without quorum if it runs no resources, and treats no peer as fenced', async () => {
     const bed = newBed(3);
     const [one, two, three] = await bed.startGuarded(3);
     if (!one || !two || !three) throw new Error('three were started');
-    await (await three.client()).tellOccupied(false);
+    await (await three.client()).reportOccupied(false);
     bed.cut.add(0);
     bed.cut.add(1);
     await reached(
@@ -100,7 +100,7 @@ describe('a node with an armed watchdog', () => {
     expect(status.membership.absent.map(({ state }) => state)).toEqual(['lost', 'lost']);
   });
 
-  it('is not held for fenced where self-fencing is not asked for', async () => {
+  it('does not count as fenced if self-fencing is disabled', async () => {
     const bed = newBed(3);
     const [one, , three] = await bed.startGuarded(3, false);
     if (!one || !three) throw new Error('three were started');
@@ -118,7 +118,7 @@ describe('a node with an armed watchdog', () => {
     expect(stateOf(one, 'node-3')).toBe('lost');
   });
 
-  it('is starved while a vital process is not well', async () => {
+  it('is reset if a vital process is unhealthy', async () => {
     const bed = newBed(1);
     const [one] = await bed.startGuarded(1);
     if (!one) throw new Error('one was started');
@@ -134,11 +134,11 @@ describe('a node with an armed watchdog', () => {
 });
 
 describe('self-fencing', () => {
-  it('is refused with two nodes, with the reason', async () => {
+  it('is rejected with a reason in a two-node cluster', async () => {
     const bed = newBed(2);
     await expect(bed.start(0, { selfFencing: true })).rejects.toMatchObject({
       code: 'NYX_RING_QUORUM_IMPOSSIBLE',
-      message: expect.stringContaining('neither is reset by its watchdog'),
+      message: expect.stringContaining('neither watchdog resets its node'),
     });
   });
 });

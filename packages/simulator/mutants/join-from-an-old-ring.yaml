@@ -3,6 +3,6 @@ caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts
     find: |
-      this.#context.committed.isOfThePast(from, join)
+      this.#context.committed.isStale(from, join)
     replace: |
       join.ringSeq < 0

@@ -3,5 +3,5 @@ caught-by: --seeds 60 --from 1
 edits:
   - file: packages/membership/src/core/links/link-detector.ts
     find: |
-      if (this.#hasRisen && this.#proofsInRow < PROOFS_TO_RISE) return 'proof';
+      if (this.#hasBeenUp && this.#proofsInRow < REPLIES_FOR_LINK_UP) return 'proof';
     replace: ''

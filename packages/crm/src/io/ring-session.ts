@@ -77,7 +77,7 @@ export class RingSession {
         this.#feed({ type: 'membership', view, silentMs });
         first();
       }
-      return new Error('the ring ended the membership');
+      return new Error('the ring closed the membership stream');
     } catch (error) {
       return error instanceof Error ? error : new Error(String(error));
     }
@@ -97,7 +97,7 @@ export class RingSession {
         if (event.type === 'configuration') await this.#takeConfiguration(event);
         else this.#takeMessage(event.sender, event.payload);
       }
-      return new Error('the ring ended the group');
+      return new Error('the ring closed the group message stream');
     } catch (error) {
       return error instanceof Error ? error : new Error(String(error));
     }
@@ -133,7 +133,7 @@ export class RingSession {
       this.#feed({ type: 'message', sender, sentEpochMs: decoded.epochMs, body: decoded.body });
       return;
     }
-    this.#log.log('error', 'a message of the group was dropped', {
+    this.#log.log('error', 'dropped an invalid message from a manager', {
       code: 'NYX_CLUSTER_MESSAGE_INVALID' satisfies NyxErrorCode,
       sender: this.#nameOf(sender.node),
       reason: decoded.reason,
@@ -148,7 +148,7 @@ export class RingSession {
     this.#sending = this.#sending
       .then(() => group.multicast(payload))
       .catch((error: unknown) => {
-        this.#log.log('warn', 'the ring took a message no more', { kind: body.type, reason: String(error) });
+        this.#log.log('warn', 'could not send a message to the ring', { kind: body.type, reason: String(error) });
       });
   }
 
@@ -176,7 +176,7 @@ export class RingSession {
         incarnation as Parameters<RingClient['reportFenced']>[1],
       );
     } catch (error) {
-      this.#log.log('warn', 'the ring could not be told of an isolated node', { node: id, reason: String(error) });
+      this.#log.log('warn', 'could not report a fenced node to the ring', { node: id, reason: String(error) });
     }
   }
 
@@ -188,7 +188,7 @@ export class RingSession {
         incarnation as Parameters<RingClient['giveUp']>[1],
       );
     } catch (error) {
-      this.#log.log('warn', 'the ring could not be told of a dead node', { node: id, reason: String(error) });
+      this.#log.log('warn', 'could not report a dead node to the ring', { node: id, reason: String(error) });
     }
   }
 
@@ -200,9 +200,11 @@ export class RingSession {
   /** Cancels `wait-for-all`, so that this node can have quorum without having seen all nodes since it booted. */
   async endWaitForAll(): Promise<void> {
     try {
-      await this.#ring.endWaitForAll('the manager knows that nobody else can have gone on');
+      await this.#ring.endWaitForAll('the manager has determined that no other node can have run the cluster');
     } catch (error) {
-      this.#log.log('error', 'the ring goes on waiting for all nodes', { reason: String(error) });
+      this.#log.log('error', 'could not cancel wait-for-all; the ring is still waiting for all nodes', {
+        reason: String(error),
+      });
     }
   }
 
@@ -211,7 +213,7 @@ export class RingSession {
     if (occupied === this.#toldOccupied) return;
     this.#toldOccupied = occupied;
     // Ignore the error. If the ring has exited, the next manager reports this to the new ring.
-    this.#ring.tellOccupied(occupied).catch(() => {});
+    this.#ring.reportOccupied(occupied).catch(() => {});
   }
 
   async leaveCluster(): Promise<void> {

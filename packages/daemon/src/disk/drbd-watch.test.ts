@@ -38,21 +38,21 @@ function program(): { readonly path: string; readonly change: (disk: string) => 
   return { path, change };
 }
 
-test('tells the copies that are asked for, and each change of them', async () => {
+test('reports the watched resources and every change to them', async () => {
   const { path, change } = program();
   const watch = new DrbdWatch(path);
-  const told: (readonly ReplicatedCopy[])[] = [];
-  watch.onChange((copies) => told.push(copies));
+  const reported: (readonly ReplicatedCopy[])[] = [];
+  watch.onChange((copies) => reported.push(copies));
   watch.watch(['r0']);
-  await vi.waitFor(() => expect(told.at(-1)).toMatchObject([{ name: 'r0', disk: 'UpToDate' }]), DEADLINE);
+  await vi.waitFor(() => expect(reported.at(-1)).toMatchObject([{ name: 'r0', disk: 'UpToDate' }]), DEADLINE);
   expect(await watch.volumes()).toMatchObject([{ resource: 'r0', volume: '0', disk: 'UpToDate' }]);
   change('Outdated');
-  await vi.waitFor(() => expect(told.at(-1)).toMatchObject([{ name: 'r0', disk: 'Outdated' }]), DEADLINE);
+  await vi.waitFor(() => expect(reported.at(-1)).toMatchObject([{ name: 'r0', disk: 'Outdated' }]), DEADLINE);
   watch.watch([]);
-  await vi.waitFor(() => expect(told.at(-1)).toEqual([]), DEADLINE);
+  await vi.waitFor(() => expect(reported.at(-1)).toEqual([]), DEADLINE);
 });
 
-test('ends its program once no copy is asked for', async () => {
+test('stops drbdsetup when no resource is watched', async () => {
   const { path } = program();
   const watch = new DrbdWatch(path);
   watch.watch(['r0']);
@@ -62,15 +62,15 @@ test('ends its program once no copy is asked for', async () => {
   await vi.waitFor(() => expect(existsSync(`/proc/${pid}`)).toBe(false), DEADLINE);
 });
 
-test('asks again where DRBD has not answered, though no event comes', async () => {
+test('retries a failed status query even if no event arrives', async () => {
   const { path } = program();
   const failsOnce = join(directory, 'fails-once');
   const script = `#!/bin/sh\ncase "$*" in *--now*) mkdir "$0.asked" && exit 20;; esac\nexec ${path} "$@"\n`;
   writeFileSync(failsOnce, script, { mode: 0o755 });
   const watch = new DrbdWatch(failsOnce);
-  const told: ReplicatedCopy[] = [];
-  watch.onChange((copies) => told.push(...copies));
+  const reported: ReplicatedCopy[] = [];
+  watch.onChange((copies) => reported.push(...copies));
   watch.watch(['r0']);
-  await vi.waitFor(() => expect(told).toMatchObject([{ disk: 'UpToDate' }]), DEADLINE);
+  await vi.waitFor(() => expect(reported).toMatchObject([{ disk: 'UpToDate' }]), DEADLINE);
   watch.watch([]);
 });

@@ -28,8 +28,8 @@ export class DrbdWatch implements ReplicationPort {
   #names: readonly string[] = [];
   #events: ChildProcess | null = null;
   #timer: NodeJS.Timeout | null = null;
-  #told = '[]';
-  #looks = 0;
+  #reported = '[]';
+  #checkCount = 0;
 
   constructor(program: string = DRBDSETUP) {
     this.#program = program;
@@ -42,7 +42,7 @@ export class DrbdWatch implements ReplicationPort {
       this.#events?.kill();
       this.#events = null;
     } else if (this.#events === null) this.#listen();
-    this.#lookIn(0);
+    this.#checkIn(0);
   }
 
   onChange(listener: (copies: readonly ReplicatedCopy[]) => void): () => void {
@@ -53,7 +53,7 @@ export class DrbdWatch implements ReplicationPort {
   #listen(): void {
     const events = spawn(this.#program, ['events2', 'all'], { stdio: ['ignore', 'pipe', 'ignore'] });
     this.#events = events;
-    events.stdout.on('data', () => this.#lookIn(GATHER_MS));
+    events.stdout.on('data', () => this.#checkIn(GATHER_MS));
     let isOver = false;
     const listenAgain = (): void => {
       if (isOver) return;
@@ -67,27 +67,27 @@ export class DrbdWatch implements ReplicationPort {
     events.once('exit', listenAgain);
   }
 
-  #lookIn(delayMs: number): void {
+  #checkIn(delayMs: number): void {
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
       this.#timer = null;
-      void this.#look();
+      void this.#check();
     }, delayMs);
     this.#timer.unref();
   }
 
-  async #look(): Promise<void> {
-    if (this.#names.length === 0) return this.#tell([]);
-    this.#looks += 1;
-    const look = this.#looks;
+  async #check(): Promise<void> {
+    if (this.#names.length === 0) return this.#report([]);
+    this.#checkCount += 1;
+    const look = this.#checkCount;
     const answer = await this.#ask();
     // A late result must not overwrite that of a newer query.
-    if (look !== this.#looks) return;
+    if (look !== this.#checkCount) return;
     // The query failed. Keep the last known state and retry, because no further event may arrive.
-    if (answer === null) return this.#lookIn(RETRY_MS);
+    if (answer === null) return this.#checkIn(RETRY_MS);
     const copies = parseDrbdState(answer).filter(({ name }) => this.#names.includes(name));
-    this.#tell(copies);
-    if (!copies.every(isWhole) && this.#timer === null) this.#lookIn(PROGRESS_EVERY_MS);
+    this.#report(copies);
+    if (!copies.every(isWhole) && this.#timer === null) this.#checkIn(PROGRESS_EVERY_MS);
   }
 
   async thaw(name: string): Promise<void> {
@@ -110,10 +110,10 @@ export class DrbdWatch implements ReplicationPort {
     });
   }
 
-  #tell(copies: readonly ReplicatedCopy[]): void {
+  #report(copies: readonly ReplicatedCopy[]): void {
     const text = JSON.stringify(copies);
-    if (text === this.#told) return;
-    this.#told = text;
+    if (text === this.#reported) return;
+    this.#reported = text;
     for (const listener of this.#listeners) listener(copies);
   }
 }

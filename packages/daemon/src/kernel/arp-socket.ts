@@ -17,7 +17,7 @@ export interface ArpMessage {
   readonly targetHardwareAddress: string;
 }
 
-export interface ArpQuestion {
+export interface ArpRequest {
   readonly interfaceIndex: number;
   readonly sender: { readonly address: string; readonly hardwareAddress: string };
   /** The IPv4 address to resolve. */
@@ -29,7 +29,7 @@ export interface ArpQuestion {
 /** A non-blocking ARP socket. */
 export interface ArpSocket {
   /** Sends an ARP request. Send errors are ignored, so they look like an unanswered request. */
-  ask(question: ArpQuestion): void;
+  ask(question: ArpRequest): void;
   /** Returns the next message received on any interface, or `null` if there is none. */
   receive(): ArpMessage | null;
   close(): void;
@@ -75,7 +75,7 @@ class PacketArpSocket implements ArpSocket {
     this.#fd = fd;
   }
 
-  ask({ interfaceIndex, sender, address, hardwareAddress }: ArpQuestion): void {
+  ask({ interfaceIndex, sender, address, hardwareAddress }: ArpRequest): void {
     const frame = Buffer.from([
       ...[0, ETHERNET, 0x08, 0x00, HARDWARE_BYTES, 4, 0, REQUEST],
       ...hardwareBytes(sender.hardwareAddress),
@@ -112,16 +112,16 @@ class PacketArpSocket implements ArpSocket {
 
 /** Opens an ARP socket, or returns the reason why none is available. Never rejects. */
 export async function openArpSocket(): Promise<Availability<ArpSocket>> {
-  const consequence = 'whether other hosts answer cannot be asked by ARP';
+  const consequence = 'other hosts cannot be probed with ARP';
   try {
     const library = await cLibrary();
     // The kernel expects the protocol number in network byte order.
     const protocol = ((ETH_P_ARP & 0xff) << 8) | (ETH_P_ARP >> 8);
     const fd = library.socket(AF_PACKET, SOCK_DGRAM_CLOSED_ON_EXEC, protocol);
     return fd < 0
-      ? unavailable(`no packet socket can be opened (${library.lastError()}); ${consequence}`)
+      ? unavailable(`cannot open a packet socket (${library.lastError()}); ${consequence}`)
       : available(new PacketArpSocket(library, fd));
   } catch (error) {
-    return unavailable(`the C library cannot be called (${errorText(error)}); ${consequence}`);
+    return unavailable(`cannot load the C library (${errorText(error)}); ${consequence}`);
   }
 }

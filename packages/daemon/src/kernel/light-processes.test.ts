@@ -43,8 +43,8 @@ async function run(command: Partial<ProcessCommand> & Pick<ProcessCommand, 'file
 
 const shell = (script: string): Promise<Run> => run({ file: '/bin/sh', args: ['-c', script] });
 
-describe('a process that is started without a fork', () => {
-  it('leads a session of its own in the root directory, and has what it was given and nothing else', async () => {
+describe('a process started with posix_spawn', () => {
+  it('runs in its own session in / and inherits only the given environment and descriptors', async () => {
     const secretFd = openSync(join(directory, 'other'), constants.O_CREAT | constants.O_RDWR);
     const { pid, stdout, stderr, end } = await run({
       file: 'sh',
@@ -58,7 +58,7 @@ describe('a process that is started without a fork', () => {
     expect(stdout).toBe(`${pid} / a b\nPATH=${PATH}\nPWD=/\nWORD=a b\n0\n1\n2\n3\n`);
   });
 
-  it('reads what it is given', async () => {
+  it('reads standard input from the given descriptor', async () => {
     const path = join(directory, 'input');
     writeFileSync(path, 'parameters');
     const stdinFd = openSync(path, 'r');
@@ -67,7 +67,7 @@ describe('a process that is started without a fork', () => {
     expect(stdout).toBe('parameters');
   });
 
-  it('takes signals as any program does, whatever the manager ignores', async () => {
+  it('starts with no signals blocked or ignored', async () => {
     const { stdout } = await shell('grep -E "^Sig(Blk|Ign)" /proc/self/status | tr -d "\\t"');
     expect(stdout).toBe('SigBlk:0000000000000000\nSigIgn:0000000000000000\n');
   });
@@ -75,11 +75,11 @@ describe('a process that is started without a fork', () => {
   it.each([
     ['its exit code', 'exit 7', { exitCode: 7, signal: null }],
     ['the signal that ended it', 'kill -TERM $$', { exitCode: null, signal: 'SIGTERM' }],
-  ])('tells %s', async (_, script, end) => {
+  ])('reports %s', async (_, script, end) => {
     expect((await shell(script)).end).toEqual({ error: null, ...end });
   });
 
-  it('tells the end of each of many that end at once', async () => {
+  it('reports every exit when many processes exit at once', async () => {
     const fd = openSync('/dev/null', 'r+');
     const codes = Array.from({ length: 40 }, (_, code) => code);
     const ends = codes.map((code) => {
@@ -92,29 +92,29 @@ describe('a process that is started without a fork', () => {
     closeSync(fd);
   });
 
-  it('is a script of the shell where it does not say otherwise', async () => {
+  it('runs under /bin/sh if the script has no shebang line', async () => {
     const path = join(directory, 'plain-script');
     writeFileSync(path, 'echo "$0 $1"\n', { mode: 0o755 });
     expect((await run({ file: path, args: ['start'] })).stdout).toBe(`${path} start\n`);
   });
 
   it.each([
-    ['there is no such program', { file: 'no-such-program', args: [] }, 'ENOENT'],
-    ['it may not be run', { file: '/etc/passwd', args: [] }, 'EACCES'],
-    ['a parameter would be cut short', { file: 'true', args: [], environment: { PATH, WORD: 'a\0b' } }, 'EINVAL'],
-  ])('is none where %s', async (_, command, code) => {
+    ['the program does not exist', { file: 'no-such-program', args: [] }, 'ENOENT'],
+    ['the file is not executable', { file: '/etc/passwd', args: [] }, 'EACCES'],
+    ['a parameter contains a NUL byte', { file: 'true', args: [], environment: { PATH, WORD: 'a\0b' } }, 'EINVAL'],
+  ])('fails to start if %s', async (_, command, code) => {
     const { pid, end } = await run(command);
     expect(pid).toBeUndefined();
     expect(end.error).toMatchObject({ code });
   });
 
-  it('writes into a pipe that ends with it, whatever else is started meanwhile', async () => {
+  it('closes its pipe on exit even if another process was started meanwhile', async () => {
     const { readFd, writeFd } = openPipe();
-    const nobody = openSync('/dev/null', 'r+');
-    const beside = await start({ ...QUIET, file: 'sleep', args: ['60'], stdoutFd: nobody, stderrFd: nobody }, () => {});
+    const nullFd = openSync('/dev/null', 'r+');
+    const beside = await start({ ...QUIET, file: 'sleep', args: ['60'], stdoutFd: nullFd, stderrFd: nullFd }, () => {});
     const { end } = await run({ file: '/bin/sh', args: ['-c', 'echo said >/dev/stdout'], stdoutFd: writeFd });
     closeSync(writeFd);
-    closeSync(nobody);
+    closeSync(nullFd);
     expect(end).toMatchObject({ exitCode: 0 });
     expect(readFileSync(readFd, 'utf8')).toBe('said\n');
     closeSync(readFd);

@@ -33,7 +33,7 @@ function endOf(status: number): ProcessEnd {
 }
 
 const failure = (code: string, file: string): Error =>
-  Object.assign(new Error(`${file} cannot be started: ${code}`), { code });
+  Object.assign(new Error(`cannot start ${file}: ${code}`), { code });
 
 /** Looks up a command name in PATH. Returns the name unchanged if it contains a slash or is not found. */
 async function resolveFile({ file, environment }: ProcessCommand): Promise<string> {
@@ -72,7 +72,8 @@ class LightProcesses implements HostProcesses {
 
   readonly openPipe = (): Pipe => {
     const fds = new Int32Array(2);
-    if (this.#library.pipe2(fds, CLOSE_ON_EXEC) !== 0) throw new Error(`no pipe: ${this.#library.lastError()}`);
+    if (this.#library.pipe2(fds, CLOSE_ON_EXEC) !== 0)
+      throw new Error(`cannot create a pipe: ${this.#library.lastError()}`);
     const [readFd = -1, writeFd = -1] = fds;
     return { readFd, writeFd };
   };
@@ -89,10 +90,10 @@ class LightProcesses implements HostProcesses {
         this.#library.posix_spawn(pid, path, actions, this.#attributes, [...args, null], [...environment, null]),
       );
     const file = await resolveFile(command);
-    let trouble = await call(file, given);
+    let errno = await call(file, given);
     // Run a script without a shebang line with /bin/sh, as execvp does.
-    if (this.#library.errorName(trouble) === 'ENOEXEC') trouble = await call('/bin/sh', ['sh', file, ...command.args]);
-    return trouble === 0 && pid[0] !== undefined ? pid[0] : failure(this.#library.errorName(trouble), command.file);
+    if (this.#library.errorName(errno) === 'ENOEXEC') errno = await call('/bin/sh', ['sh', file, ...command.args]);
+    return errno === 0 && pid[0] !== undefined ? pid[0] : failure(this.#library.errorName(errno), command.file);
   }
 
   async #withStreams(
@@ -131,6 +132,8 @@ export async function lightProcesses(): Promise<Availability<HostProcesses>> {
   try {
     return available(new LightProcesses(await cLibrary()));
   } catch (error) {
-    return unavailable(`agents are started by forks of the whole manager, which takes longer: ${errorText(error)}`);
+    return unavailable(
+      `posix_spawn is unavailable, so agents are started with fork, which is slower: ${errorText(error)}`,
+    );
   }
 }

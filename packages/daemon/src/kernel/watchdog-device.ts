@@ -32,7 +32,7 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
     path,
     async open(mayFeed) {
       // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
-      if (!statSync(path).isCharacterDevice()) throw new Error(`${path} is no device`);
+      if (!statSync(path).isCharacterDevice()) throw new Error(`${path} is not a character device`);
       fd = openSync(path, 'w');
       try {
         return { timeoutMs: await settleTimeout(path, fd, timeoutMs, mayFeed) };
@@ -55,14 +55,16 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
 /** Sets the timeout if `mayFeed` permits it, and returns the driver's timeout in milliseconds. Throws if the driver does not report it. */
 async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed: () => boolean): Promise<number> {
   const library = await cLibrary().catch(() => null);
-  if (library === null) return timeoutFromSysfs(path, 'the C library cannot be called');
+  if (library === null) return timeoutFromSysfs(path, 'cannot load the C library');
   const seconds = new Uint8Array(4);
   const view = new DataView(seconds.buffer);
   const support = new Uint8Array(SUPPORT_BYTES);
   if (library.ioctl(fd, WDIOC_GETSUPPORT, support) === 0) {
     const options = new DataView(support.buffer).getUint32(0, true);
     if ((options & OPTION_MAGIC_CLOSE) === 0) {
-      throw new Error(`the driver of ${path} stops the watchdog whenever it is closed, so it does not survive a crash`);
+      throw new Error(
+        `the driver of ${path} stops the watchdog on close, so it would not reset the host after a crash`,
+      );
     }
   }
   view.setUint32(0, Math.ceil(wantedMs / SECOND_MS), true);
@@ -72,14 +74,14 @@ async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed
   return timeoutFromSysfs(path, library.lastError());
 }
 
-function timeoutFromSysfs(path: string, trouble: string): number {
+function timeoutFromSysfs(path: string, ioctlError: string): number {
   const name = path.split('/').at(-1) ?? '';
   const file = `/sys/class/watchdog/${name === 'watchdog' ? 'watchdog0' : name}/timeout`;
   try {
     const seconds = Number(readFileSync(file, 'utf8').trim());
     if (seconds > 0) return seconds * SECOND_MS;
   } catch (error) {
-    throw new Error(`${path} does not tell its timeout (${trouble}; ${errorText(error)})`, { cause: error });
+    throw new Error(`${path} does not report its timeout (${ioctlError}; ${errorText(error)})`, { cause: error });
   }
-  throw new Error(`${path} does not tell its timeout (${trouble}; ${file} holds no number)`);
+  throw new Error(`${path} does not report its timeout (${ioctlError}; ${file} does not contain a number)`);
 }

@@ -3,13 +3,13 @@ import type { MonotonicClock } from '@nyx/foundation';
 import type { ArpSocket } from '../kernel/arp-socket.ts';
 import type { OwnInterface } from './own-interfaces.ts';
 
-export interface AddressQuestion {
+export interface AddressProbe {
   readonly on: OwnInterface;
   readonly address: string;
 }
 
 /** An ARP reply: the probed address and the MAC address that replied. */
-export interface Answer extends AddressQuestion {
+export interface Answer extends AddressProbe {
   readonly hardwareAddress: string;
 }
 
@@ -23,7 +23,7 @@ const SPEAKERS_MAX = 4;
 
 const keyOf = (interfaceIndex: number, address: string): string => `${interfaceIndex} ${address}`;
 
-export class NeighbourSurvey {
+export class ArpProber {
   readonly #socket: ArpSocket;
   readonly #clock: MonotonicClock;
   /** For each probed address, the MAC address and time of the last reply. */
@@ -40,7 +40,7 @@ export class NeighbourSurvey {
    * elapsed. Replies that arrived in time count even if this process reads them late.
    */
   async ask(
-    questions: readonly AddressQuestion[],
+    questions: readonly AddressProbe[],
     limitMs: number,
     isEnough: (answers: readonly Answer[]) => boolean,
   ): Promise<readonly Answer[]> {
@@ -68,7 +68,7 @@ export class NeighbourSurvey {
   }
 
   /** Sends one probe. The first attempt is unicast to the last known MAC address, to avoid broadcast traffic. */
-  #send({ on, address }: AddressQuestion, everyone: boolean): void {
+  #send({ on, address }: AddressProbe, everyone: boolean): void {
     const [own] = on.addresses;
     if (!own) return;
     const key = keyOf(on.index, address);
@@ -94,7 +94,7 @@ export class NeighbourSurvey {
     }
   }
 
-  #answersSince(questions: readonly AddressQuestion[], sinceMs: number): readonly Answer[] {
+  #answersSince(questions: readonly AddressProbe[], sinceMs: number): readonly Answer[] {
     return questions.flatMap((question) => {
       const known = this.#known.get(keyOf(question.on.index, question.address));
       return known?.hardwareAddress && known.atMs >= sinceMs

@@ -6,9 +6,9 @@
  */
 import { execFile } from 'node:child_process';
 import { connect, isIPv4 } from 'node:net';
-import type { NeighbourSurvey } from './arp-prober.ts';
+import type { ArpProber } from './arp-prober.ts';
 import { ownInterfaces } from './own-interfaces.ts';
-import { ADDRESS_OF_NOBODY } from './service-network.ts';
+import { UNUSED_ADDRESS } from './service-network.ts';
 
 const LIMIT_MS = 2500;
 const ARP_LIMIT_MS = 1000;
@@ -21,10 +21,7 @@ const PORTS = [22, 9];
  * Returns a description of how the host responded, or `null` if it did not respond within 3 s. Skips this host's own
  * addresses. Never rejects.
  */
-export async function howHostAnswers(
-  addresses: readonly string[],
-  survey: NeighbourSurvey | null,
-): Promise<string | null> {
+export async function probeHost(addresses: readonly string[], survey: ArpProber | null): Promise<string | null> {
   const own = ownInterfaces().flatMap((each) => each.addresses.map(({ address }) => address));
   const others = addresses.filter((address) => !own.includes(address));
   const ways = others.flatMap((address) => [
@@ -36,9 +33,9 @@ export async function howHostAnswers(
   return Promise.any(ways.map(async (way) => (await way) ?? Promise.reject(new Error('no answer')))).catch(() => null);
 }
 
-async function byArp(address: string, survey: NeighbourSurvey): Promise<string | null> {
+async function byArp(address: string, survey: ArpProber): Promise<string | null> {
   const looks = ownInterfaces().map(async (on) => {
-    const questions = [address, ADDRESS_OF_NOBODY].map((each) => ({ on, address: each }));
+    const questions = [address, UNUSED_ADDRESS].map((each) => ({ on, address: each }));
     const answers = await survey.ask(questions, ARP_LIMIT_MS, () => false);
     const answer = answers.find((each) => each.address === address);
     // A host that also replies for an unused address is doing proxy ARP, so its reply proves nothing.

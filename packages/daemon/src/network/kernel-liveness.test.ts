@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { type Asked, KernelWitness } from './kernel-liveness.ts';
+import { KernelLiveness, type ProbeResult } from './kernel-liveness.ts';
 
-const on = (way: string, outcome: Asked['outcome'], tookMs = 1): Asked => ({ way, outcome, tookMs });
-const thrice = (asked: Asked): readonly Asked[] => [asked, asked, asked];
+const on = (way: string, outcome: ProbeResult['outcome'], tookMs = 1): ProbeResult => ({ way, outcome, tookMs });
+const thrice = (asked: ProbeResult): readonly ProbeResult[] => [asked, asked, asked];
 
-function judged(asked: readonly Asked[]): string {
-  const witness = new KernelWitness();
-  witness.learn([on('link 0', 'answered'), on('link 1', 'answered'), on('behind a firewall', 'nothing')]);
-  return witness.judge(asked);
+function judged(asked: readonly ProbeResult[]): string {
+  const liveness = new KernelLiveness();
+  liveness.learn([on('link 0', 'answered'), on('link 1', 'answered'), on('behind a firewall', 'nothing')]);
+  return liveness.judge(asked);
 }
 
 describe('the kernel liveness probe', () => {
-  it.each<[string, readonly Asked[], string]>([
+  it.each<[string, readonly ProbeResult[], string]>([
     [
       'reports a host as alive after one reply on any path',
       [...thrice(on('link 0', 'nothing')), on('new', 'answered')],
@@ -26,8 +26,8 @@ describe('the kernel liveness probe', () => {
   });
 
   it('waits longer on slow paths, within limits', () => {
-    const witness = new KernelWitness();
-    witness.learn([on('near', 'answered', 0.2), on('far', 'answered', 60), on('farther', 'answered', 5000)]);
-    expect(['near', 'far', 'farther'].map((way) => witness.waitMs([way]))).toEqual([20, 240, 400]);
+    const liveness = new KernelLiveness();
+    liveness.learn([on('near', 'answered', 0.2), on('far', 'answered', 60), on('farther', 'answered', 5000)]);
+    expect(['near', 'far', 'farther'].map((way) => liveness.waitMs([way]))).toEqual([20, 240, 400]);
   });
 });

@@ -8,7 +8,7 @@
 import type { KernelAnswer } from '@nyx/crm';
 
 /** The result of one probe. The outcome is `impossible` if the probe could not be sent. */
-export interface Asked {
+export interface ProbeResult {
   /** Identifies the path: the probe method and the target address. */
   readonly way: string;
   readonly outcome: 'answered' | 'nothing' | 'impossible';
@@ -17,18 +17,18 @@ export interface Asked {
 }
 
 /** Minimum number of unanswered probes before a host counts as silent. Fewer could be plain packet loss. */
-const QUESTIONS_MIN = 3;
+const PROBES_MIN = 3;
 const WAIT_MIN_MS = 20;
 const WAIT_MAX_MS = 400;
 /** The probe timeout, as a multiple of the fastest reply seen. */
 const WAIT_FACTOR = 4;
 
-export class KernelWitness {
+export class KernelLiveness {
   /** Fastest reply time per path. Slower samples only show that this process read the reply late. */
   readonly #answerMs = new Map<string, number>();
 
   /** Records the reply times from calibration probes. */
-  learn(asked: readonly Asked[]): void {
+  learn(asked: readonly ProbeResult[]): void {
     for (const { way, outcome, tookMs } of asked) {
       if (outcome === 'answered') this.#answerMs.set(way, Math.min(tookMs, this.#answerMs.get(way) ?? tookMs));
     }
@@ -40,9 +40,9 @@ export class KernelWitness {
     return Math.min(WAIT_MAX_MS, Math.max(WAIT_MIN_MS, WAIT_FACTOR * slowestMs));
   }
 
-  judge(asked: readonly Asked[]): KernelAnswer {
+  judge(asked: readonly ProbeResult[]): KernelAnswer {
     if (asked.some(({ outcome }) => outcome === 'answered')) return 'answers';
     const unanswered = asked.filter(({ way, outcome }) => outcome === 'nothing' && this.#answerMs.has(way));
-    return unanswered.length >= QUESTIONS_MIN ? 'silent' : 'unknown';
+    return unanswered.length >= PROBES_MIN ? 'silent' : 'unknown';
   }
 }

@@ -5,10 +5,10 @@
 import { connect, isIPv4 } from 'node:net';
 import type { KernelAnswer } from '@nyx/crm';
 import type { MonotonicClock } from '@nyx/foundation';
-import type { NeighbourSurvey } from './arp-prober.ts';
-import { type Asked, KernelWitness } from './kernel-liveness.ts';
+import type { ArpProber } from './arp-prober.ts';
+import { KernelLiveness, type ProbeResult } from './kernel-liveness.ts';
 import { ownInterfaces } from './own-interfaces.ts';
-import { ADDRESS_OF_NOBODY } from './service-network.ts';
+import { UNUSED_ADDRESS } from './service-network.ts';
 
 /** The `discard` port, which is almost always closed. An accepted connection also counts as a reply. */
 const PORT = 9;
@@ -38,14 +38,14 @@ const REFUSALS: readonly string[] = ['ECONNREFUSED', 'ECONNRESET'];
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-export class KernelQuestions {
+export class KernelProber {
   readonly #clock: MonotonicClock;
-  readonly #survey: NeighbourSurvey | null;
-  readonly #witness = new KernelWitness();
+  readonly #survey: ArpProber | null;
+  readonly #liveness = new KernelLiveness();
   #learnAtMs = Number.NEGATIVE_INFINITY;
   #learnPauseMs = LEARN_PAUSE_FIRST_MS;
 
-  constructor(clock: MonotonicClock, survey: NeighbourSurvey | null) {
+  constructor(clock: MonotonicClock, survey: ArpProber | null) {
     this.#clock = clock;
     this.#survey = survey;
   }
@@ -55,14 +55,14 @@ export class KernelQuestions {
     if (this.#clock.nowMs() < this.#learnAtMs) return;
     this.#learnAtMs = this.#clock.nowMs() + this.#learnPauseMs;
     this.#learnPauseMs = Math.min(2 * this.#learnPauseMs, LEARN_PAUSE_MAX_MS);
-    this.#witness.learn(await this.#ask(addresses, LEARN_WAIT_MS));
+    this.#liveness.learn(await this.#ask(addresses, LEARN_WAIT_MS));
   }
 
   async answerOf(addresses: readonly string[]): Promise<KernelAnswer> {
-    return this.#witness.judge(await this.#ask(addresses, this.#witness.waitMs(addresses.map(wayByTcp))));
+    return this.#liveness.judge(await this.#ask(addresses, this.#liveness.waitMs(addresses.map(wayByTcp))));
   }
 
-  async #ask(addresses: readonly string[], waitMs: number): Promise<readonly Asked[]> {
+  async #ask(addresses: readonly string[], waitMs: number): Promise<readonly ProbeResult[]> {
     const connections = addresses.flatMap((address) =>
       Array.from({ length: CONNECTIONS }, (_, index) => this.#connect(address, waitMs, index / (2 * CONNECTIONS))),
     );
@@ -70,25 +70,25 @@ export class KernelQuestions {
   }
 
   /** Probes one address over TCP after the fraction `beginsAt` of `waitMs` has elapsed. */
-  async #connect(address: string, waitMs: number, beginsAt: number): Promise<readonly Asked[]> {
+  async #connect(address: string, waitMs: number, beginsAt: number): Promise<readonly ProbeResult[]> {
     await pause(waitMs * beginsAt);
     const startedMs = this.#clock.nowMs();
     const outcome = await connection(address, waitMs * (1 - beginsAt));
     return [{ way: wayByTcp(address), outcome, tookMs: this.#clock.nowMs() - startedMs }];
   }
 
-  async #askByArp(addresses: readonly string[], waitMs: number): Promise<readonly Asked[]> {
+  async #askByArp(addresses: readonly string[], waitMs: number): Promise<readonly ProbeResult[]> {
     const survey = this.#survey;
     if (survey === null) return [];
     const startedMs = this.#clock.nowMs();
-    const asked = ownInterfaces().map(async (on): Promise<readonly Asked[]> => {
+    const asked = ownInterfaces().map(async (on): Promise<readonly ProbeResult[]> => {
       const own = on.addresses.map(({ address }) => address);
       const sought = addresses.filter((address) => isIPv4(address) && !own.includes(address));
-      const questions = [...sought, ADDRESS_OF_NOBODY].map((address) => ({ on, address }));
+      const questions = [...sought, UNUSED_ADDRESS].map((address) => ({ on, address }));
       const answers = await survey.ask(questions, waitMs, (heard) =>
-        heard.some(({ address }) => address !== ADDRESS_OF_NOBODY),
+        heard.some(({ address }) => address !== UNUSED_ADDRESS),
       );
-      const proxy = answers.find(({ address }) => address === ADDRESS_OF_NOBODY)?.hardwareAddress;
+      const proxy = answers.find(({ address }) => address === UNUSED_ADDRESS)?.hardwareAddress;
       const tookMs = this.#clock.nowMs() - startedMs;
       return sought.map((address) => {
         const answer = answers.find((each) => each.address === address);
@@ -102,10 +102,10 @@ export class KernelQuestions {
 
 const wayByTcp = (address: string): string => `tcp ${address}`;
 
-function connection(address: string, waitMs: number): Promise<Asked['outcome']> {
+function connection(address: string, waitMs: number): Promise<ProbeResult['outcome']> {
   return new Promise((resolve) => {
     const socket = connect({ host: address, port: PORT });
-    const settle = (outcome: Asked['outcome']): void => {
+    const settle = (outcome: ProbeResult['outcome']): void => {
       clearTimeout(timer);
       socket.destroy();
       resolve(outcome);

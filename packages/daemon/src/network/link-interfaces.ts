@@ -1,5 +1,5 @@
 /** Monitors the network interfaces of the heartbeat links, to detect that this node itself has lost all links. */
-import { type InterfaceTrouble, interfaceTrouble, type OwnInterface } from './own-interfaces.ts';
+import { type InterfaceFault, interfaceFault, type OwnInterface } from './own-interfaces.ts';
 
 export class LinkInterfaces {
   readonly #addresses: readonly string[];
@@ -14,18 +14,18 @@ export class LinkInterfaces {
    * Describes the failure if all link interfaces are down, and otherwise returns `null`. `isOwn` is true if the fault
    * is certainly local. Loss of carrier is not: a direct cable also loses carrier when the peer dies.
    */
-  trouble(interfaces: readonly OwnInterface[]): { readonly reason: string; readonly isOwn: boolean } | null {
+  failure(interfaces: readonly OwnInterface[]): { readonly reason: string; readonly isOwn: boolean } | null {
     for (const address of this.#addresses) {
       const own = interfaces.find(({ addresses }) => addresses.some((each) => each.address === address));
       if (own) this.#names.set(address, own.name);
     }
     const names = [...new Set(this.#names.values())];
-    const faults = names.flatMap((name): readonly (readonly [string, InterfaceTrouble])[] => {
-      const fault = interfaceTrouble(name);
+    const faults = names.flatMap((name): readonly (readonly [string, InterfaceFault])[] => {
+      const fault = interfaceFault(name);
       return fault === null ? [] : [[name, fault]];
     });
     if (faults.length === 0 || faults.length < names.length) return null;
     const isOwn = faults.every(([, fault]) => fault !== 'has no carrier');
-    return { reason: `no heartbeat link is left: ${faults.map((words) => words.join(' ')).join(', ')}`, isOwn };
+    return { reason: `all heartbeat links are down: ${faults.map((words) => words.join(' ')).join(', ')}`, isOwn };
   }
 }

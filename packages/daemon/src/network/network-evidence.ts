@@ -7,17 +7,17 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KernelAnswer, NetworkEvidencePort, NetworkTrouble, WatchedAddresses } from '@nyx/crm';
 import type { Log, MonotonicClock } from '@nyx/foundation';
 import { openArpSocket } from '../kernel/arp-socket.ts';
-import { NeighbourSurvey } from './arp-prober.ts';
-import { howHostAnswers } from './host-answers.ts';
-import { KernelQuestions } from './kernel-prober.ts';
+import { ArpProber } from './arp-prober.ts';
+import { probeHost } from './host-answers.ts';
+import { KernelProber } from './kernel-prober.ts';
 import { LinkInterfaces } from './link-interfaces.ts';
-import { interfaceFor, interfaceTrouble, type OwnInterface, ownInterfaces } from './own-interfaces.ts';
+import { interfaceFault, interfaceFor, type OwnInterface, ownInterfaces } from './own-interfaces.ts';
 import { ServiceNetwork } from './service-network.ts';
 
-const LOOK_EVERY_MS = 1000;
-const LOOK_LIMIT_MS = 180;
+const CHECK_INTERVAL_MS = 1000;
+const CHECK_TIMEOUT_MS = 180;
 /** How long an on-demand result is reused. Losing one peer triggers several requests in quick succession. */
-const LOOK_VALID_MS = 500;
+const CHECK_VALID_MS = 500;
 
 export interface NetworkEvidenceOptions {
   /** The addresses to monitor until `watch` is called. */
@@ -28,30 +28,30 @@ export interface NetworkEvidenceOptions {
 
 export class NetworkEvidence implements NetworkEvidencePort {
   readonly #options: NetworkEvidenceOptions;
-  readonly #survey: NeighbourSurvey | null;
-  readonly #kernels: KernelQuestions;
+  readonly #survey: ArpProber | null;
+  readonly #kernels: KernelProber;
   #watched: WatchedAddresses;
   #links: LinkInterfaces;
-  readonly #listeners = new Set<(trouble: NetworkTrouble | null) => void>();
+  readonly #listeners = new Set<(failure: NetworkTrouble | null) => void>();
   /**
    * The interface of each floating address, remembered because a failed interface may lose its addresses. An entry is
    * replaced only if the interface no longer exists, for example when an adapter returns under a new name.
    */
   readonly #interfaceOf = new Map<string, string>();
   #networks: ReadonlyMap<string, ServiceNetwork> = new Map();
-  #told: NetworkTrouble | null = null;
-  #lookCount = 0;
+  #reported: NetworkTrouble | null = null;
+  #checkCount = 0;
   /** Number of the last check that was reported. The result of an older check that finishes later is stale. */
-  #toldLook = 0;
-  #quickLook: Promise<NetworkTrouble | null> | null = null;
+  #reportedCheck = 0;
+  #quickCheck: Promise<NetworkTrouble | null> | null = null;
 
-  private constructor(options: NetworkEvidenceOptions, survey: NeighbourSurvey | null) {
+  private constructor(options: NetworkEvidenceOptions, survey: ArpProber | null) {
     this.#options = options;
     this.#survey = survey;
-    this.#kernels = new KernelQuestions(options.clock, survey);
+    this.#kernels = new KernelProber(options.clock, survey);
     this.#watched = options.watched;
     this.#links = new LinkInterfaces(options.watched.linkAddresses);
-    void this.#lookOnAndOn();
+    void this.#checkPeriodically();
   }
 
   /** Starts monitoring. Never rejects. Without permission to use ARP, only the state of the interfaces is checked. */
@@ -61,7 +61,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
       options.log.log('warn', 'ARP probes are unavailable, so some local network failures will not be detected', {
         reason: socket.reason,
       });
-    return new NetworkEvidence(options, socket.isAvailable ? new NeighbourSurvey(socket.port, options.clock) : null);
+    return new NetworkEvidence(options, socket.isAvailable ? new ArpProber(socket.port, options.clock) : null);
   }
 
   get watched(): WatchedAddresses {
@@ -78,16 +78,16 @@ export class NetworkEvidence implements NetworkEvidencePort {
   }
 
   impairment(): Promise<NetworkTrouble | null> {
-    if (this.#quickLook === null) {
-      this.#quickLook = this.#look(false);
+    if (this.#quickCheck === null) {
+      this.#quickCheck = this.#check(false);
       setTimeout(() => {
-        this.#quickLook = null;
-      }, LOOK_VALID_MS).unref();
+        this.#quickCheck = null;
+      }, CHECK_VALID_MS).unref();
     }
-    return this.#quickLook;
+    return this.#quickCheck;
   }
 
-  onImpairment(listener: (trouble: NetworkTrouble | null) => void): () => void {
+  onImpairment(listener: (failure: NetworkTrouble | null) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -97,20 +97,20 @@ export class NetworkEvidence implements NetworkEvidencePort {
   }
 
   answersOf(addresses: readonly string[]): Promise<string | null> {
-    return howHostAnswers(addresses, this.#survey);
+    return probeHost(addresses, this.#survey);
   }
 
-  async #lookOnAndOn(): Promise<void> {
+  async #checkPeriodically(): Promise<void> {
     void this.#kernels.learn(this.#watched.peerAddresses);
-    await this.#look(true);
-    setTimeout(() => void this.#lookOnAndOn(), LOOK_EVERY_MS).unref();
+    await this.#check(true);
+    setTimeout(() => void this.#checkPeriodically(), CHECK_INTERVAL_MS).unref();
   }
 
-  async #look(whole: boolean): Promise<NetworkTrouble | null> {
-    this.#lookCount += 1;
-    const look = this.#lookCount;
+  async #check(whole: boolean): Promise<NetworkTrouble | null> {
+    this.#checkCount += 1;
+    const check = this.#checkCount;
     const interfaces = ownInterfaces();
-    const links = this.#links.trouble(interfaces);
+    const links = this.#links.failure(interfaces);
     const { clock } = this.#options;
     const { peerAddresses } = this.#watched;
     const options = {
@@ -118,18 +118,18 @@ export class NetworkEvidence implements NetworkEvidencePort {
       interfaces,
       peerAddresses,
       nowMs: clock.nowMs(),
-      limitMs: LOOK_LIMIT_MS,
+      limitMs: CHECK_TIMEOUT_MS,
       whole,
       seeksPeer: links !== null && !links.isOwn,
     };
-    const looks = await Promise.all(this.#serviceNetworks(interfaces).map((network) => network.look(options)));
-    const trouble = looks.find((each) => each.trouble !== null)?.trouble ?? null;
-    const isLinkTroubleOwn = links !== null && (links.isOwn || looks.some(({ peerHeard }) => peerHeard));
-    const reason = trouble ?? (isLinkTroubleOwn ? links.reason : null);
-    const told = reason === null ? null : { reason, affectsClients: trouble !== null };
-    if (look > this.#toldLook) {
-      this.#toldLook = look;
-      this.#tell(told);
+    const looks = await Promise.all(this.#serviceNetworks(interfaces).map((network) => network.check(options)));
+    const failure = looks.find((each) => each.failure !== null)?.failure ?? null;
+    const isLinkFailureLocal = links !== null && (links.isOwn || looks.some(({ peerHeard }) => peerHeard));
+    const reason = failure ?? (isLinkFailureLocal ? links.reason : null);
+    const told = reason === null ? null : { reason, affectsClients: failure !== null };
+    if (check > this.#reportedCheck) {
+      this.#reportedCheck = check;
+      this.#report(told);
     }
     return told;
   }
@@ -141,7 +141,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
   #serviceNetworks(interfaces: readonly OwnInterface[]): readonly ServiceNetwork[] {
     for (const { address, interfaceName } of this.#watched.floating) {
       const known = this.#interfaceOf.get(address);
-      if (known !== undefined && interfaceTrouble(known) !== 'is gone') continue;
+      if (known !== undefined && interfaceFault(known) !== 'is gone') continue;
       const name = interfaceName ?? interfaceFor(address, interfaces)?.name;
       if (name !== undefined) this.#interfaceOf.set(address, name);
     }
@@ -155,9 +155,9 @@ export class NetworkEvidence implements NetworkEvidencePort {
     return [...this.#networks.values()];
   }
 
-  #tell(trouble: NetworkTrouble | null): void {
-    if (trouble?.reason === this.#told?.reason) return;
-    this.#told = trouble;
-    for (const listener of this.#listeners) listener(trouble);
+  #report(failure: NetworkTrouble | null): void {
+    if (failure?.reason === this.#reported?.reason) return;
+    this.#reported = failure;
+    for (const listener of this.#listeners) listener(failure);
   }
 }

@@ -43,12 +43,12 @@ export function ownInterfaces(): readonly OwnInterface[] {
   });
 }
 
-export type InterfaceTrouble = 'is switched off' | 'has no carrier' | 'is gone';
+export type InterfaceFault = 'is down' | 'has no carrier' | 'is gone';
 
 /** Returns why the interface cannot carry traffic, or `null` if it is up and has carrier. */
-export function interfaceTrouble(name: string): InterfaceTrouble | null {
+export function interfaceFault(name: string): InterfaceFault | null {
   if (!existsSync(`/sys/class/net/${name}`)) return 'is gone';
-  if ((Number(contents(device(name, 'flags'))) & IFF_UP) === 0) return 'is switched off';
+  if ((Number(contents(device(name, 'flags'))) & IFF_UP) === 0) return 'is down';
   return contents(device(name, 'carrier')) === '0' ? 'has no carrier' : null;
 }
 
@@ -71,7 +71,7 @@ function isInNetwork(address: string, network: OwnInterface['addresses'][number]
 }
 
 /** Returns the default gateway, if it is on this interface, and the interface's other complete ARP entries. */
-export function neighboursOn(name: string): { readonly gateway: string | null; readonly others: readonly string[] } {
+export function neighborsOn(name: string): { readonly gateway: string | null; readonly others: readonly string[] } {
   const route = table('/proc/net/route').find(
     ([on, destination, , flags]) =>
       on === name && destination === '00000000' && (Number(`0x${flags}`) & RTF_GATEWAY) !== 0,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Asked, Witnesses } from './ping-targets.ts';
+import { PingTargets, type ProbedAddresses } from './ping-targets.ts';
 
-const asked: Asked = { ofPeers: ['10.1.0.2', '192.168.2.235'], ofNobody: '192.0.2.1', gateway: '192.168.2.1' };
+const asked: ProbedAddresses = { ofPeers: ['10.1.0.2', '192.168.2.235'], unused: '192.0.2.1', gateway: '192.168.2.1' };
 const answer = (address: string, host: string) => ({ address, hardwareAddress: host });
 const client = answer('192.168.2.10', 'client');
 const gateway = answer('192.168.2.1', 'gateway');
@@ -11,10 +11,10 @@ const HOUR_MS = 3_600_000;
 
 /** Returns the ping targets reported as unreachable after `answers` is followed by `silentMs` without replies. */
 function silenceAfter(answers: readonly ReturnType<typeof answer>[], silentMs = 0): readonly string[] {
-  const witnesses = new Witnesses();
-  witnesses.silent(witnesses.genuine(answers, asked), asked, 0, true);
-  witnesses.silent([], asked, 1000, true);
-  return witnesses.silent([], asked, 1000 + silentMs, true);
+  const targets = new PingTargets();
+  targets.silent(targets.genuine(answers, asked), asked, 0, true);
+  targets.silent([], asked, 1000, true);
+  return targets.silent([], asked, 1000 + silentMs, true);
 }
 
 describe('loss of ARP replies on a network', () => {
@@ -31,17 +31,17 @@ describe('loss of ARP replies on a network', () => {
 
   it('is no failure while a peer or another host still replies', () => {
     for (const other of [peer, gateway]) {
-      const witnesses = new Witnesses();
-      witnesses.silent([client, other], asked, 0, true);
-      expect(witnesses.silent([other], asked, 1000, true)).toEqual([]);
+      const targets = new PingTargets();
+      targets.silent([client, other], asked, 0, true);
+      expect(targets.silent([other], asked, 1000, true)).toEqual([]);
     }
   });
 
   it('is not hidden by proxy ARP replies from a router', () => {
-    const witnesses = new Witnesses();
-    const proxied = [answer(asked.ofNobody, 'gateway'), answer('10.1.0.2', 'gateway'), gateway];
-    expect(witnesses.genuine(proxied, asked)).toEqual([gateway]);
-    witnesses.silent([gateway], asked, 0, true);
-    expect(witnesses.silent([], asked, 1000, false)).toEqual([gateway.address]);
+    const targets = new PingTargets();
+    const proxied = [answer(asked.unused, 'gateway'), answer('10.1.0.2', 'gateway'), gateway];
+    expect(targets.genuine(proxied, asked)).toEqual([gateway]);
+    targets.silent([gateway], asked, 0, true);
+    expect(targets.silent([], asked, 1000, false)).toEqual([gateway.address]);
   });
 });

@@ -8,17 +8,17 @@
  */
 
 /** An ARP reply: an IP address and the MAC address that replied for it. */
-export interface HeardAnswer {
+export interface ArpReply {
   readonly address: string;
   readonly hardwareAddress: string;
 }
 
 /** The addresses with a special meaning in one check, probed in addition to the ping targets and candidates. */
-export interface Asked {
+export interface ProbedAddresses {
   /** Addresses that only a peer can have: its link addresses, and floating addresses that are not on this host. */
   readonly ofPeers: readonly string[];
   /** An unused address. A host that replies for it is doing proxy ARP. */
-  readonly ofNobody: string;
+  readonly unused: string;
   readonly gateway: string | null;
 }
 
@@ -28,7 +28,7 @@ export interface Asked {
  */
 const LONE_SILENCE_MS = 60_000;
 
-export class Witnesses {
+export class PingTargets {
   #addresses: readonly string[] = [];
   /** MAC addresses of peers, and of hosts that do proxy ARP. */
   readonly #peers = new Set<string>();
@@ -40,11 +40,11 @@ export class Witnesses {
   }
 
   /** Filters out proxy ARP replies for the peers' addresses and for the unused address. */
-  genuine(answers: readonly HeardAnswer[], { ofPeers, ofNobody }: Asked): readonly HeardAnswer[] {
-    for (const { address, hardwareAddress } of answers) if (address === ofNobody) this.#proxies.add(hardwareAddress);
+  genuine(answers: readonly ArpReply[], { ofPeers, unused }: ProbedAddresses): readonly ArpReply[] {
+    for (const { address, hardwareAddress } of answers) if (address === unused) this.#proxies.add(hardwareAddress);
     return answers.filter(
       ({ address, hardwareAddress }) =>
-        address !== ofNobody && !(ofPeers.includes(address) && this.#proxies.has(hardwareAddress)),
+        address !== unused && !(ofPeers.includes(address) && this.#proxies.has(hardwareAddress)),
     );
   }
 
@@ -52,7 +52,7 @@ export class Witnesses {
    * Takes the filtered replies of one check. Returns the ping targets if none of them replied, or an empty list if the
    * network works or no targets are known. Only a `whole` check, which waits for all replies, updates the targets.
    */
-  silent(answers: readonly HeardAnswer[], asked: Asked, nowMs: number, whole: boolean): readonly string[] {
+  silent(answers: readonly ArpReply[], asked: ProbedAddresses, nowMs: number, whole: boolean): readonly string[] {
     if (answers.length > 0) {
       this.#silentSinceMs = null;
       if (whole) this.#learn(answers, asked);
@@ -64,7 +64,7 @@ export class Witnesses {
     return this.#addresses;
   }
 
-  #learn(answers: readonly HeardAnswer[], { ofPeers }: Asked): void {
+  #learn(answers: readonly ArpReply[], { ofPeers }: ProbedAddresses): void {
     for (const { address, hardwareAddress } of answers) if (ofPeers.includes(address)) this.#peers.add(hardwareAddress);
     // Match peers by MAC address, because a peer may have IP addresses that are not in the configuration.
     const others = answers.filter(({ hardwareAddress }) => !this.#peers.has(hardwareAddress));

@@ -25,7 +25,7 @@ export interface EnvelopeKeys {
   readonly privateKey: KeyObject;
 }
 
-export function drawEnvelopeKeys(): EnvelopeKeys {
+export function generateEnvelopeKeys(): EnvelopeKeys {
   const { publicKey, privateKey } = generateKeyPairSync('x25519');
   return { publicKey: publicKey.export({ type: 'spki', format: 'der' }).toString('base64'), privateKey };
 }

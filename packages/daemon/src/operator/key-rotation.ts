@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { type Log, NyxError } from '@nyx/foundation';
 import { generateKey, type LinkedNode, type RunningRing, replaceKeyFile } from '@nyx/membership';
 import { type GroupHandle, ringConnections } from '@nyx/membership/client';
-import { drawEnvelopeKeys, type EnvelopeKeys, openKey, sealKey } from './key-envelope.ts';
+import { type EnvelopeKeys, generateEnvelopeKeys, openKey, sealKey } from './key-envelope.ts';
 import { RotationCore, type RotationInput, type RotationMessage, type RotationWork } from './rotation-core.ts';
 
 const GROUP = 'nyx.keys';
@@ -44,7 +44,7 @@ export class KeyRotation {
   /** Joins the rotation group and takes part in rotations until {@link close} is called. */
   start(): void {
     void this.#takePart().catch((error: unknown) => {
-      this.#options.log.log('warn', 'this node cannot take part in a replacement of the key', {
+      this.#options.log.log('warn', 'this node cannot take part in cluster key rotation', {
         reason: String(error),
       });
     });
@@ -55,7 +55,7 @@ export class KeyRotation {
   }
 
   /** Updates the node list and the keys after the local files were reloaded. */
-  filesAre(nodes: readonly LinkedNode[], keys: readonly Uint8Array[]): void {
+  onFilesReloaded(nodes: readonly LinkedNode[], keys: readonly Uint8Array[]): void {
     this.#core.names = namesOf(nodes);
     this.#keys = keys;
   }
@@ -63,13 +63,13 @@ export class KeyRotation {
   /** Replaces the key on all nodes. Rejects with `NYX_RING_KEY_NOT_REPLACED` and the reason. */
   async rotate(): Promise<void> {
     if (!this.#group || this.#asked) {
-      const reason = this.#group ? 'the key is being replaced already' : 'this node is not ready to take part yet';
-      throw new NyxError('NYX_RING_KEY_NOT_REPLACED', `The key was not replaced: ${reason}.`);
+      const reason = this.#group ? 'a key rotation is already in progress' : 'this node is not ready yet';
+      throw new NyxError('NYX_RING_KEY_NOT_REPLACED', `The cluster key was not rotated: ${reason}.`);
     }
     const asked = Promise.withResolvers<void>();
     this.#asked = asked;
     const timer = setTimeout(() => this.#step({ type: 'timeout' }), LIMIT_MS);
-    this.#envelope = drawEnvelopeKeys();
+    this.#envelope = generateEnvelopeKeys();
     const rotation = randomBytes(8).toString('hex');
     this.#step({ type: 'ask', rotation, publicKey: this.#envelope.publicKey });
     await asked.promise.finally(() => {
@@ -89,7 +89,7 @@ export class KeyRotation {
           } else this.#onPayload(event.sender.node, event.payload);
         }
       } catch (error) {
-        this.#options.log.log('debug', 'the group for keys has ended', { reason: String(error) });
+        this.#options.log.log('debug', 'lost the connection to the key rotation group', { reason: String(error) });
       }
       this.#group = null;
     }
@@ -100,7 +100,7 @@ export class KeyRotation {
       const message = JSON.parse(Buffer.from(payload).toString('utf8')) as RotationMessage;
       this.#step({ type: 'message', node, message });
     } catch (error) {
-      this.#options.log.log('warn', 'a message about keys was dropped', { node, reason: String(error) });
+      this.#options.log.log('warn', 'dropped an invalid key rotation message', { node, reason: String(error) });
     }
   }
 
@@ -116,13 +116,13 @@ export class KeyRotation {
       case 'answer':
         if (work.refusal === null) this.#asked?.resolve();
         else {
-          const message = `The key was not replaced: ${work.refusal}.`;
+          const message = `The cluster key was not rotated: ${work.refusal}.`;
           this.#asked?.reject(new NyxError('NYX_RING_KEY_NOT_REPLACED', message));
         }
         return;
       case 'offer':
         // The initiator already generated its key pair and sent the public key in the `begin` message.
-        if (!this.#asked || !this.#envelope) this.#envelope = drawEnvelopeKeys();
+        if (!this.#asked || !this.#envelope) this.#envelope = generateEnvelopeKeys();
         this.#send({ step: 'offer', rotation: work.rotation, publicKey: this.#envelope.publicKey });
         return;
       case 'distribute':
@@ -149,19 +149,19 @@ export class KeyRotation {
     const { log } = this.#options;
     try {
       if (work.type === 'hold') {
-        if (!this.#envelope) throw new Error('no key pair was offered');
+        if (!this.#envelope) throw new Error('this node has no key pair for the rotation');
         this.#newKey = openKey(work.sealed, this.#envelope, work.initiatorKey, contextOf(rotation, this.#options.self));
       }
       const fresh = this.#newKey;
-      if (!fresh) throw new Error('the new key is not held');
+      if (!fresh) throw new Error('this node has not received the new key');
       const others = this.#keys.filter((key) => !Buffer.from(key).equals(Buffer.from(fresh)));
       if (work.type === 'hold') this.#take([...others, fresh]);
       else this.#take(work.type === 'use' ? [fresh, ...others] : [fresh]);
-      log.log('info', 'a step of the replacement of the cluster key is done', { step: work.type });
+      log.log('info', 'completed a step of the cluster key rotation', { step: work.type });
       this.#step({ type: 'done', rotation, step: work.type });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      log.log('error', 'a step of the replacement of the cluster key failed', { step: work.type, reason });
+      log.log('error', 'a step of the cluster key rotation failed', { step: work.type, reason });
       this.#step({ type: 'trouble', rotation, reason });
     }
   }

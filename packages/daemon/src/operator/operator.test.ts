@@ -79,7 +79,7 @@ async function startMember(index: number): Promise<Member> {
     runDirectory: join(at, 'run'),
     log: silentLog,
     realtime: { active: false, reason: 'a test' },
-    manager: () => ({ state: 'down', restarts: 0, reason: 'a test has none' }),
+    manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in this test' }),
     operator: operator.actions,
   });
   operator.attach(ring);
@@ -151,16 +151,16 @@ afterEach(async () => {
   if (bed >= 3) rmSync(directory, { recursive: true, force: true });
 });
 
-test('the key is replaced on all nodes with no message lost and no ring formed anew', async () => {
+test('rotates the key on all nodes without losing a message or forming a new ring', async () => {
   await startAll();
   const rings = (): readonly number[] => members.map(({ ring }) => ring.status().membership.configuration.ring.seq);
   const former = members.map(({ keyFile }) => readFileSync(keyFile, 'utf8'));
   const before = rings();
   const running = load();
   // Retry: the request is rejected until this node's own group client has seen all other nodes join.
-  const told = await vi.waitFor(() => members[1]?.client.rotateKey(), { timeout: DEADLINE_MS });
-  expect(told).toEqual([
-    expect.stringContaining('Every node has taken a new key'),
+  const reported = await vi.waitFor(() => members[1]?.client.rotateKey(), { timeout: DEADLINE_MS });
+  expect(reported).toEqual([
+    expect.stringContaining('All nodes now use a new cluster key'),
     expect.stringContaining('nyxctl certificate'),
   ]);
   expect(await members[2]?.client.rotateKey()).toHaveLength(2);
@@ -173,7 +173,7 @@ test('the key is replaced on all nodes with no message lost and no ring formed a
   for (const { keyFile } of members) expect(statSync(keyFile).mode & 0o777).toBe(0o600);
 });
 
-test('links are added and removed on one node after the other with no message lost', async () => {
+test('adds and removes links node by node without losing a message', async () => {
   await startAll();
   const before = members[0]?.ring.status().membership.configuration.ring.seq;
   const running = load();
@@ -183,7 +183,7 @@ test('links are added and removed on one node after the other with no message lo
   ]) {
     for (const [index, member] of members.entries()) {
       member.files = { ...member.files, settings: settingsOf(index, links, member.keyFile) };
-      expect(await member.client.reloadFiles()).toEqual([expect.stringContaining('The links are changed')]);
+      expect(await member.client.reloadFiles()).toEqual([expect.stringContaining('The links have changed')]);
     }
     const states = () => members.flatMap(({ ring }) => ring.status().links.map(({ state }) => state));
     await vi.waitUntil(() => states().length === COUNT * (COUNT - 1) * links.length && !states().includes('down'), {
@@ -195,7 +195,7 @@ test('links are added and removed on one node after the other with no message lo
   expect(await members[0]?.client.reloadFiles()).toEqual([]);
 });
 
-test('what a running ring cannot take over is refused by name, and a missing node keeps the key from being replaced', async () => {
+test('names settings that need a restart, and rejects key rotation while a node is offline', async () => {
   await startAll();
   const [one, , three] = members;
   if (!one || !three) throw new Error('three were started');

@@ -51,21 +51,22 @@ export class Operator {
 
   async #reload(): Promise<readonly string[]> {
     const ring = this.#ring;
-    if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring is not up yet.');
+    if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring has not started yet.');
     const files = this.#options.read();
-    const told = await applyReload(ring, this.#files, files);
+    const changes = await applyReload(ring, this.#files, files);
     this.#files = files;
-    this.#rotation?.filesAre(ringNodes(files.settings).nodes, files.keys);
-    for (const sentence of told) this.#options.log.log('info', sentence);
-    return told;
+    this.#rotation?.onFilesReloaded(ringNodes(files.settings).nodes, files.keys);
+    for (const sentence of changes) this.#options.log.log('info', sentence);
+    return changes;
   }
 
   async #rotate(): Promise<readonly string[]> {
-    if (!this.#rotation) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring is not up yet.');
+    if (!this.#rotation) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring has not started yet.');
     await this.#rotation.rotate();
     return [
-      `Every node has taken a new key into ${this.#files.settings.keyFile} and forgotten the former one.`,
-      'Browsers and clients elsewhere know the nodes by an authority that is made of the key. Give them the new one: nyxctl certificate',
+      `All nodes now use a new cluster key, stored in ${this.#files.settings.keyFile}. The old key was deleted.`,
+      'The CA certificate is derived from the cluster key and has changed too. ' +
+        'Install the new one in browsers and remote clients: nyxctl certificate',
     ];
   }
 }

@@ -41,21 +41,21 @@ export async function applyReload(
   if (restart.length > 0) {
     throw new NyxError(
       'NYX_HOST_RESTART_NEEDED',
-      `The file differs in ${restart.join(', ')}, which a running ring does not take over.`,
+      `Changing these settings requires a restart: ${restart.join(', ')}.`,
       { data: { keys: restart } },
     );
   }
-  const told: string[] = [];
+  const changes: string[] = [];
   if (isOtherRing) {
     const { nodes, quorum } = ringNodes(after.settings);
     await ring.changeNodes(nodes, quorum);
-    told.push(...ringChanges(before.settings, after.settings));
+    changes.push(...ringChanges(before.settings, after.settings));
   }
   if (!isDeepStrictEqual(before.keys.map(hex), after.keys.map(hex))) {
     ring.replaceKeys(after.keys);
-    told.push(`The keys are read again; the file holds ${after.keys.length}.`);
+    changes.push(`Reloaded the key file. Number of keys: ${after.keys.length}.`);
   }
-  return told;
+  return changes;
 }
 
 /** Describes the changes to nodes, links or quorum, one sentence each. */
@@ -64,13 +64,13 @@ function ringChanges(before: LocalSettings, after: LocalSettings): readonly stri
   const linksOf = ({ nodes }: LocalSettings): unknown =>
     nodes.flatMap(({ name, links }) => (before.nodes.some((node) => node.name === name) ? [links] : []));
   const own = after.nodes.find(({ name }) => name === after.self);
-  const told = [
-    ...(namesOf(before) === namesOf(after) ? [] : [`The nodes are ${namesOf(after)} now.`]),
+  const changes = [
+    ...(namesOf(before) === namesOf(after) ? [] : [`The nodes are now ${namesOf(after)}.`]),
     ...(isDeepStrictEqual(linksOf(before), linksOf(after))
       ? []
-      : [`The links are changed; this node's are ${own?.links.join(' and ')}.`]),
+      : [`The links have changed. This node now uses ${own?.links.join(' and ')}.`]),
   ];
-  return told.length > 0 ? told : ['The rules of the quorum are changed.'];
+  return changes.length > 0 ? changes : ['The quorum settings have changed.'];
 }
 
 const hex = (key: Uint8Array): string => Buffer.from(key).toString('hex');

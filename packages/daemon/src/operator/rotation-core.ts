@@ -43,11 +43,11 @@ export type RotationWork =
   | { readonly type: 'drop'; readonly rotation: string }
   | { readonly type: 'answer'; readonly refusal: string | null };
 
-type AwaitedStep = 'offer' | 'held' | 'used' | 'dropped';
+type ConfirmationStep = 'offer' | 'held' | 'used' | 'dropped';
 
 interface Leading {
   readonly rotation: string;
-  awaits: AwaitedStep;
+  awaits: ConfirmationStep;
   readonly offers: Map<number, string>;
   readonly confirmed: Set<number>;
 }
@@ -58,17 +58,17 @@ interface Following {
   readonly initiatorKey: string;
 }
 
-const NEXT: Readonly<Record<Exclude<AwaitedStep, 'offer'>, 'use' | 'drop' | null>> = {
+const NEXT: Readonly<Record<Exclude<ConfirmationStep, 'offer'>, 'use' | 'drop' | null>> = {
   held: 'use',
   used: 'drop',
   dropped: null,
 };
 const CONFIRMS = { hold: 'held', use: 'used', drop: 'dropped' } as const;
-const AWAITED: Readonly<Record<AwaitedStep, string>> = {
+const STEP_DESCRIPTIONS: Readonly<Record<ConfirmationStep, string>> = {
   offer: 'answered',
-  held: 'taken the new key',
-  used: 'begun to use the new key',
-  dropped: 'forgotten the old key',
+  held: 'stored the new key',
+  used: 'switched to the new key',
+  dropped: 'deleted the old key',
 };
 
 export class RotationCore {
@@ -106,7 +106,9 @@ export class RotationCore {
         this.#send({ step: 'failed', rotation: input.rotation, reason: input.reason });
         break;
       case 'timeout':
-        this.#giveUp(`not every node has ${this.#awaitedWords()} in time; missing: ${this.#listed(this.#missing())}`);
+        this.#giveUp(
+          `not every node has ${this.#pendingStepText()} in time; missing: ${this.#listed(this.#missing())}`,
+        );
         break;
     }
     const work = this.#work;
@@ -116,9 +118,9 @@ export class RotationCore {
 
   #ask(rotation: string, publicKey: string): void {
     const absent = [...this.names.keys()].filter((node) => !this.#members.includes(node));
-    if (this.#leading) return this.#refuse('the key is being replaced already');
+    if (this.#leading) return this.#refuse('a key rotation is already in progress');
     if (absent.length > 0) {
-      return this.#refuse(`${this.#listed(absent)} cannot take part, and would be left out with the old key`);
+      return this.#refuse(`${this.#listed(absent)} cannot take part and would be locked out by the new key`);
     }
     this.#leading = { rotation, awaits: 'offer', offers: new Map(), confirmed: new Set() };
     this.#send({ step: 'begin', rotation, publicKey });
@@ -127,7 +129,7 @@ export class RotationCore {
   #onMembers(nodes: readonly number[]): void {
     const gone = this.#members.filter((node) => !nodes.includes(node));
     this.#members = nodes;
-    if (this.#leading && gone.length > 0) this.#giveUp(`${this.#listed(gone)} went away in the middle of it`);
+    if (this.#leading && gone.length > 0) this.#giveUp(`${this.#listed(gone)} left during the rotation`);
     if (this.#following && gone.includes(this.#following.initiator)) this.#following = null;
   }
 
@@ -138,7 +140,7 @@ export class RotationCore {
         if (this.#following) {
           if (this.#leading?.rotation === message.rotation) {
             this.#leading = null;
-            this.#refuse('another node replaces the key at this moment');
+            this.#refuse('another node is already rotating the key');
           }
           return;
         }
@@ -152,7 +154,7 @@ export class RotationCore {
         return;
       case 'failed':
         if (this.#leading?.rotation === message.rotation) {
-          this.#giveUp(`${this.#listed([node])} could not go on: ${message.reason}`);
+          this.#giveUp(`a step failed on ${this.#listed([node])}: ${message.reason}`);
         } else if (this.#following?.rotation === message.rotation) this.#following = null;
         return;
       default:
@@ -172,7 +174,7 @@ export class RotationCore {
     if (sealed !== undefined) this.#work.push({ type: 'hold', rotation, initiatorKey, sealed });
   }
 
-  #lead(node: number, message: Extract<RotationMessage, { step: AwaitedStep }>): void {
+  #lead(node: number, message: Extract<RotationMessage, { step: ConfirmationStep }>): void {
     const isOver = message.step === 'dropped' && this.#following?.rotation === message.rotation;
     const leading = this.#leading;
     if (leading?.rotation === message.rotation && leading.awaits === message.step) {
@@ -207,15 +209,15 @@ export class RotationCore {
     this.#leading = null;
     this.#following = null;
     this.#send({ step: 'failed', rotation: leading.rotation, reason });
-    this.#refuse(`${reason}; the nodes still understand each other, and asking again finishes it`);
+    this.#refuse(`${reason}; the nodes can still communicate, so run the command again to finish the rotation`);
   }
 
   #missing(): readonly number[] {
     return [...this.names.keys()].filter((node) => !this.#leading?.confirmed.has(node));
   }
 
-  #awaitedWords(): string {
-    return AWAITED[this.#leading?.awaits ?? 'offer'];
+  #pendingStepText(): string {
+    return STEP_DESCRIPTIONS[this.#leading?.awaits ?? 'offer'];
   }
 
   #listed(nodes: readonly number[]): string {

@@ -19,7 +19,7 @@ const MANAGER_PROGRAM = fileURLToPath(new URL('../nyx-manager.ts', import.meta.u
 const YOUNG_HEAP = '--max-semi-space-size=4';
 
 /** How the manager exited. `left` means a graceful shutdown: no resources run on this node. */
-export type ManagerFarewell = 'left' | 'died';
+export type ManagerExit = 'left' | 'died';
 
 /**
  * The manager's exit status after a graceful shutdown: no resources run here and the cluster knows that the node is
@@ -32,7 +32,7 @@ export interface ManagerChild {
   /** Kills the manager because it missed its heartbeats. It is then restarted. */
   unresponsive(reason: string): void;
   /** Asks the manager to move all resources away and leave the cluster. Resolves when the manager has exited. */
-  leave(): Promise<ManagerFarewell>;
+  leave(): Promise<ManagerExit>;
   /**
    * Disables restarts and kills the manager after `graceMs`. The delay lets it reply to the client that requested the
    * shutdown. Resources keep running.
@@ -40,7 +40,7 @@ export interface ManagerChild {
   end(graceMs: number): Promise<void>;
 }
 
-const stateInWords = (value: unknown): RingStatus['manager']['state'] => {
+const managerStateOf = (value: unknown): RingStatus['manager']['state'] => {
   if (value === 'stopped') return 'down';
   return value === 'starting' || value === 'resting' ? 'restarting' : 'up';
 };
@@ -53,7 +53,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
    * SIGTERM would kill it.
    */
   let heedsSignal: Promise<void> = Promise.resolve();
-  let farewell: ((how: ManagerFarewell) => void) | null = null;
+  let managerExit: ((how: ManagerExit) => void) | null = null;
 
   const perform = (action: string) => {
     if (action === 'spawn') spawnManager();
@@ -65,10 +65,10 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
     child = null;
     if (left) driver.send({ type: 'stop' });
     driver.send({ type: 'exited', reason });
-    if (left) log.log('info', 'the manager has left the cluster in order');
+    if (left) log.log('info', 'the manager has shut down gracefully');
     else if (driver.snapshot.value !== 'stopped')
-      log.log('warn', 'the manager has ended and is started again', { reason });
-    if (farewell !== null) farewell(left ? 'left' : 'died');
+      log.log('warn', 'the manager exited and will be restarted', { reason });
+    if (managerExit !== null) managerExit(left ? 'left' : 'died');
     else if (left) onLeft();
   };
 
@@ -82,20 +82,20 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
       driver.send({ type: 'spawned' });
     });
     process_.once('error', (error) => {
-      if (process_.pid === undefined) ended(`it could not be started: ${error.message}`, false);
+      if (process_.pid === undefined) ended(`failed to start: ${error.message}`, false);
     });
     process_.once('exit', (code, signal) => {
-      ended(signal === null ? `it ended with status ${code}` : `signal ${signal}`, code === MANAGER_LEFT_STATUS);
+      ended(signal === null ? `exit status ${code}` : `signal ${signal}`, code === MANAGER_LEFT_STATUS);
     });
   };
 
   return {
     get view() {
       const { context } = driver.snapshot;
-      return { state: stateInWords(driver.snapshot.value), restarts: context.restarts, reason: context.reason };
+      return { state: managerStateOf(driver.snapshot.value), restarts: context.restarts, reason: context.reason };
     },
     unresponsive(reason) {
-      log.log('error', 'the manager does not answer and is killed', { reason });
+      log.log('error', 'killing the manager because it is not responding', { reason });
       driver.send({ type: 'unresponsive' });
     },
     leave() {
@@ -103,7 +103,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
       driver.send({ type: 'stop' });
       if (running === null) return Promise.resolve('died');
       return new Promise((resolve) => {
-        farewell = resolve;
+        managerExit = resolve;
         void heedsSignal.then(() => running.kill('SIGTERM'));
       });
     },

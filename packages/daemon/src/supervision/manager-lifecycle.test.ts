@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { initialTransition, type SnapshotFrom, transition } from 'xstate';
-import { type LifecycleEvent, managerLifecycle, restMs } from './manager-lifecycle.ts';
+import { type LifecycleEvent, managerLifecycle, restartDelayMs } from './manager-lifecycle.ts';
 
 type Snapshot = SnapshotFrom<typeof managerLifecycle>;
 
@@ -21,7 +21,7 @@ function live(events: readonly (LifecycleEvent | 'rest' | 'stable')[]) {
       continue;
     }
     const timer = delayed.at(-1);
-    if (timer === undefined) throw new Error(`no delayed event waits for ${event}`);
+    if (timer === undefined) throw new Error(`no timer is pending for ${event}`);
     advance((timer.params as { event: LifecycleEvent }).event);
   }
   const rests = delayed.map(({ params }) => (params as { delay: number }).delay);
@@ -30,34 +30,34 @@ function live(events: readonly (LifecycleEvent | 'rest' | 'stable')[]) {
 
 const died: LifecycleEvent = { type: 'exited', reason: 'signal SIGKILL' };
 
-describe('the life of the manager', () => {
-  test('it is spawned at once when the daemon starts', () => {
+describe('manager supervision', () => {
+  test('spawns the manager as soon as the daemon starts', () => {
     expect(live([]).performed).toEqual(['spawn']);
   });
 
-  test('its first death is answered without a rest, and the reason is kept', () => {
+  test('restarts immediately after the first crash and records the reason', () => {
     const { snapshot, rests } = live([{ type: 'spawned' }, died]);
     expect(snapshot.value).toBe('resting');
     expect(rests).toEqual([0]);
     expect(snapshot.context).toMatchObject({ restarts: 1, reason: 'signal SIGKILL' });
   });
 
-  test('rests grow with each death in a row and stay below a cap', () => {
-    expect([1, 2, 3, 4, 50].map(restMs)).toEqual([0, 250, 500, 1000, 10_000]);
+  test('increases the restart delay with each consecutive crash, up to a limit', () => {
+    expect([1, 2, 3, 4, 50].map(restartDelayMs)).toEqual([0, 250, 500, 1000, 10_000]);
   });
 
-  test('a manager that stayed up long enough is answered at once again', () => {
+  test('resets the backoff once the manager has run long enough', () => {
     const { snapshot } = live([{ type: 'spawned' }, died, 'rest', { type: 'spawned' }, 'stable']);
     expect(snapshot.context).toMatchObject({ deaths: 0, restarts: 1 });
   });
 
-  test('one that does not answer is killed, and its death starts it again', () => {
+  test('kills and restarts an unresponsive manager', () => {
     const { performed, snapshot } = live([{ type: 'spawned' }, { type: 'unresponsive' }, died, 'rest']);
     expect(performed).toContain('kill');
     expect(snapshot.value).toBe('starting');
   });
 
-  test('after a stop it is not started again', () => {
+  test('does not restart the manager after a stop', () => {
     expect(live([{ type: 'spawned' }, { type: 'stop' }, died]).snapshot.value).toBe('stopped');
     expect(live([{ type: 'spawned' }, died, { type: 'stop' }]).snapshot.value).toBe('stopped');
   });

@@ -26,12 +26,12 @@ const REST_FIRST_MS = 250;
 const REST_MAX_MS = 10_000;
 
 /** Returns the restart delay after this many consecutive crashes: 0, 250 ms, 500 ms, and so on up to 10 s. */
-export const restMs = (deaths: number): number =>
+export const restartDelayMs = (deaths: number): number =>
   deaths <= 1 ? 0 : Math.min(REST_MAX_MS, REST_FIRST_MS * 2 ** (deaths - 2));
 
 export const managerLifecycle = setup({
   types: { context: {} as LifecycleContext, events: {} as LifecycleEvent },
-  delays: { rest: ({ context }) => restMs(context.deaths), stable: STABLE_AFTER_MS },
+  delays: { rest: ({ context }) => restartDelayMs(context.deaths), stable: STABLE_AFTER_MS },
   actions: {
     spawn: () => {},
     kill: () => {},

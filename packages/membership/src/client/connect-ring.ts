@@ -40,7 +40,7 @@ const DEFAULT_STATUS_INTERVAL_MS = 1000;
 /** Default time to wait for all members to persist a change of expected votes. */
 const DURABLE_WITHIN_MS = 10_000;
 /** How long `close` waits for the ring to process the disconnect message. */
-const FAREWELL_WITHIN_MS = 2000;
+const DISCONNECT_TIMEOUT_MS = 2000;
 
 interface Pending<Value> {
   readonly resolve: (value: Value) => void;
@@ -105,7 +105,7 @@ class RingConnection implements RingClient {
     socket.on('data', (chunk) => this.#onData(chunk));
     socket.on('error', (error: NodeJS.ErrnoException) => this.#end(this.#describe(error)));
     socket.on('close', () => {
-      const reason = this.#ended ?? this.#refusal ?? this.#lost('the ring has ended it');
+      const reason = this.#ended ?? this.#refusal ?? this.#lost('closed by the ring');
       this.#end(reason);
       this.#closing.resolve(reason);
     });
@@ -136,9 +136,9 @@ class RingConnection implements RingClient {
 
   async join(group: string): Promise<GroupHandle> {
     const self = this.#self;
-    if (!self) throw this.#lost('it was not established');
+    if (!self) throw this.#lost('not established');
     if (this.#groups.has(group)) {
-      throw new NyxError('NYX_RING_REQUEST_INVALID', `This connection is a member of ${group} already.`);
+      throw new NyxError('NYX_RING_REQUEST_INVALID', `This connection is already a member of the group ${group}.`);
     }
     const events = new UnreadEvents<GroupEvent>(() => this.#resumeIfDue());
     this.#groups.set(group, events);
@@ -193,7 +193,7 @@ class RingConnection implements RingClient {
     return supervised.process;
   }
 
-  async tellOccupied(occupied: boolean): Promise<void> {
+  async reportOccupied(occupied: boolean): Promise<void> {
     await this.#ask({ type: 'tell-occupied', occupied });
   }
 
@@ -232,21 +232,21 @@ class RingConnection implements RingClient {
 
   close(): void {
     if (this.#ended) return;
-    if (this.#self) this.#sayFarewell();
+    if (this.#self) this.#sendDisconnect();
     else this.#socket.destroy();
-    this.#end(this.#lost('this program has closed it'));
+    this.#end(this.#lost('closed by this program'));
   }
 
   /**
    * Sends the disconnect message and waits for the ring to close the socket. If the client closed first, the ring's
    * next write would fail and Node.js would discard the ring's unread input, including this message.
    */
-  #sayFarewell(): void {
+  #sendDisconnect(): void {
     this.#post({ type: 'farewell' });
     this.#writer.flush();
     this.#socket.resume();
-    const impatience = setTimeout(() => this.#socket.destroy(), FAREWELL_WITHIN_MS);
-    this.#socket.once('close', () => clearTimeout(impatience));
+    const timeout = setTimeout(() => this.#socket.destroy(), DISCONNECT_TIMEOUT_MS);
+    this.#socket.once('close', () => clearTimeout(timeout));
   }
 
   async #register(options: SupervisionOptions): Promise<{ instance: number; state: Uint8Array | null }> {
@@ -270,7 +270,7 @@ class RingConnection implements RingClient {
       return Promise.reject(new NyxError('NYX_RING_REQUEST_INVALID', `This connection has left the group ${group}.`));
     }
     if (payload.length > MESSAGE_BYTES_MAX) {
-      const message = `A message has at most ${MESSAGE_BYTES_MAX} bytes, not ${payload.length}.`;
+      const message = `The message has ${payload.length} bytes, but the limit is ${MESSAGE_BYTES_MAX}.`;
       return Promise.reject(new NyxError('NYX_RING_REQUEST_INVALID', message));
     }
     if (safe) this.#post({ type: 'multicast', group, payload, safe });
@@ -307,7 +307,7 @@ class RingConnection implements RingClient {
     this.#requests.set(request, { resolve, reject });
     this.#resumeIfDue();
     const answer = await promise;
-    if (answer.type !== (type ?? 'done')) throw this.#lost(`it answers ${body.type} with ${answer.type}`);
+    if (answer.type !== (type ?? 'done')) throw this.#lost(`unexpected reply ${answer.type} to ${body.type}`);
     return answer as RingFrameBodyOf<Type>;
   }
 
@@ -318,7 +318,7 @@ class RingConnection implements RingClient {
       this.#readFrames();
     } catch (error) {
       this.#end(
-        new NyxError('NYX_RING_CONNECTION_LOST', `The ring sent what is no frame: ${String(error)}.`, { cause: error }),
+        new NyxError('NYX_RING_CONNECTION_LOST', `The ring sent an invalid frame: ${String(error)}.`, { cause: error }),
       );
       this.#socket.destroy();
     }
@@ -328,7 +328,7 @@ class RingConnection implements RingClient {
   #readFrames(): void {
     if (!this.#isPreambleRead && !this.#readPreamble()) return;
     for (let frame = this.#reader.next(); frame !== null; frame = this.#reader.next()) {
-      if (frame === 'too-long') throw new Error('a frame is announced as longer than any may be');
+      if (frame === 'too-long') throw new Error('the frame length exceeds the limit');
       const message = this.#messages.read(frame);
       if (message !== null) {
         this.#onMessage(message.fields.group, message.fields.sender, message.payload);
@@ -348,7 +348,7 @@ class RingConnection implements RingClient {
     const bytes = this.#reader.take(PREAMBLE_BYTES);
     if (bytes === null) return false;
     const formats = decodePreamble(bytes);
-    if (!formats) throw new Error('the other side is no ring');
+    if (!formats) throw new Error('the server is not a Nyx ring process');
     this.#isPreambleRead = true;
     return true;
   }
@@ -445,14 +445,18 @@ class RingConnection implements RingClient {
 
   #describe(error: NodeJS.ErrnoException): Error {
     if (this.#self) return this.#lost(error.code ?? error.message);
-    return new NyxError('NYX_RING_UNREACHABLE', `No ring answers on ${this.#path} (${error.code ?? error.message}).`, {
-      data: { path: this.#path },
-      cause: error,
-    });
+    return new NyxError(
+      'NYX_RING_UNREACHABLE',
+      `Cannot connect to the ring on ${this.#path} (${error.code ?? error.message}).`,
+      {
+        data: { path: this.#path },
+        cause: error,
+      },
+    );
   }
 
   #lost(words: string): NyxError {
-    return new NyxError('NYX_RING_CONNECTION_LOST', `The connection to the ring on ${this.#path} is gone: ${words}.`, {
+    return new NyxError('NYX_RING_CONNECTION_LOST', `Lost the connection to the ring on ${this.#path}: ${words}.`, {
       data: { path: this.#path },
     });
   }

@@ -62,7 +62,7 @@ export interface RingClient {
    * a resource and false after stopping it. The initial value is true. An armed watchdog resets a node that loses
    * quorum while the value is true.
    */
-  tellOccupied(occupied: boolean): Promise<void>;
+  reportOccupied(occupied: boolean): Promise<void>;
   /**
    * Sets the expected votes, which must be at least the sum of all nodes' votes. Resolves to true once every member has
    * persisted the value and it takes effect, or to false if that takes longer than `withinMs` (default 10000).

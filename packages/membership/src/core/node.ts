@@ -105,7 +105,7 @@ export class NodeCore {
   readonly ring: MembershipStepper;
   readonly #stallMs: number;
   readonly #armedAtMs = new Map<NodeTimer, number>();
-  #stallToldMs = Number.NEGATIVE_INFINITY;
+  #stallReportedMs = Number.NEGATIVE_INFINITY;
   readonly #selfFencing: SelfFencing | null;
   #isMembershipNew = false;
   #effects: MutableNodeEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
@@ -132,7 +132,7 @@ export class NodeCore {
       case 'datagram':
         // Check for a stall first. The datagram may postpone the link timer, whose lateness is the only evidence of the
         // stall.
-        this.#tellStall(nowMs - (this.#armedAtMs.get('links') ?? nowMs), nowMs);
+        this.#reportStall(nowMs - (this.#armedAtMs.get('links') ?? nowMs), nowMs);
         this.#take(this.links.step(input), nowMs);
         break;
       case 'local-address':
@@ -161,7 +161,7 @@ export class NodeCore {
       default:
         assertNever(input, 'every input of the node is handled');
     }
-    if (this.#isMembershipNew) this.#lookForResets(nowMs);
+    if (this.#isMembershipNew) this.#checkForResets(nowMs);
     return this.#takeEffects();
   }
 
@@ -174,18 +174,18 @@ export class NodeCore {
   #onTimer(timer: NodeTimer, nowMs: number): void {
     const armedAtMs = this.#armedAtMs.get(timer);
     if (armedAtMs === undefined) return;
-    this.#tellStall(nowMs - armedAtMs, nowMs);
+    this.#reportStall(nowMs - armedAtMs, nowMs);
     // Reporting the stall to the ring may have rescheduled this timer.
     if (this.#armedAtMs.get(timer) !== armedAtMs) return;
     this.#armedAtMs.delete(timer);
-    if (timer === 'self-fencing') this.#lookForResets(nowMs);
+    if (timer === 'self-fencing') this.#checkForResets(nowMs);
     else if (timer === 'links') this.#take(this.links.step({ type: 'timer', timer: 'heartbeat', nowMs }), nowMs);
     else this.#stepRing({ type: 'timer-fired', timer }, nowMs);
   }
 
-  #tellStall(latenessMs: number, nowMs: number): void {
-    if (latenessMs < this.#stallMs || nowMs - this.#stallToldMs < this.#stallMs) return;
-    this.#stallToldMs = nowMs;
+  #reportStall(latenessMs: number, nowMs: number): void {
+    if (latenessMs < this.#stallMs || nowMs - this.#stallReportedMs < this.#stallMs) return;
+    this.#stallReportedMs = nowMs;
     this.#stepRing({ type: 'stalled', stalledMs: latenessMs }, nowMs);
   }
 
@@ -229,10 +229,10 @@ export class NodeCore {
     this.#effects.trace.push(...effects.trace);
   }
 
-  #lookForResets(nowMs: number): void {
+  #checkForResets(nowMs: number): void {
     this.#isMembershipNew = false;
     if (!this.#selfFencing) return;
-    const { reset, atMs } = this.#selfFencing.look(this.ring.view(), nowMs);
+    const { reset, atMs } = this.#selfFencing.check(this.ring.view(), nowMs);
     this.#setTimer('self-fencing', atMs);
     for (const peer of reset) this.#stepRing({ type: 'reset-awaited', ...peer }, nowMs);
   }

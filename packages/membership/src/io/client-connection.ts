@@ -43,7 +43,7 @@ export class ClientConnection {
   readonly #multicasts = new ReceivedEncodings<string>();
   #isGreeted = false;
   #isGone = false;
-  #saidFarewell = false;
+  #sentDisconnect = false;
   #isThrottled = false;
   #isCongested = false;
 
@@ -57,7 +57,7 @@ export class ClientConnection {
       this.#read();
     });
     socket.on('drain', () => this.#checkCongestion());
-    const onEnded = (): void => this.#end(this.#saidFarewell ? 'farewell' : 'process-died');
+    const onEnded = (): void => this.#end(this.#sentDisconnect ? 'farewell' : 'process-died');
     socket.on('error', onEnded);
     socket.on('close', onEnded);
   }
@@ -113,7 +113,7 @@ export class ClientConnection {
       const frame = this.#reader.next();
       if (frame === null) break;
       if (frame === 'too-long') {
-        this.refuse('NYX_RING_CLIENT_MALFORMED', 'A frame is announced as longer than any frame may be.', 'malformed');
+        this.refuse('NYX_RING_CLIENT_MALFORMED', 'The frame length exceeds the limit.', 'malformed');
         break;
       }
       this.#onFrame(frame);
@@ -127,14 +127,10 @@ export class ClientConnection {
       request = this.#decode(frame);
     } catch (error) {
       if (!(error instanceof MalformedFrame)) throw error;
-      this.refuse(
-        'NYX_RING_CLIENT_MALFORMED',
-        `What this program sent cannot be understood: ${error.message}.`,
-        'malformed',
-      );
+      this.refuse('NYX_RING_CLIENT_MALFORMED', `The client sent an invalid request: ${error.message}.`, 'malformed');
       return;
     }
-    if (request.request.type === 'farewell') this.#saidFarewell = true;
+    if (request.request.type === 'farewell') this.#sentDisconnect = true;
     this.#owner.onRequest(this, request);
   }
 
@@ -157,7 +153,7 @@ export class ClientConnection {
     if (preamble === null) return false;
     const formats = decodePreamble(preamble);
     if (formats === null) {
-      this.refuse('NYX_RING_CLIENT_MALFORMED', 'The connection does not begin as one to a ring does.', 'malformed');
+      this.refuse('NYX_RING_CLIENT_MALFORMED', 'The client did not send a valid preamble.', 'malformed');
       return false;
     }
     this.#socket.write(encodePreamble(CLIENT_FORMAT, CLIENT_FORMAT));
@@ -165,7 +161,7 @@ export class ClientConnection {
       const range = `${formats.lowest} to ${formats.highest}`;
       this.refuse(
         'NYX_RING_FORMAT_UNKNOWN',
-        `The program speaks formats ${range} on this socket, this ring format ${CLIENT_FORMAT}.`,
+        `The client supports protocol versions ${range}, but the ring supports only ${CLIENT_FORMAT}.`,
         'malformed',
       );
       return false;

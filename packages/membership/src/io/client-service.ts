@@ -38,7 +38,7 @@ interface ClientState {
   readonly groups: Set<string>;
   isWatching: boolean;
   multicasts: number;
-  multicastsTold: number;
+  multicastsAcknowledged: number;
   /** Messages from the current socket read that have not been submitted to the core yet. */
   messages: GroupSubmission[];
   /** Number of the `start-checks` request, whose reply may have to wait for quorum. */
@@ -92,7 +92,7 @@ export class ClientService implements ConnectionOwner {
       groups: new Set(),
       isWatching: false,
       multicasts: 0,
-      multicastsTold: 0,
+      multicastsAcknowledged: 0,
       messages: [],
       startRequest: 0,
       statusTimer: null,
@@ -105,7 +105,7 @@ export class ClientService implements ConnectionOwner {
     if (!client) return;
     try {
       if (this.#isLeaving && !WHILE_LEAVING.has(request.type)) {
-        throw new NyxError('NYX_RING_LEAVING', 'This node is taking leave of the cluster.');
+        throw new NyxError('NYX_RING_LEAVING', 'This node is leaving the cluster.');
       }
       if (request.type !== 'multicast') this.#submit(connection.number, client);
       this.#serve(connection, client, number, request);
@@ -117,9 +117,9 @@ export class ClientService implements ConnectionOwner {
 
   onRead(connection: ClientConnection): void {
     const client = this.#clients.get(connection.number);
-    if (!client || client.multicasts === client.multicastsTold) return;
+    if (!client || client.multicasts === client.multicastsAcknowledged) return;
     this.#submit(connection.number, client);
-    client.multicastsTold = client.multicasts;
+    client.multicastsAcknowledged = client.multicasts;
     connection.send(ringFrames.multicastsTaken(client.multicasts));
   }
 
@@ -135,13 +135,13 @@ export class ClientService implements ConnectionOwner {
     this.#clients.delete(connection.number);
     if (reason === 'too-slow') {
       const fields = { client: connection.number, groups: [...client.groups], code: TOO_SLOW };
-      this.#options.log.log('warn', 'disconnected a program that does not read what it is sent', fields);
+      this.#options.log.log('warn', 'disconnected a client that was not reading its events', fields);
     }
     if (client.statusTimer) clearInterval(client.statusTimer);
     this.#options.supervision.onClient({
       type: 'gone',
       client: connection.number,
-      withFarewell: reason === 'farewell',
+      isClean: reason === 'farewell',
     });
     if (reason === 'farewell') {
       for (const group of client.groups) this.#options.step({ type: 'client-leave', client: connection.number, group });
@@ -223,15 +223,16 @@ export class ClientService implements ConnectionOwner {
         connection.send(ringFrames.membership(this.#options.membership()));
         break;
       case 'join-group':
-        if (client.groups.has(request.group)) throw invalid(`This connection is a member of ${request.group} already.`);
-        if (client.groups.size >= GROUPS_MAX)
-          throw invalid(`A connection is a member of ${GROUPS_MAX} groups at most.`);
+        if (client.groups.has(request.group))
+          throw invalid(`This connection is already a member of the group ${request.group}.`);
+        if (client.groups.size >= GROUPS_MAX) throw invalid(`A connection cannot join more than ${GROUPS_MAX} groups.`);
         client.groups.add(request.group);
         connection.send(ringFrames.done(number));
         this.#options.step({ type: 'client-join', client: connection.number, group: request.group });
         break;
       case 'leave-group':
-        if (!client.groups.delete(request.group)) throw invalid(`This connection is no member of ${request.group}.`);
+        if (!client.groups.delete(request.group))
+          throw invalid(`This connection is not a member of the group ${request.group}.`);
         this.#options.step({ type: 'client-leave', client: connection.number, group: request.group });
         connection.send(ringFrames.done(number));
         break;
@@ -292,10 +293,10 @@ export class ClientService implements ConnectionOwner {
   async #operate(connection: ClientConnection, number: number, what: keyof OperatorActions): Promise<void> {
     try {
       const act = this.#options.operator?.[what];
-      if (!act) throw invalid('The process of this ring does not do that.');
+      if (!act) throw invalid('This ring process does not support that request.');
       connection.send(ringFrames.report(number, await act()));
     } catch (error) {
-      const cause = error instanceof NyxError ? error : invalid(`It failed: ${String(error)}.`);
+      const cause = error instanceof NyxError ? error : invalid(`The request failed: ${String(error)}.`);
       this.#refuse(connection, number, cause);
     }
   }
@@ -355,7 +356,7 @@ export class ClientService implements ConnectionOwner {
       return;
     }
     if (payload.length > messageBytesMax) {
-      const words = `A message has at most ${messageBytesMax} bytes, not ${payload.length}.`;
+      const words = `The message has ${payload.length} bytes, but the limit is ${messageBytesMax}.`;
       connection.refuse('NYX_RING_REQUEST_INVALID', words, 'malformed');
       return;
     }

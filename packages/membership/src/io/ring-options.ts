@@ -2,7 +2,7 @@
 import type { Log, MonotonicClock, NodeName, Random } from '@nyx/foundation';
 import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
-import type { SupervisionNews } from '../core/supervision/terms.ts';
+import type { SupervisionReport } from '../core/supervision/terms.ts';
 import type { WatchdogDevice } from './watchdog.ts';
 
 /** The default port of link 0. Link `n` uses this port plus `n`. */
@@ -61,7 +61,7 @@ export interface RingOptions {
   /** Handlers for operator commands from clients. Without them, such commands are rejected. */
   readonly operator?: OperatorActions;
   /** Called for every supervision event. It runs inside a step, so it must not throw or block. */
-  readonly onSupervision?: (news: SupervisionNews) => void;
+  readonly onSupervision?: (report: SupervisionReport) => void;
   /** For tests: a replacement clock and random source, and a filter that drops datagrams. */
   readonly clock?: MonotonicClock;
   readonly random?: Random;

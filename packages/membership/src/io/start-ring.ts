@@ -10,13 +10,13 @@ import {
   NyxError,
 } from '@nyx/foundation';
 import type { RingStatus } from '../contract.ts';
-import { TWO_NODE_REFUSAL } from '../core/guard/guard-terms.ts';
+import { TWO_NODE_SELF_FENCING_PROBLEM } from '../core/guard/guard-terms.ts';
 import { quorumAnsweredMs, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
 import { LinksCore } from '../core/links/links-core.ts';
 import type { LinkedNode } from '../core/links/links-io.ts';
 import { NodeCore, type NodeDelivery } from '../core/node.ts';
 import { EXPECTED_VOTES_MAX } from '../core/quorum/expected-votes.ts';
-import { quorumContradiction, quorumVotes } from '../core/quorum/quorum.ts';
+import { quorumOptionsProblem, quorumVotes } from '../core/quorum/quorum.ts';
 import { createMembershipCore } from '../core/ring/membership-core.ts';
 import {
   type ClusterNode,
@@ -25,7 +25,7 @@ import {
   type QuorumOptions,
   RING_FORMAT,
 } from '../core/ring/options.ts';
-import type { SupervisionNews } from '../core/supervision/terms.ts';
+import type { SupervisionReport } from '../core/supervision/terms.ts';
 import { withCanonicalAddresses } from './addresses.ts';
 import { ClientServer } from './client-server.ts';
 import { ClientService } from './client-service.ts';
@@ -41,21 +41,21 @@ import { checkTiming, ringTimingOf } from './timing-profiles.ts';
 import { Watchdog } from './watchdog.ts';
 
 const SUPERVISION_LINES: Readonly<
-  Record<SupervisionNews['type'], { readonly level: LogLevel; readonly words: string }>
+  Record<SupervisionReport['type'], { readonly level: LogLevel; readonly words: string }>
 > = {
-  registered: { level: 'info', words: 'a process is supervised' },
+  registered: { level: 'info', words: 'a process registered for supervision' },
   missed: { level: 'error', words: 'a supervised process has failed' },
-  recovered: { level: 'info', words: 'a supervised process shows signs of life again' },
-  restarting: { level: 'warn', words: 'a supervised process is started again' },
-  failed: { level: 'error', words: 'a supervised process is beyond recovery' },
-  withdrawn: { level: 'info', words: 'a process is not supervised any more' },
+  recovered: { level: 'info', words: 'a supervised process is responding again' },
+  restarting: { level: 'warn', words: 'restarting a supervised process' },
+  failed: { level: 'error', words: 'a supervised process has failed permanently' },
+  withdrawn: { level: 'info', words: 'a process is no longer supervised' },
 };
 
 const INCARNATION_BOUND = 2 ** 47;
 const monotonicClock: MonotonicClock = { nowMs: () => performance.now() };
 
 /** The validated options and loaded state from which the components are built. */
-interface Foundations {
+interface RingSetup {
   readonly options: RingOptions;
   readonly self: LinkedNode;
   readonly nodes: readonly LinkedNode[];
@@ -73,12 +73,12 @@ interface Foundations {
  * are invalid or the state directory or client socket is unusable.
  */
 export async function startRing(options: RingOptions): Promise<RunningRing> {
-  const ring = new Ring(layFoundations(options));
+  const ring = new Ring(prepareRing(options));
   await ring.open();
   return ring;
 }
 
-function layFoundations(options: RingOptions): Foundations {
+function prepareRing(options: RingOptions): RingSetup {
   checkTiming(options.timing);
   const settled = settleNodes(options);
   const store = new RingStore(options);
@@ -94,13 +94,13 @@ function layFoundations(options: RingOptions): Foundations {
 }
 
 /** Validates the nodes, their addresses and the quorum options. Throws if any are invalid. */
-function settleNodes(options: RingOptions): Pick<Foundations, 'self' | 'nodes'> {
+function settleNodes(options: RingOptions): Pick<RingSetup, 'self' | 'nodes'> {
   checkQuorum(options);
   const nodes = withCanonicalAddresses(options.nodes);
   const self = nodes.find((node) => node.name === options.self);
   if (self) return { self, nodes };
   const names = nodes.map((node) => node.name);
-  const message = `${options.self} is not among the nodes of the cluster ${options.cluster}: ${names.join(', ')}.`;
+  const message = `${options.self} is not a node of the cluster ${options.cluster}. Its nodes are ${names.join(', ')}.`;
   throw new NyxError('NYX_RING_SELF_UNKNOWN', message, { data: { self: options.self, nodes: names } });
 }
 
@@ -109,11 +109,11 @@ const votersOf = ({ nodes, quorum }: RingOptions): readonly ClusterNode[] =>
 
 function checkQuorum(options: RingOptions): void {
   if (options.selfFencing && options.quorum.twoNode) {
-    throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `Self-fencing is no fencing method here: ${TWO_NODE_REFUSAL}.`);
+    throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `Self-fencing cannot be used: ${TWO_NODE_SELF_FENCING_PROBLEM}.`);
   }
-  const contradiction = quorumContradiction(votersOf(options), quorumOptions(options));
+  const contradiction = quorumOptionsProblem(votersOf(options), quorumOptions(options));
   if (contradiction === null) return;
-  throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `The quorum options contradict each other: ${contradiction}.`);
+  throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `The quorum options are invalid: ${contradiction}.`);
 }
 
 const quorumOptions = ({ quorum }: RingOptions): QuorumOptions => ({
@@ -122,7 +122,7 @@ const quorumOptions = ({ quorum }: RingOptions): QuorumOptions => ({
   expectedVotes: null,
 });
 
-function membershipOptions({ options, self, incarnation, remembered, store }: Foundations): MembershipOptions {
+function membershipOptions({ options, self, incarnation, remembered, store }: RingSetup): MembershipOptions {
   return {
     self: self.id,
     incarnation,
@@ -136,29 +136,29 @@ function membershipOptions({ options, self, incarnation, remembered, store }: Fo
   };
 }
 
-function buildCore(foundations: Foundations): NodeCore {
-  const { options, self, nodes, clock } = foundations;
+function buildCore(setup: RingSetup): NodeCore {
+  const { options, self, nodes, clock } = setup;
   const links = new LinksCore(
     {
       self: self.id,
-      incarnation: foundations.incarnation,
+      incarnation: setup.incarnation,
       nodes,
       timing: options.timing,
       policy: options.linkPolicy ?? 'passive',
-      settings: localSettings(options, nodes, foundations.port),
+      settings: localSettings(options, nodes, setup.port),
     },
     createNodeKeyring(options.cluster, options.keys),
     options.random ?? nodeRandom,
     clock.nowMs(),
   );
-  const ring = createMembershipCore(membershipOptions(foundations));
+  const ring = createMembershipCore(membershipOptions(setup));
   return new NodeCore(links, ring, options.timing.heartbeatIntervalMs, options.selfFencing ?? false);
 }
 
 class Ring implements RunningRing {
   readonly socketPath: string;
   readonly ended: Promise<'left' | 'closed'>;
-  #foundations: Foundations;
+  #setup: RingSetup;
   readonly #core: NodeCore;
   readonly #driver: RingDriver;
   readonly #sockets: LinkSockets;
@@ -173,17 +173,17 @@ class Ring implements RunningRing {
   #isLeaving = false;
   #isEnded = false;
 
-  constructor(foundations: Foundations) {
-    const { options, self, clock } = foundations;
+  constructor(setup: RingSetup) {
+    const { options, self, clock } = setup;
     const ended = Promise.withResolvers<'left' | 'closed'>();
     this.ended = ended.promise;
     this.#end = ended.resolve;
-    this.#foundations = foundations;
+    this.#setup = setup;
     this.socketPath = options.socketPath ?? join(options.runDirectory, 'ring.sock');
-    this.#core = buildCore(foundations);
+    this.#core = buildCore(setup);
     this.#sockets = new LinkSockets({
       addresses: self.addresses,
-      port: foundations.port,
+      port: setup.port,
       log: options.log,
       onDatagram: (link, address, bytes) => this.#driver.takeDatagram(link, address, bytes),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
@@ -192,7 +192,7 @@ class Ring implements RunningRing {
       core: this.#core,
       clock,
       log: options.log,
-      store: foundations.store,
+      store: setup.store,
       sockets: this.#sockets,
       onDelivery: (delivery) => this.#onDelivery(delivery),
       passesDatagram: options.passesDatagram,
@@ -201,7 +201,7 @@ class Ring implements RunningRing {
       clock,
       ping: (client) => this.#service.ping(client),
       started: (client) => this.#service.checksStarted(client),
-      tell: (news) => this.#tellSupervision(news),
+      report: (report) => this.#reportSupervision(report),
     });
     this.#watchdog = this.#buildWatchdog();
     this.#service = this.#buildService(self.id);
@@ -216,7 +216,7 @@ class Ring implements RunningRing {
   }
 
   status(): RingStatus {
-    const { options, clock } = this.#foundations;
+    const { options, clock } = this.#setup;
     const links = this.#core.links.view(clock.nowMs());
     const { drops, ...counted } = this.#core.ring.statistics();
     return {
@@ -244,7 +244,7 @@ class Ring implements RunningRing {
       realtime: options.realtime,
       drops: { ...drops, ...links.drops },
       refusedPeers: links.refusedPeers,
-      conflictingPeers: links.estrangedPeers,
+      conflictingPeers: links.conflictingPeers,
       manager: options.manager(),
     };
   }
@@ -263,10 +263,10 @@ class Ring implements RunningRing {
   }
 
   async changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void> {
-    const { port, clock } = this.#foundations;
-    const options = { ...this.#foundations.options, nodes, quorum };
+    const { port, clock } = this.#setup;
+    const options = { ...this.#setup.options, nodes, quorum };
     const settled = settleNodes(options);
-    this.#foundations = { ...this.#foundations, ...settled, options };
+    this.#setup = { ...this.#setup, ...settled, options };
     const nowMs = clock.nowMs();
     const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
@@ -275,7 +275,7 @@ class Ring implements RunningRing {
   }
 
   replaceKeys(keys: readonly Uint8Array[]): void {
-    const { options, clock } = this.#foundations;
+    const { options, clock } = this.#setup;
     const nowMs = clock.nowMs();
     const effects = this.#core.links.replaceKeyring(createNodeKeyring(options.cluster, keys), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
@@ -284,7 +284,7 @@ class Ring implements RunningRing {
   #buildService(self: NodeId): ClientService {
     return new ClientService({
       step: (event) => this.#driver.step(event),
-      self: { node: self, incarnation: this.#foundations.incarnation },
+      self: { node: self, incarnation: this.#setup.incarnation },
       membership: () => this.#core.ring.view(),
       status: () => this.status(),
       supervision: this.#supervision,
@@ -293,31 +293,28 @@ class Ring implements RunningRing {
         this.#isOccupied = occupied;
       },
       expectVotes: (votes) => this.#expectVotes(votes),
-      operator: this.#foundations.options.operator,
+      operator: this.#setup.options.operator,
       leaveCluster: () => this.leave(),
       connection: (number) => this.#server.connection(number),
-      log: this.#foundations.options.log,
+      log: this.#setup.options.log,
     });
   }
 
   /** Proposes new expected votes. Throws `NYX_RING_QUORUM_IMPOSSIBLE` if the value is invalid. */
   #expectVotes(votes: number): void {
-    const { options } = this.#foundations;
+    const { options } = this.#setup;
     const contradiction =
       votes > EXPECTED_VOTES_MAX
-        ? `no cluster has more than ${EXPECTED_VOTES_MAX} votes`
-        : quorumContradiction(votersOf(options), { ...quorumOptions(options), expectedVotes: votes });
+        ? `the maximum is ${EXPECTED_VOTES_MAX}`
+        : quorumOptionsProblem(votersOf(options), { ...quorumOptions(options), expectedVotes: votes });
     if (contradiction !== null) {
-      throw new NyxError(
-        'NYX_RING_QUORUM_IMPOSSIBLE',
-        `The expected votes cannot be set to ${votes}: ${contradiction}.`,
-      );
+      throw new NyxError('NYX_RING_QUORUM_IMPOSSIBLE', `Cannot set the expected votes to ${votes}: ${contradiction}.`);
     }
     this.#driver.step({ type: 'expect-votes', votes });
   }
 
   #buildWatchdog(): Watchdog {
-    const { options, clock, store } = this.#foundations;
+    const { options, clock, store } = this.#setup;
     return new Watchdog({
       device: options.watchdog ?? null,
       detectionMs: Math.ceil(this.#core.links.suspicionCapMs),
@@ -331,7 +328,7 @@ class Ring implements RunningRing {
   }
 
   #watchdogFacts(nowMs: number): WatchdogFacts {
-    const { options, self } = this.#foundations;
+    const { options, self } = this.#setup;
     const { configuration, quorum } = this.#core.ring.view();
     const members = configuration.members.map(({ node, name }) => ({
       votes: options.quorum.votes?.[name] ?? 1,
@@ -339,7 +336,7 @@ class Ring implements RunningRing {
     }));
     const { quorate, twoNode, expectedVotes } = quorum;
     return {
-      troubles: this.#supervision.troubles,
+      unhealthy: this.#supervision.unhealthy,
       isOperational: this.#core.ring.state() === 'operational',
       quorate,
       twoNode,
@@ -374,12 +371,12 @@ class Ring implements RunningRing {
     }
   }
 
-  #tellSupervision(news: SupervisionNews): void {
-    const { log, onSupervision } = this.#foundations.options;
-    const { type, ...fields } = news;
+  #reportSupervision(report: SupervisionReport): void {
+    const { log, onSupervision } = this.#setup.options;
+    const { type, ...fields } = report;
     const { level, words } = SUPERVISION_LINES[type];
     log.log(level, words, fields);
-    onSupervision?.(news);
+    onSupervision?.(report);
   }
 
   #finish(how: 'left' | 'closed'): void {

@@ -9,7 +9,7 @@ import type {
   Registration,
   SupervisionEffects,
   SupervisionEventIn,
-  SupervisionNews,
+  SupervisionReport,
   SupervisionTerms,
   SupervisionWork,
 } from '../core/supervision/terms.ts';
@@ -22,7 +22,7 @@ export interface SupervisionOwner {
   ping(client: number): void;
   /** Notifies the client that its health checks have started. */
   started(client: number): void;
-  tell(news: SupervisionNews): void;
+  report(report: SupervisionReport): void;
 }
 
 type ClientEvent = Extract<SupervisionEventIn, { readonly client: number }>;
@@ -52,13 +52,13 @@ export class Supervision {
     const { registration, effects } = this.#core.register({ type: 'register', client, processId, terms, nowMs });
     this.#perform(effects);
     if (!registration.accepted) {
-      throw new NyxError('NYX_RING_REQUEST_INVALID', `${terms.name} cannot be supervised: ${registration.reason}.`);
+      throw new NyxError('NYX_RING_REQUEST_INVALID', `Cannot supervise ${terms.name}: ${registration.reason}.`);
     }
     if (terms.recovery === 'report' || processId === null) return registration;
     try {
       this.#processes.remember(terms.name, processId);
     } catch (error) {
-      this.onClient({ type: 'gone', client, withFarewell: true });
+      this.onClient({ type: 'gone', client, isClean: true });
       throw error;
     }
     return registration;
@@ -74,8 +74,8 @@ export class Supervision {
   }
 
   /** The vital processes that are unhealthy. */
-  get troubles(): SupervisionCore['troubles'] {
-    return this.#core.troubles;
+  get unhealthy(): SupervisionCore['unhealthy'] {
+    return this.#core.unhealthy;
   }
 
   view(): readonly SupervisedView[] {
@@ -116,7 +116,7 @@ export class Supervision {
         this.#processes.forget(work.name);
         break;
       case 'tell':
-        this.#owner.tell(work.event);
+        this.#owner.report(work.event);
         break;
       default:
         assertNever(work, 'all work of supervision is carried out');

@@ -61,7 +61,7 @@ class Host implements WatchdogDevice {
   async startRing(): Promise<Watchdog> {
     const facts = (): WatchdogFacts => {
       const answeredMs = Date.now() - (this.partitionedAtMs ?? Date.now());
-      return { troubles: [], isOperational: true, quorate: true, twoNode: false, runsResources: true, answeredMs };
+      return { unhealthy: [], isOperational: true, quorate: true, twoNode: false, runsResources: true, answeredMs };
     };
     const ring = new Watchdog({
       device: this,
@@ -126,7 +126,7 @@ async function restartedWithoutQuorum(): Promise<{ host: Host; ring: Watchdog }>
 
 it('a restarted ring takes the device over as soon as a quorum answers', async () => {
   const { host, ring } = await restartedWithoutQuorum();
-  expect(ring.view()).toMatchObject({ state: 'starved', reason: expect.stringContaining('no quorum has answered') });
+  expect(ring.view()).toMatchObject({ state: 'starved', reason: expect.stringContaining('no reply from a quorum') });
   host.partitionedAtMs = null;
   await vi.advanceTimersByTimeAsync(3 * TERMS.watchdogTimeoutMs);
   expect(ring.view().state).toBe('fed');

@@ -62,7 +62,7 @@ export class Watchdog {
    * device is opened later. An unusable device does not prevent startup and is not published.
    */
   async start(): Promise<void> {
-    this.#look();
+    this.#check();
     await this.#opening;
   }
 
@@ -77,14 +77,14 @@ export class Watchdog {
   }
 
   /** Stops feeding. The device is disarmed only if `inOrder` is true, which means that the node needs no fencing. */
-  end(inOrder: boolean): void {
+  end(isGraceful: boolean): void {
     if (this.#isEnded) return;
-    this.#perform(this.#core.step({ type: 'end', inOrder, nowMs: this.#owner.clock.nowMs() }));
+    this.#perform(this.#core.step({ type: 'end', isGraceful, nowMs: this.#owner.clock.nowMs() }));
     this.#isEnded = true;
     if (this.#timer) clearTimeout(this.#timer);
   }
 
-  #look(): void {
+  #check(): void {
     const { clock } = this.#owner;
     this.#perform(this.#core.step({ type: 'look', facts: this.#owner.facts(), nowMs: clock.nowMs() }));
   }
@@ -120,11 +120,11 @@ export class Watchdog {
       return;
     }
     if (effects.guard !== undefined) publish(effects.guard);
-    if (effects.told === null) log.log('warn', 'the watchdog is fed again', { device: device.path });
-    else if (effects.told !== undefined) {
+    if (effects.starvedReason === null) log.log('warn', 'resumed feeding the watchdog', { device: device.path });
+    else if (effects.starvedReason !== undefined) {
       log.log('error', 'the watchdog is not fed and will reset this host', {
         device: device.path,
-        reason: effects.told,
+        reason: effects.starvedReason,
       });
     }
     this.#arm(effects.againMs);
@@ -133,7 +133,7 @@ export class Watchdog {
   #giveUp(error: unknown): void {
     const { device, clock, log, publish } = this.#owner;
     const reason = error instanceof Error ? error.message : String(error);
-    log.log('error', 'the watchdog cannot be used; nothing resets this host when it hangs', {
+    log.log('error', 'the watchdog is unusable, so this host will not be reset if it hangs', {
       device: device?.path,
       reason,
     });
@@ -143,6 +143,6 @@ export class Watchdog {
 
   #arm(againMs: number | null): void {
     if (this.#timer) clearTimeout(this.#timer);
-    this.#timer = againMs === null ? null : setTimeout(() => this.#look(), againMs);
+    this.#timer = againMs === null ? null : setTimeout(() => this.#check(), againMs);
   }
 }

@@ -1,4 +1,4 @@
-import { PROOFS_TO_RISE } from '@nyx/membership/core/links/link-detector';
+import { REPLIES_FOR_LINK_UP } from '@nyx/membership/core/links/link-detector';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
@@ -32,7 +32,7 @@ export class FailedLinksNeedSeveralReplies implements Checker {
     if (trace.type === 'link-down' || !this.#failed.delete(key)) return;
     this.evaluations++;
     const arrived = this.#arrived.get(key) ?? 0;
-    if (arrived >= PROOFS_TO_RISE) return;
+    if (arrived >= REPLIES_FOR_LINK_UP) return;
     throw new Violation(
       this.property,
       `${process.name} marked link ${trace.link} to ${trace.peer} up after only ${arrived} packets, ` +

@@ -4,7 +4,7 @@
  *
  * The checker sees each supervision action before it is executed, and also polls all programs periodically.
  */
-import type { SupervisionNews, SupervisionWork } from '@nyx/membership/core/supervision/terms';
+import type { SupervisionReport, SupervisionWork } from '@nyx/membership/core/supervision/terms';
 import {
   type Program,
   type SupervisedPrograms,
@@ -138,7 +138,7 @@ export class SupervisionGuaranteesHold implements SupervisionListener {
     else if (work.type === 'tell') this.#onNotification(program, history, work.event);
   }
 
-  #onNotification(program: Program, history: History, { type }: SupervisionNews): void {
+  #onNotification(program: Program, history: History, { type }: SupervisionReport): void {
     if (type === 'missed') history.isMissed = true;
     if (type === 'recovered') Object.assign(history, { lacksQuorum: false, isMissed: false });
     if (type !== 'restarting') return;
@@ -149,7 +149,7 @@ export class SupervisionGuaranteesHold implements SupervisionListener {
   /** Checks that every failed program has been detected and that no healthy program is reported as failed. */
   look({ core, programs, isStalled, lastStallMs }: SupervisedPrograms): void {
     if (isStalled) return;
-    const troubles = new Set(core.troubles.map(({ name }) => name));
+    const troubles = new Set(core.unhealthy.map(({ name }) => name));
     for (const program of programs) {
       const history = this.#of(program);
       this.evaluations++;

@@ -116,7 +116,7 @@ export class SupervisedPrograms {
     program.client = null;
     this.#listener.onEnded(program);
     if (this.#children.delete(processId)) this.#later(EXIT_MS, () => this.#reportExit(program, processId));
-    if (client !== null) this.give({ type: 'gone', client, withFarewell: isGraceful });
+    if (client !== null) this.give({ type: 'gone', client, isClean: isGraceful });
   }
 
   /** Passes an event to the state machine, or queues it during a stall. */

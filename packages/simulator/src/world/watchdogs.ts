@@ -213,7 +213,7 @@ export class Watchdogs {
       answeredMs: member.node === node.id ? 0 : nowMs - body.answeredSentAtMs(member.node),
     }));
     return {
-      troubles: [],
+      unhealthy: [],
       isOperational: body.membership.state() === 'operational',
       quorate,
       twoNode,

@@ -5,7 +5,7 @@
  *
  * It stops nothing, and members with live state go on: the finding is a warning there.
  */
-import type { EstrangedPeer } from '@nyx/membership/client';
+import type { ConflictingPeer } from '@nyx/membership/client';
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 
@@ -15,7 +15,7 @@ import type { Replica } from '../replica/replica.ts';
  */
 const LISTENING_LOOKS = 10;
 
-function wordsFor({ node, address, isListed }: EstrangedPeer, replica: Replica): string {
+function wordsFor({ node, address, isListed }: ConflictingPeer, replica: Replica): string {
   if (isListed) {
     const self = replica.nameOf(replica.selfId);
     return `${replica.nameOf(node)} has quorum, and its node list does not include ${self}`;
@@ -38,7 +38,7 @@ export class FormerNodeWatch {
   }
 
   /** Takes what one look at the ring has shown. */
-  take(peers: readonly EstrangedPeer[], replica: Replica, effects: Effects): void {
+  take(peers: readonly ConflictingPeer[], replica: Replica, effects: Effects): void {
     const finding = peers.map((peer) => wordsFor(peer, replica)).join('; ') || null;
     const isNews = finding !== this.finding || this.#looksLeft === 1;
     this.finding = finding;

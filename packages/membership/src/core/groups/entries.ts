@@ -72,7 +72,7 @@ export interface GuardEntry {
 }
 
 /** The sender has waited long enough for a lost node's watchdog to have reset that node. */
-export interface ResetAwaitedEntry {
+export interface ResetWaitElapsedEntry {
   readonly type: 'reset-awaited';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
@@ -96,7 +96,7 @@ export type Entry =
   | PeerEntry
   | NodeLeaveEntry
   | GuardEntry
-  | ResetAwaitedEntry
+  | ResetWaitElapsedEntry
   | VotesEntry;
 
 const LEAVE_REASONS: readonly ClientLeaveReason[] = ['leave', 'process-died', 'too-slow'];

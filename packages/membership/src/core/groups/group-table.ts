@@ -8,14 +8,14 @@ export const sameMember = (left: GroupMember, right: GroupMember): boolean =>
 const byNodeThenClient = (left: GroupMember, right: GroupMember): number =>
   left.node - right.node || left.client - right.client;
 
-const NOBODY: readonly GroupMember[] = [];
+const NO_MEMBERS: readonly GroupMember[] = [];
 
 export class GroupTable {
   #groups = new Map<string, readonly GroupMember[]>();
 
   /** Returns the group's members sorted by node and client ID, or an empty list if the group does not exist. */
   members(group: string): readonly GroupMember[] {
-    return this.#groups.get(group) ?? NOBODY;
+    return this.#groups.get(group) ?? NO_MEMBERS;
   }
 
   /** Returns the sorted names of all non-empty groups. */

@@ -11,8 +11,8 @@ const guard = (node: typeof ONE, watchdogTimeoutMs = 5000, born = BORN) => ({
   detectionMs: 640,
 });
 
-describe('the guards that members know', () => {
-  it('are each member by its own word and absent nodes by the most cautious account of their last incarnation', () => {
+describe('published watchdog guarantees', () => {
+  it('come from each member itself, and from the most cautious report for an absent node', () => {
     const ledger = new GuardLedger(ONE);
     ledger.enter([ONE, TWO]);
     ledger.synchronise(
@@ -25,34 +25,34 @@ describe('the guards that members know', () => {
     expect(ledger.all()).toEqual([guard(ONE), guard(THREE, 9000)]);
   });
 
-  it('are told to new members: the own one and those of absent nodes', () => {
+  it('are sent to a new ring for this node and for absent nodes', () => {
     const ledger = new GuardLedger(ONE);
     ledger.setOwn(guard(ONE));
     ledger.enter([ONE, TWO, THREE]);
-    ledger.said(TWO, guard(TWO));
-    ledger.said(THREE, guard(THREE));
+    ledger.published(TWO, guard(TWO));
+    ledger.published(THREE, guard(THREE));
     ledger.enter([ONE, TWO]);
-    expect(ledger.tell()).toEqual([guard(ONE), guard(THREE)]);
+    expect(ledger.announcement()).toEqual([guard(ONE), guard(THREE)]);
   });
 
-  it('change by the word of the node itself alone', () => {
+  it('can be changed only by the node that they describe', () => {
     const ledger = new GuardLedger(ONE);
     ledger.enter([ONE, TWO, THREE]);
-    ledger.said(TWO, guard(TWO));
-    ledger.said(TWO, guard(THREE, 1));
+    ledger.published(TWO, guard(TWO));
+    ledger.published(TWO, guard(THREE, 1));
     expect(ledger.all()).toEqual([guard(TWO)]);
-    ledger.said(TWO, null);
+    ledger.published(TWO, null);
     expect(ledger.guardOf(TWO, BORN)).toBeNull();
   });
 
-  it('hold for the incarnation that published them', () => {
+  it('apply only to the incarnation that published them', () => {
     const ledger = new GuardLedger(ONE);
-    ledger.said(TWO, guard(TWO));
+    ledger.published(TWO, guard(TWO));
     expect(ledger.guardOf(TWO, incarnation(8))).toBeNull();
     expect(ledger.guardOf(TWO, BORN)).not.toBeNull();
   });
 
-  it('make a reset certain only once every member of the present ring has waited', () => {
+  it('confirm a reset only after every member of the current ring has waited', () => {
     const ledger = new GuardLedger(ONE);
     ledger.enter([ONE, TWO]);
     expect(ledger.waited(ONE, THREE, BORN)).toBe(false);

@@ -15,7 +15,7 @@ export interface GuardKnowledge extends GuardTerms {
 }
 
 /** The watchdog guarantees that one member announced when the ring formed. */
-export interface GuardsTold {
+export interface GuardsAnnounced {
   readonly sender: NodeId;
   readonly guards: readonly GuardKnowledge[];
 }
@@ -43,21 +43,21 @@ export class GuardLedger {
   }
 
   /** Returns the guarantees to announce in a new ring: this node's and those of absent nodes. */
-  tell(): readonly GuardKnowledge[] {
+  announcement(): readonly GuardKnowledge[] {
     const absent = [...this.#known.values()].filter(({ node }) => node !== this.#self && !this.#members.includes(node));
     return this.#own === null ? absent : [this.#own, ...absent];
   }
 
   /** Records a member's published watchdog guarantees. `null` withdraws them. */
-  said(sender: NodeId, guard: GuardKnowledge | null): void {
+  published(sender: NodeId, guard: GuardKnowledge | null): void {
     if (guard === null) this.#known.delete(sender);
     else if (guard.node === sender) this.#known.set(sender, guard);
   }
 
   /** Merges all members' announcements. `lastIncarnation` returns the agreed last incarnation of an absent node. */
-  synchronise(told: readonly GuardsTold[], lastIncarnation: (node: NodeId) => Incarnation | null): void {
+  synchronise(announced: readonly GuardsAnnounced[], lastIncarnation: (node: NodeId) => Incarnation | null): void {
     this.#known.clear();
-    for (const { sender, guards } of told) {
+    for (const { sender, guards } of announced) {
       for (const guard of guards) {
         const isOwnWord = guard.node === sender;
         const isOfAbsent = !this.#members.includes(guard.node) && lastIncarnation(guard.node) === guard.incarnation;

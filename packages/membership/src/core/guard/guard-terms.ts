@@ -34,5 +34,5 @@ export function resetWithinMs(terms: GuardTerms): number {
 }
 
 /** Explains why self-fencing is unsafe in a two-node cluster. */
-export const TWO_NODE_REFUSAL =
-  'with two-node each of the two is quorate by itself, so neither is reset by its watchdog when they lose each other';
+export const TWO_NODE_SELF_FENCING_PROBLEM =
+  'with two-node, each node is quorate on its own, so neither watchdog resets its node in a partition';

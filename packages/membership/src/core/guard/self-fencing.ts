@@ -18,7 +18,7 @@ export interface ResetPeer {
 export class SelfFencing {
   readonly #heardAtMs: (node: NodeId) => number;
   /** The peers that this node has already announced as reset in the current ring. */
-  readonly #said = new Set<string>();
+  readonly #announced = new Set<string>();
   #ring = '';
 
   /** `heardAtMs` returns when a node was last heard from, or else when this node started listening. */
@@ -30,10 +30,10 @@ export class SelfFencing {
    * Returns the peers whose reset time has passed (each once per ring) and the time of the next check. `atMs` is `null`
    * if no check is needed until the membership changes.
    */
-  look(view: MembershipView, nowMs: number): { readonly reset: readonly ResetPeer[]; readonly atMs: number | null } {
+  check(view: MembershipView, nowMs: number): { readonly reset: readonly ResetPeer[]; readonly atMs: number | null } {
     const { ring } = view.configuration;
     const ringName = `${ring.seq} ${ring.representative}`;
-    if (ringName !== this.#ring) this.#said.clear();
+    if (ringName !== this.#ring) this.#announced.clear();
     this.#ring = ringName;
     if (!view.quorum.quorate || view.quorum.twoNode) return { reset: [], atMs: null };
     const reset: ResetPeer[] = [];
@@ -42,13 +42,13 @@ export class SelfFencing {
       if (state !== 'lost' || incarnation === null) continue;
       const guard = view.guards.find((each) => each.node === node && each.incarnation === incarnation);
       const name = `${node} ${incarnation}`;
-      if (!guard || this.#said.has(name)) continue;
+      if (!guard || this.#announced.has(name)) continue;
       const dueMs = this.#heardAtMs(node) + resetWithinMs(guard);
       if (dueMs > nowMs) {
         atMs = atMs === null ? dueMs : Math.min(atMs, dueMs);
         continue;
       }
-      this.#said.add(name);
+      this.#announced.add(name);
       reset.push({ node, incarnation });
     }
     return { reset, atMs };

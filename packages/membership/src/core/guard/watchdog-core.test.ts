@@ -4,7 +4,7 @@ import { quorumAnsweredMs, WatchdogCore, type WatchdogEffects, type WatchdogFact
 const DETECTION_MS = 640;
 const TIMEOUT_MS = 10_000;
 const WELL: WatchdogFacts = {
-  troubles: [],
+  unhealthy: [],
   isOperational: true,
   quorate: true,
   twoNode: false,
@@ -23,7 +23,7 @@ function armed(hasBeenQuorate = false): (facts?: Partial<WatchdogFacts>, passMs?
 }
 
 describe('the watchdog', () => {
-  it('is published once it is armed, with its timeout and the time within which feeding stops', () => {
+  it('is published with its timeout and detection time once it is armed', () => {
     const core = new WatchdogCore(DETECTION_MS, false);
     expect(core.view(0).state).toBe('unusable');
     const { guard, againMs } = core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
@@ -34,25 +34,25 @@ describe('the watchdog', () => {
     expect(core.step({ type: 'look', facts: WELL, nowMs: 3 }).device).toBe('nothing');
   });
 
-  it('is fed on a node that was never quorate since its boot', () => {
+  it('is fed on a node that has not been quorate since boot', () => {
     const look = armed();
     for (let each = 0; each < 100; each += 1) {
       expect(look({ quorate: false, answeredMs: Number.POSITIVE_INFINITY }).device).toBe('feed');
     }
   });
 
-  it('is starved once a node that was quorate is not any more, unless it runs nothing', () => {
+  it('is not fed after the node loses quorum, unless the node runs no resources', () => {
     const look = armed();
     expect(look()).toMatchObject({ device: 'feed', rememberQuorate: true });
     expect(look().rememberQuorate).toBe(false);
     const lost = look({ quorate: false });
     expect(lost.device).toBe('nothing');
-    expect(lost.told).toContain('was quorate and is not');
+    expect(lost.starvedReason).toContain('has lost quorum');
     expect(look({ quorate: false, runsResources: false })).toMatchObject({ device: 'feed', told: null });
     expect(look()).toMatchObject({ device: 'feed' });
   });
 
-  it('is starved too where the node was quorate for a moment between two looks', () => {
+  it('is not fed if the node was briefly quorate between two checks', () => {
     const core = new WatchdogCore(DETECTION_MS, false);
     core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
     expect(core.step({ type: 'quorate' }).rememberQuorate).toBe(true);
@@ -61,11 +61,11 @@ describe('the watchdog', () => {
     expect(core.step({ type: 'look', facts, nowMs: 1 }).device).toBe('nothing');
   });
 
-  it('knows after a restart within one boot that the node was quorate', () => {
+  it('remembers across a process restart that the node was quorate', () => {
     expect(armed(true)({ quorate: false }).device).toBe('nothing');
   });
 
-  it('is starved where no quorum has answered in time, whatever the membership still says', () => {
+  it('is not fed if no quorum has replied in time, even if the membership is still quorate', () => {
     const look = armed();
     look();
     expect(look({ answeredMs: DETECTION_MS }).device).toBe('feed');
@@ -74,17 +74,17 @@ describe('the watchdog', () => {
     expect(look({ answeredMs: DETECTION_MS + 1, runsResources: false }).device).toBe('feed');
   });
 
-  it('is starved while a vital process is not well, quorate or not', () => {
+  it('is not fed while a vital process is unhealthy, regardless of quorum', () => {
     const look = armed();
-    const troubles = [{ name: 'nyx-manager', reason: 'it is silent' }];
-    expect(look({ troubles, runsResources: false })).toMatchObject({
+    const unhealthy = [{ name: 'nyx-manager', reason: 'it is silent' }];
+    expect(look({ unhealthy, runsResources: false })).toMatchObject({
       device: 'nothing',
-      told: 'nyx-manager is not well: it is silent',
+      told: 'nyx-manager is unhealthy: it is silent',
     });
     expect(look().device).toBe('feed');
   });
 
-  it('is starved where the ring does not form any more, and not while it merely forms', () => {
+  it('is fed while a ring is forming, but not if that takes too long', () => {
     const look = armed();
     look();
     for (let passedMs = 0; passedMs < 30_000; passedMs += 1000) {
@@ -93,18 +93,18 @@ describe('the watchdog', () => {
     expect(look({ isOperational: false }).device).toBe('nothing');
   });
 
-  it('is disarmed at an orderly end alone', () => {
-    for (const inOrder of [true, false]) {
+  it('is disarmed only on graceful shutdown', () => {
+    for (const isGraceful of [true, false]) {
       const core = new WatchdogCore(DETECTION_MS, false);
       core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
-      expect(core.step({ type: 'end', inOrder, nowMs: 1 }).device).toBe(inOrder ? 'disarm' : 'nothing');
+      expect(core.step({ type: 'end', isGraceful, nowMs: 1 }).device).toBe(isGraceful ? 'disarm' : 'nothing');
     }
   });
 });
 
-describe('what a quorum has answered', () => {
+describe('the age of the last quorum reply', () => {
   const member = (answeredMs: number, votes = 1) => ({ votes, answeredMs });
-  it('is as old as the oldest answer that the quorum cannot do without', () => {
+  it('is the age of the oldest reply that is needed for quorum', () => {
     expect(quorumAnsweredMs([member(900), member(0), member(50)], 2)).toBe(50);
     expect(quorumAnsweredMs([member(900), member(0), member(50)], 3)).toBe(900);
     expect(quorumAnsweredMs([member(0, 1), member(70, 2)], 1)).toBe(0);

@@ -25,7 +25,7 @@ const FORMING_MS_MIN = 30_000;
 
 /** A snapshot of this node's health. */
 export interface WatchdogFacts {
-  readonly troubles: readonly { readonly name: string; readonly reason: string }[];
+  readonly unhealthy: readonly { readonly name: string; readonly reason: string }[];
   readonly isOperational: boolean;
   readonly quorate: boolean;
   /** True in two-node mode, where one node is a quorum and no reply from a peer is needed. */
@@ -43,7 +43,7 @@ export type WatchdogInput =
   /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
   /** The ring process is exiting. `inOrder` is true for a graceful shutdown, after which the node needs no fencing. */
-  | { readonly type: 'end'; readonly inOrder: boolean; readonly nowMs: number };
+  | { readonly type: 'end'; readonly isGraceful: boolean; readonly nowMs: number };
 
 export interface WatchdogEffects {
   /**
@@ -56,7 +56,7 @@ export interface WatchdogEffects {
   /** If true, record until the next boot that the node has been quorate. */
   readonly rememberQuorate: boolean;
   /** A change to log: the reason why feeding stopped, or `null` if it resumed. */
-  readonly told?: string | null;
+  readonly starvedReason?: string | null;
   /** Milliseconds until the next check, or `null` for no further check. */
   readonly againMs: number | null;
 }
@@ -101,16 +101,16 @@ export class WatchdogCore {
         return { ...NOTHING, rememberQuorate };
       }
       case 'look':
-        return this.#look(input.facts, input.nowMs);
+        return this.#check(input.facts, input.nowMs);
       case 'end':
-        return this.#unusableFor === null && input.inOrder ? { ...NOTHING, device: 'disarm' } : NOTHING;
+        return this.#unusableFor === null && input.isGraceful ? { ...NOTHING, device: 'disarm' } : NOTHING;
     }
   }
 
   view(nowMs: number): WatchdogView {
     if (this.#timeoutMs === null) {
       const isWaiting = this.#unusableFor === null && this.#starvedFor !== null;
-      const reason = this.#unusableFor ?? this.#starvedFor ?? 'it was not opened yet';
+      const reason = this.#unusableFor ?? this.#starvedFor ?? 'not opened yet';
       return { state: isWaiting ? 'starved' : 'unusable', timeoutMs: null, reason, fedMsAgo: null };
     }
     const state = this.#starvedFor === null ? 'fed' : 'starved';
@@ -131,39 +131,39 @@ export class WatchdogCore {
     return { watchdogTimeoutMs, detectionMs: this.#detectionMs };
   }
 
-  #look(facts: WatchdogFacts, nowMs: number): WatchdogEffects {
+  #check(facts: WatchdogFacts, nowMs: number): WatchdogEffects {
     if (this.#unusableFor !== null) return NOTHING;
     if (facts.isOperational || this.#operationalAtMs === null) this.#operationalAtMs = nowMs;
     const rememberQuorate = facts.quorate && facts.isOperational && !this.#hasBeenQuorate;
     this.#hasBeenQuorate ||= rememberQuorate;
     const reason = this.#reasonToStarve(facts, nowMs);
-    const told = (reason === null) === (this.#starvedFor === null) ? {} : { told: reason };
+    const starvedReason = (reason === null) === (this.#starvedFor === null) ? {} : { starvedReason: reason };
     this.#starvedFor = reason;
     if (this.#timeoutMs === null) {
       const next = reason === null ? { device: 'open' as const } : { againMs: OPEN_RETRY_MS };
-      return { ...NOTHING, ...next, rememberQuorate, ...told };
+      return { ...NOTHING, ...next, rememberQuorate, ...starvedReason };
     }
     if (reason === null) this.#fedAtMs = nowMs;
     return {
       device: reason === null ? 'feed' : 'nothing',
       rememberQuorate,
       againMs: Math.min(FEED_MS_MAX, this.#timeoutMs / FEEDS_PER_TIMEOUT),
-      ...told,
+      ...starvedReason,
     };
   }
 
   #reasonToStarve(facts: WatchdogFacts, nowMs: number): string | null {
-    const [trouble] = facts.troubles;
-    if (trouble) return `${trouble.name} is not well: ${trouble.reason}`;
+    const [failed] = facts.unhealthy;
+    if (failed) return `${failed.name} is unhealthy: ${failed.reason}`;
     if (!this.#hasBeenQuorate || !facts.runsResources) return null;
     const formingMs = nowMs - (this.#operationalAtMs ?? nowMs);
     if (formingMs > Math.max(FORMING_MS_MIN, FORMING_DETECTIONS * this.#detectionMs)) {
-      return `the ring has not formed for ${Math.round(formingMs)} ms`;
+      return `no ring has formed for ${Math.round(formingMs)} ms`;
     }
-    if (!facts.quorate) return 'this node runs resources, was quorate and is not any more';
+    if (!facts.quorate) return 'this node runs resources and has lost quorum';
     if (facts.twoNode || facts.answeredMs <= this.#detectionMs) return null;
     const since = Number.isFinite(facts.answeredMs) ? `for ${Math.round(facts.answeredMs)} ms` : 'yet';
-    return `this node runs resources, and no quorum has answered it ${since}`;
+    return `this node runs resources and has had no reply from a quorum ${since}`;
   }
 }
 

@@ -19,7 +19,7 @@ import type { LinksTrace } from './links-io.ts';
 import type { PeerLinks } from './peer-links.ts';
 
 /** Size of the key cache for unverified sessions, which lets a handshake derive each key only once. */
-const STRANGE_KEYS_MAX = 32;
+const UNVERIFIED_KEYS_MAX = 32;
 /** Maximum key derivations per heartbeat interval, so that a flood of forged sessions cannot exhaust the CPU. */
 export const DERIVATIONS_MAX = 64;
 
@@ -57,7 +57,7 @@ export const isSameTag = (a: Uint8Array, b: Uint8Array): boolean =>
 export class DatagramAdmission {
   readonly #options: AdmissionOptions;
   #keyring: Keyring;
-  readonly #strangeKeys = new Map<string, SessionKey>();
+  readonly #unverifiedKeys = new Map<string, SessionKey>();
   #derivationsLeft = DERIVATIONS_MAX;
 
   constructor(options: AdmissionOptions) {
@@ -67,7 +67,7 @@ export class DatagramAdmission {
 
   replaceKeyring(keyring: Keyring): void {
     this.#keyring = keyring;
-    this.#strangeKeys.clear();
+    this.#unverifiedKeys.clear();
   }
 
   /** Resets the key derivation budget for a new interval. */
@@ -86,13 +86,13 @@ export class DatagramAdmission {
     if (!reading.ok) return this.#refuseUnreadable(peer, sourceAddress, reading, nowMs);
     const { header } = reading;
     if (!isSameTag(header.clusterTag, this.#keyring.clusterTag)) {
-      return this.#refuse('other-cluster', peer.node.name, 'it belongs to a cluster of another name', nowMs);
+      return this.#refuse('other-cluster', peer.node.name, 'it belongs to a cluster with a different name', nowMs);
     }
     if (header.sender !== peer.id) {
       return this.#refuse(
         'wrong-sender',
         sourceAddress,
-        `it says that it is node ${header.sender}, but this is the address of ${peer.node.name}`,
+        `it claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`,
         nowMs,
       );
     }
@@ -100,7 +100,7 @@ export class DatagramAdmission {
       return this.#refuse(
         'wrong-recipient',
         peer.node.name,
-        `it sends to node ${header.recipient}, but this is node ${this.#options.self}`,
+        `its datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`,
         nowMs,
       );
     }
@@ -108,7 +108,7 @@ export class DatagramAdmission {
       return this.#refuse(
         'wrong-link',
         peer.node.name,
-        `it sends on link ${header.link} to the address of link ${link}`,
+        `its datagrams for link ${header.link} arrive on link ${link}`,
         nowMs,
       );
     }
@@ -116,7 +116,7 @@ export class DatagramAdmission {
       return this.#refuse(
         'unknown-key',
         peer.node.name,
-        `its key is ${header.keyId}; this node has ${this.#keyring.keyIds.join(' and ')}`,
+        `it uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`,
         nowMs,
       );
     }
@@ -129,13 +129,13 @@ export class DatagramAdmission {
     const window = isProven ? accepted.windows[header.link] : undefined;
     if (isProven && !window) return this.#drop('wrong-link');
     if (window && !window.isFresh(header.counter)) return this.#drop('replayed');
-    const key = isProven ? this.#provenKey(peer, header, accepted.keys) : this.#strangeKey(peer, header);
+    const key = isProven ? this.#provenKey(peer, header, accepted.keys) : this.#unverifiedKey(peer, header);
     if (!key) return this.#drop('session-flood');
     const { bytes } = datagram;
     const sealed = bytes.subarray(HEADER_BYTES);
     const opened = key.open(nonceOf(header.counter), bytes.subarray(0, HEADER_BYTES), sealed);
     if (!opened) {
-      const words = 'its datagrams are damaged or forged: their seal does not fit';
+      const words = 'its datagrams fail authentication, so they are corrupted or forged';
       return this.#refuse('not-authentic', peer.node.name, words, datagram.nowMs);
     }
     window?.mark(header.counter);
@@ -157,17 +157,17 @@ export class DatagramAdmission {
     return key;
   }
 
-  #strangeKey(peer: PeerLinks, header: DatagramHeader): SessionKey | null {
+  #unverifiedKey(peer: PeerLinks, header: DatagramHeader): SessionKey | null {
     let name = `${peer.id} ${header.keyId}`;
     for (const byte of header.session) name += ` ${byte}`;
-    const known = this.#strangeKeys.get(name);
+    const known = this.#unverifiedKeys.get(name);
     if (known) return known;
     if (this.#derivationsLeft === 0) return null;
     this.#derivationsLeft -= 1;
     const key = this.#keyring.derive(header.keyId, peer.id, header.session);
-    this.#strangeKeys.set(name, key);
-    const oldest = this.#strangeKeys.keys().next().value;
-    if (this.#strangeKeys.size > STRANGE_KEYS_MAX && oldest !== undefined) this.#strangeKeys.delete(oldest);
+    this.#unverifiedKeys.set(name, key);
+    const oldest = this.#unverifiedKeys.keys().next().value;
+    if (this.#unverifiedKeys.size > UNVERIFIED_KEYS_MAX && oldest !== undefined) this.#unverifiedKeys.delete(oldest);
     return key;
   }
 
@@ -178,10 +178,10 @@ export class DatagramAdmission {
     nowMs: number,
   ): Admission {
     if (reading.reason === 'unknown-format') {
-      const words = `it sends datagrams of format ${reading.format}; this node knows format ${DATAGRAM_FORMAT}`;
+      const words = `it uses datagram format ${reading.format}, but this node supports format ${DATAGRAM_FORMAT}`;
       return this.#refuse('unknown-format', peer.node.name, words, nowMs);
     }
-    return this.#refuse(reading.reason, sourceAddress, 'its datagrams are too short or malformed to be of Nyx', nowMs);
+    return this.#refuse(reading.reason, sourceAddress, 'its datagrams are truncated or are not Nyx datagrams', nowMs);
   }
 
   #drop(reason: DropReason): Admission {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LinksWorld, type NodeSetup, type Travelling } from '../../../test/links-world.ts';
 import { CHALLENGE_LIFETIME_MS } from '../protection/handshake.ts';
-import { ESTRANGED_MS } from './conflicting-peers.ts';
+import { CONFLICT_EXPIRY_MS } from './conflicting-peers.ts';
 
 const [STAYING, FORMER] = [0, 1];
 const FORMER_FOUND = [{ node: 2, address: expect.stringMatching(/^10\.0\.\d\.2$/), isListed: false }];
@@ -14,14 +14,14 @@ function list(world: LinksWorld, ...indexes: readonly number[]): void {
 }
 
 /** Creates two nodes, of which only the second lists the other. The nodes in `quorate` have quorum. */
-function estranged(quorate: readonly number[], former: NodeSetup = {}): LinksWorld {
+function conflicting(quorate: readonly number[], former: NodeSetup = {}): LinksWorld {
   const world = new LinksWorld([{}, former]);
   list(world, STAYING);
   for (const index of quorate) world.at(index).core.noteQuorum(true);
   return world;
 }
 
-const found = (world: LinksWorld, index: number) => world.at(index).core.view(world.nowMs).estrangedPeers;
+const found = (world: LinksWorld, index: number) => world.at(index).core.view(world.nowMs).conflictingPeers;
 
 /** Records all datagrams sent from now on. */
 function record(world: LinksWorld): readonly Travelling[] {
@@ -47,8 +47,8 @@ describe('two nodes with conflicting node lists', () => {
     ['ignore an unlisted node that is inquorate', [STAYING], [], STAYING_FOUND],
     ['ignore being unlisted by an inquorate node', [FORMER], FORMER_FOUND, []],
   ])('%s, and bring up no link', (_, quorate, byStaying, byFormer) => {
-    const world = estranged(quorate);
-    world.run(3 * ESTRANGED_MS);
+    const world = conflicting(quorate);
+    world.run(3 * CONFLICT_EXPIRY_MS);
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([byStaying, byFormer]);
     expect(world.nodes.flatMap(({ events }) => events)).toEqual([]);
   });
@@ -63,15 +63,15 @@ describe('two nodes with conflicting node lists', () => {
   });
 
   it('forget a silent unlisted node, but remember being unlisted by a silent peer', () => {
-    const world = estranged([STAYING, FORMER]);
+    const world = conflicting([STAYING, FORMER]);
     world.run(2000);
     world.passes = () => false;
-    world.run(ESTRANGED_MS + 10);
+    world.run(CONFLICT_EXPIRY_MS + 10);
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], STAYING_FOUND]);
   });
 
   it('clear the conflict once the missing node is added', () => {
-    const world = estranged([STAYING, FORMER]);
+    const world = conflicting([STAYING, FORMER]);
     world.run(2000);
     list(world, STAYING, FORMER);
     world.runUntil(() => world.nodes.every(({ events }) => events.length > 0), 2000);
@@ -81,7 +81,7 @@ describe('two nodes with conflicting node lists', () => {
 
 describe('an attacker without the cluster key', () => {
   it('is ignored and gets no reply', () => {
-    const world = estranged([STAYING, FORMER], { keys: [new Uint8Array(32).fill(9)] });
+    const world = conflicting([STAYING, FORMER], { keys: [new Uint8Array(32).fill(9)] });
     const recorded = record(world);
     world.run(5000);
     expect([found(world, STAYING), found(world, FORMER)]).toEqual([[], []]);
@@ -89,7 +89,7 @@ describe('an attacker without the cluster key', () => {
   });
 
   it('cannot fool a restarted node with replayed datagrams', () => {
-    const world = estranged([STAYING, FORMER]);
+    const world = conflicting([STAYING, FORMER]);
     const recorded = record(world);
     world.run(3000);
     world.onSent = () => {};
@@ -101,16 +101,16 @@ describe('an attacker without the cluster key', () => {
   });
 
   it('cannot make a removed node appear alive by replaying its datagrams', () => {
-    const world = estranged([STAYING, FORMER]);
+    const world = conflicting([STAYING, FORMER]);
     const recorded = record(world);
     world.run(3000);
-    const endMs = world.nowMs + 2 * CHALLENGE_LIFETIME_MS + ESTRANGED_MS;
+    const endMs = world.nowMs + 2 * CHALLENGE_LIFETIME_MS + CONFLICT_EXPIRY_MS;
     while (world.nowMs <= endMs) replay(world, recorded);
     expect(found(world, STAYING)).toEqual([]);
   });
 
   it('gets only one reply to a flood of replayed datagrams', () => {
-    const world = estranged([STAYING]);
+    const world = conflicting([STAYING]);
     const recorded = record(world);
     world.passes = () => false;
     world.run(1000);

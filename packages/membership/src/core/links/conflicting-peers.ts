@@ -7,7 +7,7 @@
  * exchange.
  */
 import type { NodeId, Random } from '@nyx/foundation';
-import type { EstrangedPeer } from '../../contract.ts';
+import type { ConflictingPeer } from '../../contract.ts';
 import { type DatagramHeader, decodeHeader, HEADER_BYTES, nonceOf } from '../protection/datagram-header.ts';
 import { Handshake } from '../protection/handshake.ts';
 import { type ArrivedDatagram, isSameTag } from './admission.ts';
@@ -16,7 +16,7 @@ import type { LinkSender } from './link-sender.ts';
 import type { PeerLinks } from './peer-links.ts';
 
 /** A quorate unlisted node reports once per second. It is considered gone after this long without a report. */
-export const ESTRANGED_MS = 10_000;
+export const CONFLICT_EXPIRY_MS = 10_000;
 /**
  * Rate limit, so that a flood cannot slow down the listed nodes. In each interval, each message type is answered once
  * per node and link, and at most `DERIVATIONS_MAX` keys are derived.
@@ -26,12 +26,12 @@ const DERIVATIONS_MAX = 64;
 
 const NOTHING = new Uint8Array(0);
 
-export class Estrangement {
+export class ConflictingPeers {
   readonly #sender: LinkSender;
   readonly #random: Random;
   /** Used only to issue challenges and verify their echoes. It never receives a hello, so it accepts no session. */
   #challenges: Handshake | null = null;
-  readonly #found = new Map<NodeId, EstrangedPeer & { readonly untilMs: number }>();
+  readonly #found = new Map<NodeId, ConflictingPeer & { readonly untilMs: number }>();
   #interval = { endMs: Number.NEGATIVE_INFINITY, derivations: 0, answered: new Set<string>() };
 
   constructor(sender: LinkSender, random: Random) {
@@ -43,7 +43,7 @@ export class Estrangement {
    * Handles a rejected datagram. If it is from an unlisted node, replies with a challenge and a notice that the node is
    * not listed.
    */
-  takeRefused(datagram: ArrivedDatagram): void {
+  onRejected(datagram: ArrivedDatagram): void {
     const { link, sourceAddress: address, nowMs } = datagram;
     const reading = decodeHeader(datagram.bytes);
     if (!reading.ok || !this.#isFromUnlisted(reading.header, link)) return;
@@ -53,7 +53,7 @@ export class Estrangement {
     this.#challenges ??= this.#newChallenges(nowMs);
     if (message.type === 'settings-report') {
       if (message.quorate && this.#challenges.isFresh(message.echo, nowMs))
-        this.#found.set(node, { node, address, isListed: false, untilMs: nowMs + ESTRANGED_MS });
+        this.#found.set(node, { node, address, isListed: false, untilMs: nowMs + CONFLICT_EXPIRY_MS });
       return;
     }
     // Rate-limit per message type. A node with an old session still sends heartbeats, which must not use up the reply
@@ -71,7 +71,7 @@ export class Estrangement {
    * the peer comes up, because silence does not show that its node list changed. An inquorate peer is ignored: it may
    * just have been off when this node was added.
    */
-  takeDenial(peer: PeerLinks, report: SettingsReport, link: number, nowMs: number): void {
+  onNotListed(peer: PeerLinks, report: SettingsReport, link: number, nowMs: number): void {
     this.#sender.reportSettings(peer, link, nowMs);
     if (!report.quorate) return;
     const address = peer.node.addresses[link] ?? '';
@@ -84,7 +84,7 @@ export class Estrangement {
   }
 
   /** Returns the conflicting peers, sorted by node ID. */
-  view(nowMs: number): readonly EstrangedPeer[] {
+  view(nowMs: number): readonly ConflictingPeer[] {
     return [...this.#found.values()]
       .filter(({ node, isListed, untilMs }) => nowMs < untilMs && isListed === this.#lists(node))
       .map(({ node, address, isListed }) => ({ node, address, isListed }))

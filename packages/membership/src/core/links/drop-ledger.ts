@@ -68,7 +68,7 @@ export class DropLedger {
   }
 
   /** Clears the rejections recorded for `peer`, because it has been accepted. */
-  absolve(peer: string): void {
+  clearRejections(peer: string): void {
     for (const [key, refusal] of this.#refusals) if (refusal.peer === peer) this.#refusals.delete(key);
   }
 

@@ -4,14 +4,14 @@
  * A "proof" is a heartbeat from the peer that echoes a newer local heartbeat than any before, which shows that the link
  * works in both directions. A one-way link is therefore down on both sides. An echo of a heartbeat older than the
  * suspicion timeout is not a proof. Stalls of the local event loop do not count against the peer, up to a limit: see
- * {@link LinkDetector.excuse}.
+ * {@link LinkDetector.discountStall}.
  */
 import type { Heartbeat } from './link-codec.ts';
 
 /**
  * Consecutive heartbeat replies needed to bring a failed link back up. The first link-up in a session needs only one.
  */
-export const PROOFS_TO_RISE = 3;
+export const REPLIES_FOR_LINK_UP = 3;
 const SENT_REMEMBERED = 256;
 const ROUND_TRIP_WEIGHT = 1 / 8;
 
@@ -30,7 +30,7 @@ export class LinkDetector {
   /** Start of the suspicion timer: the last valid reply, moved forward by the duration of local stalls. */
   #silentSinceMs: number;
   #proofsInRow = 0;
-  #hasRisen = false;
+  #hasBeenUp = false;
   #state: LinkState = 'down';
   #changedAtMs: number;
   #roundTripUs: number | null = null;
@@ -83,7 +83,7 @@ export class LinkDetector {
     this.#provenAtMs = nowMs;
     this.#silentSinceMs = nowMs;
     this.#proofsInRow = 0;
-    this.#hasRisen = false;
+    this.#hasBeenUp = false;
     this.#roundTripUs = null;
     this.#answeredSentAtMs = Number.NEGATIVE_INFINITY;
     if (this.#state === 'up') this.#fall(nowMs);
@@ -118,9 +118,9 @@ export class LinkDetector {
     this.#silentSinceMs = nowMs;
     if (this.#state === 'up') return 'proof';
     this.#proofsInRow += 1;
-    if (this.#hasRisen && this.#proofsInRow < PROOFS_TO_RISE) return 'proof';
+    if (this.#hasBeenUp && this.#proofsInRow < REPLIES_FOR_LINK_UP) return 'proof';
     this.#state = 'up';
-    this.#hasRisen = true;
+    this.#hasBeenUp = true;
     this.#changedAtMs = nowMs;
     return 'rise';
   }
@@ -143,7 +143,7 @@ export class LinkDetector {
   /**
    * Discounts a local stall of `stalledMs` from the suspicion timer. After a long stall, the timer restarts from zero.
    */
-  excuse(stalledMs: number, restartsWindow: boolean, nowMs: number): void {
+  discountStall(stalledMs: number, restartsWindow: boolean, nowMs: number): void {
     this.#silentSinceMs = restartsWindow ? nowMs : Math.min(nowMs, this.#silentSinceMs + stalledMs);
   }
 

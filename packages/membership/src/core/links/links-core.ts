@@ -11,7 +11,7 @@ import type { FrameToSend } from '../boundary.ts';
 import { Handshake } from '../protection/handshake.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
-import { Estrangement } from './conflicting-peers.ts';
+import { ConflictingPeers } from './conflicting-peers.ts';
 import { DropLedger } from './drop-ledger.ts';
 import { type Fragment, type Heartbeat, type Hello, type SettingsReport, sessionMark } from './link-codec.ts';
 import { LinkSender } from './link-sender.ts';
@@ -26,7 +26,7 @@ import {
   selfAmong,
 } from './links-io.ts';
 import { PeerLinks } from './peer-links.ts';
-import { DENIAL, describeDifferences, settingsText } from './settings-comparison.ts';
+import { describeDifferences, NOT_LISTED_REASON, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
 /**
@@ -51,7 +51,7 @@ export class LinksCore {
   readonly #ledger = new DropLedger();
   readonly #stallMeter: StallMeter;
   readonly #admission: DatagramAdmission;
-  readonly #estrangement: Estrangement;
+  readonly #conflictingPeers: ConflictingPeers;
   /** The peers, sorted by node ID. */
   #peers: readonly PeerLinks[] = [];
   readonly #peerByAddress = new Map<string, PeerLinks>();
@@ -71,7 +71,7 @@ export class LinksCore {
     const { heartbeatIntervalMs, suspicionTimeoutMs } = configuration.timing;
     this.#stallMeter = new StallMeter(suspicionTimeoutMs, heartbeatIntervalMs);
     this.#random = random;
-    this.#estrangement = new Estrangement(this.#sender, random);
+    this.#conflictingPeers = new ConflictingPeers(this.#sender, random);
     this.#listPeers(nowMs);
     this.#admission = new DatagramAdmission({
       self: configuration.self,
@@ -174,7 +174,7 @@ export class LinksCore {
       links: this.#peers.flatMap((peer) => peer.view(self.addresses, nowMs)),
       drops: this.drops(),
       refusedPeers: this.#ledger.refusedPeers(nowMs),
-      estrangedPeers: this.#estrangement.view(nowMs),
+      conflictingPeers: this.#conflictingPeers.view(nowMs),
       stalls: this.#stallMeter.view(nowMs),
       suspicionTimeoutMs: this.suspicionTimeoutMs(nowMs),
     };
@@ -238,7 +238,7 @@ export class LinksCore {
     const { link, nowMs } = datagram;
     const admission = this.#admission.admit(datagram);
     if (!admission.admitted) {
-      this.#estrangement.takeRefused(datagram);
+      this.#conflictingPeers.onRejected(datagram);
       if (admission.trace) this.#trace(admission.trace);
       if (admission.wantsHello) this.#sender.answerWithHello(admission.wantsHello, link, nowMs);
       return;
@@ -298,7 +298,7 @@ export class LinksCore {
 
   /** Accepts a peer's new session and discards all state of its previous one. */
   #admit(peer: PeerLinks, nowMs: number): void {
-    this.#ledger.absolve(peer.node.name);
+    this.#ledger.clearRejections(peer.node.name);
     if (peer.isReachable) this.#suspect(peer);
     peer.restart(nowMs);
     const incarnation = peer.handshake.accepted?.incarnation;
@@ -319,7 +319,7 @@ export class LinksCore {
     const gapMs = peer.isInDoubt(link, nowMs) ? detector.silentMs(nowMs) : null;
     const finding = detector.onHeartbeat(heartbeat, echoesUs, nowMs);
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
-    if (finding !== 'nothing' && peer.isCalledSilent) this.#tellSilence(peer, false);
+    if (finding !== 'nothing' && peer.isReportedSilent) this.#reportSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
     // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips instead of a
     // few heartbeat intervals.
@@ -359,10 +359,10 @@ export class LinksCore {
   #onLinkUp(peer: PeerLinks, link: number): void {
     const roundTripUs = peer.detectors[link]?.roundTripUs ?? null;
     this.#trace({ type: 'link-up', peer: peer.node.name, link, roundTripUs });
-    this.#estrangement.forget(peer.id);
+    this.#conflictingPeers.forget(peer.id);
     // Datagrams from the peer's old addresses were sent while only one side had been reconfigured, so clear those
     // rejections.
-    for (const address of peer.formerAddresses) this.#ledger.absolve(address);
+    for (const address of peer.formerAddresses) this.#ledger.clearRejections(address);
     const session = peer.handshake.accepted;
     if (peer.isReachable || !session) return;
     peer.isReachable = true;
@@ -387,9 +387,11 @@ export class LinksCore {
 
   #onSettingsReport(peer: PeerLinks, report: SettingsReport, link: number, nowMs: number): void {
     if (!peer.handshake.isFresh(report.echo, nowMs)) return;
-    if (report.denies) this.#estrangement.takeDenial(peer, report, link, nowMs);
+    if (report.denies) this.#conflictingPeers.onNotListed(peer, report, link, nowMs);
     const { settings } = this.#configuration;
-    const differences = report.denies ? DENIAL : describeDifferences(settings, report.settings, peer.node.name);
+    const differences = report.denies
+      ? NOT_LISTED_REASON
+      : describeDifferences(settings, report.settings, peer.node.name);
     if (differences === '') return;
     this.#traceIfAny(this.#ledger.refuse('settings-differ', peer.node.name, differences, nowMs));
   }
@@ -425,7 +427,7 @@ export class LinksCore {
       this.#trace({ type: 'stalled', stallMs: Math.round(latenessMs) });
     }
     for (const peer of this.#peers) {
-      for (const detector of peer.detectors) detector.excuse(latenessMs, finding === 'stalled', nowMs);
+      for (const detector of peer.detectors) detector.discountStall(latenessMs, finding === 'stalled', nowMs);
     }
   }
 
@@ -442,7 +444,7 @@ export class LinksCore {
         this.#failLink(peer, link, nowMs);
       });
       if (peer.isReachable && !peer.hasLinkUp) this.#suspect(peer);
-      if (peer.isReachable && !peer.isCalledSilent && peer.silentAtMs <= nowMs) this.#tellSilence(peer, true);
+      if (peer.isReachable && !peer.isReportedSilent && peer.silentAtMs <= nowMs) this.#reportSilence(peer, true);
     }
   }
 
@@ -455,9 +457,9 @@ export class LinksCore {
     this.#trace({ type: 'link-down', peer: peer.node.name, link, silentMs });
   }
 
-  #tellSilence(peer: PeerLinks, isSilent: boolean): void {
+  #reportSilence(peer: PeerLinks, isSilent: boolean): void {
     const incarnation = peer.handshake.accepted?.incarnation;
-    peer.isCalledSilent = isSilent;
+    peer.isReportedSilent = isSilent;
     if (incarnation !== undefined) this.#effects.silences.push({ node: peer.id, incarnation, isSilent });
   }
 
@@ -474,7 +476,7 @@ export class LinksCore {
       for (const detector of peer.detectors) {
         if (detector.state === 'up') earliestMs = Math.min(earliestMs, detector.silentAtMs(timeoutMs));
       }
-      if (peer.isReachable && !peer.isCalledSilent) earliestMs = Math.min(earliestMs, peer.silentAtMs);
+      if (peer.isReachable && !peer.isReportedSilent) earliestMs = Math.min(earliestMs, peer.silentAtMs);
     }
     return Math.max(nowMs + 1, earliestMs);
   }

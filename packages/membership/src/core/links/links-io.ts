@@ -5,7 +5,7 @@
  * Addresses have no port: each link uses one port that is the same on all nodes.
  */
 import { assert, type Incarnation, type NodeId, type NodeName } from '@nyx/foundation';
-import type { DropCounters, EstrangedPeer, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
+import type { ConflictingPeer, DropCounters, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
 import type { FrameToSend, LinkEvent } from '../boundary.ts';
 
 /** Maximum number of links between two nodes. */
@@ -120,7 +120,7 @@ export interface LinksView {
   readonly links: readonly LinkView[];
   readonly drops: DropCounters;
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
-  readonly estrangedPeers: readonly EstrangedPeer[];
+  readonly conflictingPeers: readonly ConflictingPeer[];
   /** Recent event loop stalls, newest first. */
   readonly stalls: readonly StallView[];
   /** The effective suspicion timeout: the configured value, increased after local event loop stalls. */

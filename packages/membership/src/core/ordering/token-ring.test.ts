@@ -65,7 +65,7 @@ class Member {
   }
 
   /** Receives a token with the given field overrides. Returns the types of the frames sent in response. */
-  takeToken(news: Partial<TokenFrame> = {}): readonly string[] {
+  takeToken(overrides: Partial<TokenFrame> = {}): readonly string[] {
     this.#tokenSeq += 10;
     const token: TokenFrame = {
       type: 'token',
@@ -77,7 +77,7 @@ class Member {
       retransmit: [],
       framesInRotation: 1,
       idleRotations: 0,
-      ...news,
+      ...overrides,
     };
     expect(this.ring.onToken(token)).toBe(null);
     return this.sent();
@@ -96,13 +96,13 @@ class Member {
   }
 }
 
-describe('the token of a ring of two', () => {
+describe('the token in a two-node ring', () => {
   let member = new Member(2, 2);
   beforeEach(() => {
     member = new Member(2, 2);
   });
 
-  test('stays for a moment with who was given a short message, and takes the answer along', () => {
+  test('is held briefly after a short message, so that the reply can be sent immediately', () => {
     member.hear(100);
     expect(member.takeToken()).toEqual([]);
     member.queue.push(content(10));
@@ -110,7 +110,7 @@ describe('the token of a ring of two', () => {
     expect(member.sent()).toEqual(['message', 'token']);
   });
 
-  test('goes on when the moment has passed, and when it is asked for', () => {
+  test('is forwarded when the hold expires or the peer requests it', () => {
     member.hear(100);
     member.takeToken();
     member.ring.onHoldFired();
@@ -121,7 +121,7 @@ describe('the token of a ring of two', () => {
     expect(member.sent()).toEqual(['token']);
   });
 
-  test('goes on at once behind long messages, behind none, and while a safe one waits', () => {
+  test('is not held after a long message, after no message, or while a safe message is pending', () => {
     expect(member.takeToken()).toEqual(['token']);
     member.hear(5000);
     expect(member.takeToken()).toEqual(['token']);
@@ -129,7 +129,7 @@ describe('the token of a ring of two', () => {
     expect(member.takeToken()).toEqual(['token']);
   });
 
-  test('is asked for by who has sent a short message and has another, and not behind a long one', () => {
+  test('is requested by a member that last sent a short message, but not a long one', () => {
     member.queue.push(content(100));
     expect(member.takeToken()).toEqual(['message', 'token']);
     member.ring.wake();
@@ -142,19 +142,19 @@ describe('the token of a ring of two', () => {
     expect(member.sent()).toEqual([]);
   });
 
-  test('goes on at once in larger rings, where the answer may come from anyone', () => {
+  test('is not held in larger rings, where any member may reply', () => {
     const ofThree = new Member(2, 3);
     ofThree.hear(100);
     expect(ofThree.takeToken()).toEqual(['token']);
   });
 });
 
-describe('a member that lacks a message', () => {
+describe('a member that is missing a message', () => {
   const takeTokens = (member: Member, count: number, aru: number): void => {
     for (let turn = 0; turn < count; turn++) member.takeToken({ seq: aru + 1, aru, aruMember: nodeId(3) });
   };
 
-  test('is given up once the ring has waited for it for long, without a break', () => {
+  test('is marked as failed to receive after too many rotations without progress', () => {
     const member = new Member(2, 3);
     takeTokens(member, ROTATIONS, 1);
     expect(member.ring.memberFailedToReceive).toBeNull();
@@ -164,7 +164,7 @@ describe('a member that lacks a message', () => {
     expect(member.ring.memberFailedToReceive).toBeNull();
   });
 
-  test('is not given up for what was made good, however often that happens', () => {
+  test('is not marked as failed if it always catches up in time', () => {
     const member = new Member(2, 3);
     for (let aru = 1; aru < 4; aru++) {
       takeTokens(member, ROTATIONS, aru);
@@ -173,8 +173,8 @@ describe('a member that lacks a message', () => {
   });
 });
 
-describe('what a member at fault has put on the token does not stay there:', () => {
-  test('a request for what all hold', () => {
+describe('invalid token fields from a faulty member are cleared:', () => {
+  test('a retransmission request for a message that all members have', () => {
     const member = new Member(2, 3);
     member.hear(100);
     member.takeToken();
@@ -185,7 +185,7 @@ describe('what a member at fault has put on the token does not stay there:', () 
     expect(member.passedOn?.retransmit).toEqual([]);
   });
 
-  test('frames of a rotation in which nobody has sent any', () => {
+  test('a nonzero frame count after an idle rotation', () => {
     const member = new Member(1, 3);
     member.takeToken({ framesInRotation: 80 });
     member.takeToken({ framesInRotation: 80 });

@@ -4,44 +4,44 @@ import { ExpectedVotes } from './expected-votes.ts';
 
 const [ONE, TWO] = [nodeId(1), nodeId(2)];
 
-describe('expected votes that are set while running', () => {
-  it('are effective only once they are durable on every member', () => {
+describe('expected votes set at runtime', () => {
+  it('take effect only once every member has persisted them', () => {
     const votes = new ExpectedVotes(3, null);
     votes.enter([ONE, TWO]);
     const set = { version: votes.nextVersion, votes: 5 };
     expect(votes.proposed(set)).toEqual(set);
     expect(votes.stored(ONE, set)).toBe(false);
-    expect(votes.inForce).toBe(3);
+    expect(votes.effective).toBe(3);
     expect(votes.stored(TWO, set)).toBe(true);
-    expect(votes.inForce).toBe(5);
+    expect(votes.effective).toBe(5);
   });
 
-  it('are refused where they are fewer than the votes of all nodes, or come too late', () => {
+  it('are rejected if they are below the total votes or have a stale version', () => {
     const votes = new ExpectedVotes(3, { version: 4, votes: 5 });
     votes.enter([ONE]);
     expect(votes.proposed({ version: 9, votes: 2 })).toBeNull();
     expect(votes.proposed({ version: 4, votes: 7 })).toBeNull();
-    expect(votes.inForce).toBe(5);
+    expect(votes.effective).toBe(5);
   });
 
-  it('are the largest that any member goes by until the latest is durable on all', () => {
+  it('use the largest value of any member until all have persisted the latest', () => {
     const votes = new ExpectedVotes(3, { version: 1, votes: 7 });
     votes.enter([ONE, TWO]);
     const latest = { version: 2, votes: 5 };
     expect(
       votes.synchronise([
-        { member: ONE, set: votes.tell() },
+        { member: ONE, set: votes.announcement() },
         { member: TWO, set: latest },
       ]),
     ).toEqual(latest);
-    expect(votes.inForce).toBe(7);
+    expect(votes.effective).toBe(7);
     votes.storedHere(latest);
     expect(votes.stored(ONE, latest)).toBe(true);
-    expect(votes.inForce).toBe(5);
-    expect(votes.tell()).toEqual(latest);
+    expect(votes.effective).toBe(5);
+    expect(votes.announcement()).toEqual(latest);
   });
 
-  it('of two partitions that set different numbers become one, alike for both', () => {
+  it('converge to the same value when two partitions with different values merge', () => {
     const sets = [
       { member: ONE, set: { version: 1, votes: 4 } },
       { member: TWO, set: { version: 1, votes: 6 } },
@@ -50,26 +50,26 @@ describe('expected votes that are set while running', () => {
       const votes = new ExpectedVotes(3, own.set);
       votes.enter([ONE, TWO]);
       const stores = votes.synchronise(sets);
-      expect(votes.inForce).toBe(6);
+      expect(votes.effective).toBe(6);
       expect(stores).toEqual(own.member === ONE ? { version: 1, votes: 6 } : null);
       expect(votes.stored(ONE, { version: 1, votes: 6 })).toBe(true);
-      expect(votes.inForce).toBe(6);
+      expect(votes.effective).toBe(6);
     }
   });
 
-  it('count as proposed anew where the disk of one member had them only when their ring was over', () => {
+  it('are proposed again if a member persisted them only after the ring ended', () => {
     const votes = new ExpectedVotes(3, null);
     votes.enter([ONE, TWO]);
     const late = { version: 1, votes: 5 };
     expect(votes.adopt(late)).toEqual(late);
     expect(votes.stored(ONE, late)).toBe(false);
     expect(votes.stored(TWO, late)).toBe(true);
-    expect(votes.inForce).toBe(5);
+    expect(votes.effective).toBe(5);
     expect(votes.adopt(late)).toBeNull();
     expect(votes.adopt({ version: 2, votes: 1 })).toBeNull();
   });
 
-  it('are accepted alike by all, whatever each has on its disk', () => {
+  it('are accepted regardless of what the local node has persisted', () => {
     const votes = new ExpectedVotes(3, null);
     votes.enter([ONE, TWO]);
     votes.storedHere({ version: 1, votes: 5 });
@@ -77,37 +77,37 @@ describe('expected votes that are set while running', () => {
     expect(votes.proposed(set)).toEqual(set);
   });
 
-  it('can go back to the votes of all nodes', () => {
+  it('can be reset to the total votes', () => {
     const votes = new ExpectedVotes(3, { version: 1, votes: 5 });
     votes.enter([ONE]);
     const set = { version: votes.nextVersion, votes: 3 };
     votes.proposed(set);
     votes.stored(ONE, set);
-    expect(votes.inForce).toBe(3);
+    expect(votes.effective).toBe(3);
   });
 
-  it('are those of all nodes where none were set, also while members have heard of different nodes', () => {
+  it('default to the total votes, even while members have different node lists', () => {
     const votes = new ExpectedVotes(1, null);
     votes.enter([ONE, TWO]);
     const ahead = { version: 0, votes: 2 };
-    const told = [
-      { member: ONE, set: votes.tell() },
+    const announced = [
+      { member: ONE, set: votes.announcement() },
       { member: TWO, set: ahead },
     ];
     // A default value is not persisted, because it would still apply after nodes are removed.
-    expect(votes.synchronise(told)).toBeNull();
-    expect(votes.inForce).toBe(2);
+    expect(votes.synchronise(announced)).toBeNull();
+    expect(votes.effective).toBe(2);
     votes.configure(3);
-    expect(votes.inForce).toBe(3);
+    expect(votes.effective).toBe(3);
     votes.configure(2);
-    expect(votes.inForce).toBe(2);
+    expect(votes.effective).toBe(2);
   });
 
-  it('that were set stay while they are no fewer than the votes of other nodes', () => {
+  it('keep a set value unless the total votes exceed it', () => {
     const votes = new ExpectedVotes(2, { version: 1, votes: 4 });
     votes.configure(3);
-    expect(votes.inForce).toBe(4);
+    expect(votes.effective).toBe(4);
     votes.configure(5);
-    expect(votes.inForce).toBe(5);
+    expect(votes.effective).toBe(5);
   });
 });

@@ -44,7 +44,7 @@ export class ExpectedVotes {
   }
 
   /** The effective expected votes. */
-  get inForce(): number {
+  get effective(): number {
     return this.#effective.votes;
   }
 
@@ -54,7 +54,7 @@ export class ExpectedVotes {
   }
 
   /** Returns the value to announce in a new ring. */
-  tell(): SetVotes {
+  announcement(): SetVotes {
     return this.#durable;
   }
 
@@ -100,12 +100,12 @@ export class ExpectedVotes {
   /**
    * Merges the values announced by all members of a new ring. Returns the value that this node must persist, or `null`.
    */
-  synchronise(told: readonly { readonly member: NodeId; readonly set: SetVotes }[]): SetVotes | null {
-    const sets = told.map(({ set }) => set).filter((set) => this.#isPossible(set));
+  synchronise(announced: readonly { readonly member: NodeId; readonly set: SetVotes }[]): SetVotes | null {
+    const sets = announced.map(({ set }) => set).filter((set) => this.#isPossible(set));
     const [first] = sets;
     if (first === undefined) return null;
     const latest = sets.reduce((best, set) => (isLater(set, best) ? set : best), first);
-    const stored = told.filter(({ set }) => set.version === latest.version && set.votes === latest.votes);
+    const stored = announced.filter(({ set }) => set.version === latest.version && set.votes === latest.votes);
     this.#effective = { version: latest.version, votes: Math.max(...sets.map(({ votes }) => votes)) };
     // No operator has set a value. Any difference means that the members do not all have the same node list yet.
     if (latest.version === 0) return null;

@@ -3,7 +3,7 @@ import { type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ClusterNode, QuorumOptions } from '../ring/options.ts';
-import { Quorum, quorumContradiction } from './quorum.ts';
+import { Quorum, quorumOptionsProblem } from './quorum.ts';
 
 const makeNodes = (votes: readonly number[]): readonly ClusterNode[] =>
   votes.map((each, index) => ({ id: nodeId(index + 1), name: nodeName(`n${index + 1}`), votes: each }));
@@ -36,10 +36,10 @@ const scenario = fc
     const members = nodes.filter((_, index) => present[index]).map((node) => node.id);
     return { nodes, members, options: { twoNode, waitForAll: false, expectedVotes } };
   })
-  .filter(({ nodes, options }) => quorumContradiction(nodes, options) === null);
+  .filter(({ nodes, options }) => quorumOptionsProblem(nodes, options) === null);
 
 describe('quorum', () => {
-  test('equals the oracle', () => {
+  test('matches the reference implementation', () => {
     fc.assert(
       fc.property(scenario, ({ nodes, members, options }) => {
         const view = new Quorum(nodes, options, false).view(members);
@@ -50,7 +50,7 @@ describe('quorum', () => {
     );
   });
 
-  test('of two partitions without a common member at most one is quorate, except with two-node', () => {
+  test('never makes two disjoint partitions quorate, except with two-node', () => {
     fc.assert(
       fc.property(scenario, ({ nodes, members, options }) => {
         fc.pre(!options.twoNode);
@@ -61,7 +61,7 @@ describe('quorum', () => {
     );
   });
 
-  test('wait-for-all withholds quorum until all were members at once, says for whom, and asks to be remembered once', () => {
+  test('wait-for-all blocks quorum until all nodes are members at once, and names the missing nodes', () => {
     const nodes = makeNodes([1, 1, 1]);
     const [first, second, third] = nodes.map((node) => node.id) as [NodeId, NodeId, NodeId];
     const quorum = new Quorum(nodes, { ...MAJORITY, waitForAll: true }, false);
@@ -74,7 +74,7 @@ describe('quorum', () => {
     expect(quorum.view([first])).toMatchObject({ quorate: false });
   });
 
-  test('wait-for-all can be ended, which is news once, and never where nobody waits', () => {
+  test('canceling wait-for-all reports a change only once, and only if the node was waiting', () => {
     const nodes = makeNodes([1, 1]);
     const [first] = nodes.map((node) => node.id) as [NodeId];
     const quorum = new Quorum(nodes, { twoNode: true, waitForAll: true, expectedVotes: null }, false);
@@ -85,12 +85,12 @@ describe('quorum', () => {
     expect(new Quorum(nodes, MAJORITY, false).endWaitForAll()).toBe(false);
   });
 
-  test('wait-for-all that was satisfied in this boot does not wait again', () => {
+  test('wait-for-all does not wait again once it has been satisfied since boot', () => {
     const nodes = makeNodes([1, 1]);
     const quorum = new Quorum(nodes, { twoNode: true, waitForAll: true, expectedVotes: null }, true);
     expect(quorum.view([nodeId(1)])).toMatchObject({
       quorate: true,
-      reason: 'Quorate: 1 of 2 expected votes is present, and with two-node one is a quorum.',
+      reason: 'Quorate: 1 of 2 expected votes is present, and two-node needs only 1.',
     });
   });
 
@@ -99,12 +99,12 @@ describe('quorum', () => {
     ['exactly one vote', [1, 2], { ...MAJORITY, twoNode: true }],
     ['expected votes are always 2', [1, 1], { twoNode: true, waitForAll: true, expectedVotes: 3 }],
     ['two partitions could both be quorate', [1, 1, 1], { ...MAJORITY, expectedVotes: 2 }],
-    ['whole number from 1', [1, 1, 1], { ...MAJORITY, expectedVotes: 0.5 }],
+    ['must be a positive integer', [1, 1, 1], { ...MAJORITY, expectedVotes: 0.5 }],
     ['at least one node must have a vote', [0, 0], MAJORITY],
-    ['votes are whole numbers', [1.5, 1], MAJORITY],
+    ['votes must be non-negative integers', [1.5, 1], MAJORITY],
     ['at least one node', [], MAJORITY],
   ];
-  test.each(refused)('refuses what cannot be: %s', (words, votes, options) => {
-    expect(quorumContradiction(makeNodes(votes), options)).toContain(words);
+  test.each(refused)('rejects invalid options: %s', (words, votes, options) => {
+    expect(quorumOptionsProblem(makeNodes(votes), options)).toContain(words);
   });
 });

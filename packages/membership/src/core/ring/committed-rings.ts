@@ -28,7 +28,7 @@ export class CommittedRings {
   }
 
   /** Records that all `members` have accepted the commit token of ring `seq`. */
-  seenToTake(members: readonly NodeId[], seq: number): void {
+  recordCommit(members: readonly NodeId[], seq: number): void {
     for (const node of members) this.#ofPeers.set(node, seq);
   }
 
@@ -50,7 +50,7 @@ export class CommittedRings {
    * True if `from` sent this join before it accepted its latest known commit token, or before it entered the ring that
    * it last announced.
    */
-  isOfThePast(from: NodeId, { ringSeq, committedSeq }: JoinFrame): boolean {
+  isStale(from: NodeId, { ringSeq, committedSeq }: JoinFrame): boolean {
     return committedSeq < (this.#ofPeers.get(from) ?? 0) || ringSeq < (this.#announced.get(from) ?? 0);
   }
 }

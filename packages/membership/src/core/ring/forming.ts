@@ -15,7 +15,7 @@ import { planRecovery } from './recovery-plan.ts';
 import type { RingContext } from './ring-context.ts';
 
 /** Placeholder for a message that can no longer be retransmitted. It does not decode as a frame. */
-const BEYOND_RECALL = Uint8Array.of(0);
+const LOST_MESSAGE = Uint8Array.of(0);
 
 export interface FormingHooks {
   /** Returns this node's previous ring. */
@@ -72,7 +72,7 @@ export class Forming {
     const { self } = this.#context;
     const formation = this.#formation;
     if (formation === null) {
-      this.#onFirstSight(from, token, candidates);
+      this.#onFirstRotation(from, token, candidates);
       return;
     }
     if (!isOwnCommit(formation, token)) {
@@ -101,7 +101,7 @@ export class Forming {
     const token = this.#waiting;
     if (token === null || this.#formation !== null) return false;
     this.#waiting = null;
-    this.#onFirstSight(token.ring.representative, token, candidates);
+    this.#onFirstRotation(token.ring.representative, token, candidates);
     return this.#formation !== null;
   }
 
@@ -145,14 +145,14 @@ export class Forming {
     this.#waiting = null;
   }
 
-  #onFirstSight(from: NodeId, token: CommitTokenFrame, candidates: readonly NodeId[]): void {
+  #onFirstRotation(from: NodeId, token: CommitTokenFrame, candidates: readonly NodeId[]): void {
     const { reservation, committed, options, self, outbox } = this.#context;
     const own = token.members.find((member) => member.node === self);
     const { seq, representative } = token.ring;
-    const isNews = token.rotation === 1 && own?.holdings === null && representative !== self;
+    const isNew = token.rotation === 1 && own?.holdings === null && representative !== self;
     const formatKnown = options.formats.min <= token.format && token.format <= options.formats.max;
     const last = Math.max(this.#hooks.oldRing().id.seq, committed.own);
-    if (!isNews || !formatKnown || !this.#context.isPlausible(seq) || seq <= last) {
+    if (!isNew || !formatKnown || !this.#context.isPlausible(seq) || seq <= last) {
       this.#context.drop(from, 'stale');
       return;
     }
@@ -206,7 +206,7 @@ export class Forming {
     const members = token.members.flatMap(({ node, holdings }) =>
       holdings ? [{ node, incarnation: holdings.incarnation }] : [],
     );
-    const owed = [...plan.own];
+    const toRecover = [...plan.own];
     const { store } = this.#hooks.oldRing();
     const tokenRing = new TokenRing({
       self,
@@ -216,12 +216,12 @@ export class Forming {
       outbox,
       source: () => {
         if (this.recovering?.tokenRing !== tokenRing) return this.#hooks.source();
-        const seq = owed.shift();
+        const seq = toRecover.shift();
         const message = seq === undefined ? undefined : store.get(seq);
         if (seq === undefined) return null;
         // The message may have been discarded because a faulty member claimed that all members had it. Send a
         // placeholder to keep the planned message count, so that only this message is lost.
-        return { recovered: message?.encoded ?? BEYOND_RECALL };
+        return { recovered: message?.encoded ?? LOST_MESSAGE };
       },
       onVisit: () => {
         const recovering = this.recovering;

@@ -98,7 +98,7 @@ export interface GuardChanged {
 }
 
 /** This node has waited long enough for a lost node's watchdog to have reset that node. */
-export interface ResetAwaited {
+export interface ResetWaitElapsed {
   readonly type: 'reset-awaited';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
@@ -153,7 +153,7 @@ export type RingEvent =
   | ClientMulticast
   | FencedReported
   | GuardChanged
-  | ResetAwaited
+  | ResetWaitElapsed
   | VotesExpected
   | VotesStored
   | WaitForAllEnded

@@ -12,7 +12,7 @@ import type { NodeId } from '@nyx/foundation';
 import type { RingId } from '../../contract.ts';
 import { type AnnouncementFrame, ringKey } from './frames.ts';
 
-interface Neighbour {
+interface Neighbor {
   /** The ring that the node announced, or `null` if it is forming one. */
   readonly ring: RingId | null;
   readonly members: readonly NodeId[];
@@ -32,7 +32,7 @@ const BACKOFF_INTERVALS_MAX = 64;
 
 export class MergeDetector {
   readonly #intervalMs: number;
-  readonly #neighbours = new Map<NodeId, Neighbour>();
+  readonly #neighbours = new Map<NodeId, Neighbor>();
   readonly #backoffs = new Map<NodeId, Backoff>();
 
   constructor(intervalMs: number) {
@@ -99,7 +99,7 @@ export class MergeDetector {
     return (this.#backoffs.get(node)?.untilMs ?? Number.NEGATIVE_INFINITY) > nowMs;
   }
 
-  #fresh(node: NodeId, nowMs: number): Neighbour | null {
+  #fresh(node: NodeId, nowMs: number): Neighbor | null {
     const neighbour = this.#neighbours.get(node);
     if (neighbour === undefined || nowMs - neighbour.atMs > this.#intervalMs * FRESH_INTERVALS) return null;
     return neighbour;

@@ -6,7 +6,7 @@ import type { AnnouncementFrame, JoinFrame } from './frames.ts';
 import { MergeDetector } from './merge-detector.ts';
 import type { RingContext } from './ring-context.ts';
 
-export class Neighbourhood {
+export class Neighborhood {
   readonly #context: RingContext;
   readonly #merge: MergeDetector;
   #asked: readonly NodeId[] = [];

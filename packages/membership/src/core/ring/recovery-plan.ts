@@ -38,12 +38,12 @@ export function planRecovery(self: NodeId, members: readonly CommitMember[]): Re
   let messageCount = 0;
   let plan: Omit<RecoveryPlan, 'messageCount'> | null = null;
   for (const group of groups) {
-    const owed = owedMessages(group);
-    if (owed === null) return null;
-    messageCount += owed.length;
+    const toRecover = messagesToRecover(group);
+    if (toRecover === null) return null;
+    messageCount += toRecover.length;
     if (!group.members.some((member) => member.node === self)) continue;
     plan = {
-      own: owed.filter(({ holder }) => holder === self).map(({ seq }) => seq),
+      own: toRecover.filter(({ holder }) => holder === self).map(({ seq }) => seq),
       transitional: group.members.map((member) => member.node),
       safeUpTo: Math.max(...group.members.map((member) => member.holdings.safe)),
     };
@@ -63,17 +63,17 @@ function groupByOldRing(members: readonly CommitMember[]): readonly OldRingGroup
   return [...groups.values()];
 }
 
-function owedMessages({ members }: OldRingGroup): readonly { seq: number; holder: NodeId }[] | null {
+function messagesToRecover({ members }: OldRingGroup): readonly { seq: number; holder: NodeId }[] | null {
   const low = Math.min(...members.map((member) => member.holdings.aru));
   const high = Math.max(...members.map((member) => member.holdings.high));
   if (high - low > MESSAGES_PER_RING_MAX) return null;
-  const owed: { seq: number; holder: NodeId }[] = [];
+  const toRecover: { seq: number; holder: NodeId }[] = [];
   for (let seq = low + 1; seq <= high; seq++) {
     const holders = members.filter(({ holdings }) => holds(holdings, seq));
     const [holder] = holders;
-    if (holder !== undefined && holders.length < members.length) owed.push({ seq, holder: holder.node });
+    if (holder !== undefined && holders.length < members.length) toRecover.push({ seq, holder: holder.node });
   }
-  return owed;
+  return toRecover;
 }
 
 const holds = ({ aru, high, missing }: OldRingHoldings, seq: number): boolean =>

@@ -41,7 +41,7 @@ export class RingContext {
    * Moves toward another ring whose sequence number is too far ahead to accept at once. A faulty member may have pushed
    * that ring ahead in steps, so this node catches up the same way: one maximum jump per durable reservation.
    */
-  followFromAfar(): void {
+  catchUpSequence(): void {
     this.reservation.foresee(this.reservation.reach + RING_SEQ_JUMP_MAX);
   }
 
@@ -67,7 +67,7 @@ export class RingContext {
     const own = this.options.formats;
     if (formats.min <= own.max && own.min <= formats.max) return true;
     if (known?.min !== formats.min || known.max !== formats.max) {
-      const reason = `it speaks ring formats ${formats.min} to ${formats.max}, this node ${own.min} to ${own.max}`;
+      const reason = `it supports ring formats ${formats.min} to ${formats.max}, this node ${own.min} to ${own.max}`;
       this.outbox.trace({ type: 'peer-refused', node, reason });
     }
     this.drop(node, 'format-unknown');

@@ -12,7 +12,7 @@ import { RESERVATION_BLOCK, SequenceReservation } from './sequence-reservation.t
 const ids = (...nodes: readonly number[]): readonly NodeId[] => nodes.map(nodeId);
 
 describe('gather sets', () => {
-  test('consensus takes the same two sets from everybody who was not given up', () => {
+  test('reach consensus when all non-failed nodes have sent the same sets', () => {
     const sets = new GatherSets(nodeId(1), ids(2, 3), []);
     expect(sets.hasConsensus).toBe(false);
     expect(sets.receive(nodeId(2), ids(1, 2, 3), [])).toBe('agreed');
@@ -24,14 +24,14 @@ describe('gather sets', () => {
     expect(sets.candidates).toEqual(ids(1, 2));
   });
 
-  test('who gives this node up is given up', () => {
+  test('mark a node as failed if it has marked the local node as failed', () => {
     const sets = new GatherSets(nodeId(1), ids(2, 3), []);
     expect(sets.receive(nodeId(3), ids(1, 2, 3), ids(1))).toBe('changed');
     expect(sets.failed).toEqual(ids(3));
     expect(sets.receive(nodeId(3), ids(1, 2, 3), ids(1))).toBe('ignored');
   });
 
-  test('the sets only grow, whatever is received, and this node is never given up', () => {
+  test('only grow, and never mark the local node as failed', () => {
     const nodes = fc.uniqueArray(fc.integer({ min: 1, max: 5 }).map(nodeId), { maxLength: 5 });
     const step = fc.record({ from: fc.integer({ min: 2, max: 5 }).map(nodeId), proc: nodes, failed: nodes });
     fc.assert(
@@ -70,7 +70,7 @@ describe('recovery plan', () => {
     return { incarnation: incarnation(1), oldRing, aru, high, safe: 0, missing };
   }
 
-  test('what anyone of an old ring holds all its members hold afterwards, and all plans have one length', () => {
+  test('gives all members of an old ring the same messages, with the same count in every plan', () => {
     fc.assert(
       fc.property(fc.array(member, { minLength: 2, maxLength: 5 }), (drawn) => {
         const members: CommitMember[] = drawn.map(({ ring, held: seqs }, index) => ({
@@ -93,7 +93,7 @@ describe('recovery plan', () => {
     );
   });
 
-  test('claims that would owe too much are no plan', () => {
+  test('is rejected if a member claims too many messages', () => {
     const greedy = { ...holdings(0, []), high: 10_000_000 };
     const members = [
       { node: nodeId(1), holdings: holdings(0, [1]) },
@@ -128,7 +128,7 @@ describe('merge detector', () => {
   };
   const reached = (...nodes: readonly number[]): ReadonlySet<NodeId> => new Set(ids(...nodes));
 
-  test('merges with a ring only when each of its members has announced it and everyone reaches everyone', () => {
+  test('merges only if all members of the other ring announce it and all nodes reach each other', () => {
     const detector = new MergeDetector(100);
     announce(detector, [[3, 4]], { 3: [1, 2, 4], 4: [1, 2, 3] });
     expect(detector.candidates(ids(1, 2), reached(2, 3, 4), 0)).toEqual([3, 4]);
@@ -137,19 +137,19 @@ describe('merge detector', () => {
     expect(detector.candidates(ids(1, 2), reached(2, 3, 4), 0)).toEqual([]);
   });
 
-  test('of rings that do not reach each other it takes the one with the lowest member', () => {
+  test('prefers the ring with the lowest node ID if the rings cannot reach each other', () => {
     const detector = new MergeDetector(100);
     announce(detector, [[4], [3]], { 3: [1, 2], 4: [1, 2] });
     expect(detector.candidates(ids(1, 2), reached(2, 3, 4), 0)).toEqual([3]);
   });
 
-  test('an old announcement is not believed', () => {
+  test('ignores an expired announcement', () => {
     const detector = new MergeDetector(100);
     announce(detector, [[3]], { 3: [1, 2] });
     expect(detector.candidates(ids(1, 2), reached(2, 3), 301)).toEqual([]);
   });
 
-  test('who does not come along is asked again after ever longer times, which begin anew once it has come', () => {
+  test('backs off exponentially after failed merges and resets after a successful one', () => {
     const detector = new MergeDetector(100);
     const asks = (nowMs: number): boolean => {
       detector.announced(
@@ -178,7 +178,7 @@ describe('merge detector', () => {
 });
 
 describe('sequence reservation', () => {
-  test('no number is covered before its reservation is durable, and a restart takes all of it for used', () => {
+  test('covers a number only once it is durable, and skips the whole reservation after a restart', () => {
     const reservation = new SequenceReservation(0);
     expect(reservation.covers(1)).toBe(false);
     const upTo = reservation.due();
@@ -191,7 +191,7 @@ describe('sequence reservation', () => {
     expect(new SequenceReservation(upTo ?? 0).highest).toBe(upTo);
   });
 
-  test('a number that is foreseen is reserved, and used up by nothing before', () => {
+  test("reserves ahead for another ring's number without raising the highest used number", () => {
     const reservation = new SequenceReservation(0);
     reservation.reserved(reservation.due() ?? 0);
     reservation.foresee(1_000_000);
@@ -203,7 +203,7 @@ describe('sequence reservation', () => {
     expect(reservation.highest).toBe(0);
   });
 
-  test('the next block is asked for while at least half a block is left', () => {
+  test('requests the next block while at least half a block is left', () => {
     const reservation = new SequenceReservation(0);
     reservation.reserved(reservation.due() ?? 0);
     for (let seq = 1; seq < 20 * RESERVATION_BLOCK; seq++) {
@@ -222,7 +222,7 @@ describe('peer ledger', () => {
   const stateOf = (ledger: PeerLedger, node: number): string | undefined =>
     ledger.absent().find((peer) => peer.node === node)?.state;
 
-  test('a peer is never seen, then lost, and left where it had said so', () => {
+  test('reports a peer as never-seen, then as lost, or as left after a graceful leave', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10)], 1);
     expect(ledger.absent().map((peer) => peer.state)).toEqual(['never-seen', 'never-seen']);
@@ -233,7 +233,7 @@ describe('peer ledger', () => {
     expect([stateOf(ledger, 2), stateOf(ledger, 3)]).toEqual(['lost', 'left']);
   });
 
-  test('that a peer had left says nothing of how it goes the next time', () => {
+  test('reports a peer as lost even if its previous incarnation left gracefully', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10), member(2, 20)], 1);
     ledger.leaves(nodeId(2));
@@ -245,7 +245,7 @@ describe('peer ledger', () => {
     expect(stateOf(ledger, 2)).toBe('lost');
   });
 
-  test('fencing holds for its incarnation alone, also where it is told before the loss', () => {
+  test('applies fencing only to its incarnation, even if reported before the node is lost', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10), member(2, 20)], 2);
     expect(ledger.fenced(nodeId(2), at(19))).toBe(false);
@@ -257,7 +257,7 @@ describe('peer ledger', () => {
     expect(stateOf(ledger, 2)).toBe('lost');
   });
 
-  test('a member that restarts is lost in its old incarnation, even where both rings have the node', () => {
+  test('tracks the new incarnation of a member that restarts between two rings', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10), member(2, 20)], 2);
     ledger.enter([member(1, 10), member(2, 21)], 3);
@@ -273,7 +273,7 @@ describe('peer ledger', () => {
     state,
   });
 
-  test('of partitions the one that met the later incarnation is believed, and of one incarnation fenced outranks left and lost', () => {
+  test('prefers the later incarnation on merge, and fenced over left and lost', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10)], 6);
     expect(ledger.synchronise([knowledge(30, 5, 'lost'), knowledge(30, 4, 'fenced'), knowledge(29, 4, 'left')])).toBe(
@@ -284,7 +284,7 @@ describe('peer ledger', () => {
     expect(ledger.absent().find((peer) => peer.node === 3)).toMatchObject({ state: 'lost', incarnation: 31 });
   });
 
-  test('who enters a ring lives, whatever was reported of it before', () => {
+  test('clears the fenced state of a node that joins a new ring', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10), member(2, 20)], 2);
     ledger.fenced(nodeId(2), at(20));
@@ -293,7 +293,7 @@ describe('peer ledger', () => {
     expect(stateOf(ledger, 2)).toBe('lost');
   });
 
-  test('of starts beside the ring the one with the later rings counts, whatever their incarnations and whoever is heard first', () => {
+  test('orders incarnations by ring sequence number, regardless of ID and arrival order', () => {
     const starts = fc.uniqueArray(fc.integer({ min: 1, max: 1000 }), { minLength: 2, maxLength: 4 });
     fc.assert(
       fc.property(starts, fc.infiniteStream(fc.nat()), (incarnations, order) => {
@@ -315,7 +315,7 @@ describe('peer ledger', () => {
     );
   });
 
-  test('that a start was fenced is not forgotten for what others say of it later', () => {
+  test('keeps an incarnation fenced despite later reports that it is lost', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10)], 6);
     ledger.learn(knowledge(30, 4, 'fenced'));
@@ -325,15 +325,15 @@ describe('peer ledger', () => {
     expect(ledger.absent().find((peer) => peer.node === 3)).toMatchObject({ state: 'lost', incarnation: 31 });
   });
 
-  test('members who are told the same agree, whatever the order and whatever they knew before', () => {
-    const told = fc.record({
+  test('reaches the same state on all members, regardless of order and prior state', () => {
+    const announced = fc.record({
       node: fc.constant(nodeId(3)),
       incarnation: fc.integer({ min: 1, max: 3 }).map(incarnation),
       ringSeq: fc.integer({ min: 1, max: 3 }),
       state: fc.constantFrom('lost' as const, 'left' as const, 'fenced' as const),
     });
     fc.assert(
-      fc.property(fc.array(told, { minLength: 1, maxLength: 5 }), fc.infiniteStream(fc.nat()), (all, order) => {
+      fc.property(fc.array(announced, { minLength: 1, maxLength: 5 }), fc.infiniteStream(fc.nat()), (all, order) => {
         const views = all.map((own) => {
           const ledger = new PeerLedger(nodes);
           ledger.enter([member(1, 10)], 6);
@@ -347,7 +347,7 @@ describe('peer ledger', () => {
     );
   });
 
-  test('nothing is learnt of nodes that the cluster does not have', () => {
+  test('ignores nodes that are not in the node list', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10)], 1);
     expect(ledger.fenced(nodeId(9), at(5))).toBe(false);

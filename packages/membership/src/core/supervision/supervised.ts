@@ -5,7 +5,7 @@
  * wait before a restart. `supervision-core.ts` manages the set of processes.
  */
 import type { SupervisedView } from '../../contract.ts';
-import type { SupervisionNews, SupervisionPhase, SupervisionTerms, SupervisionWork } from './terms.ts';
+import type { SupervisionPhase, SupervisionReport, SupervisionTerms, SupervisionWork } from './terms.ts';
 
 /** Minimum time between asking a process to terminate and killing it. */
 const WARNING_MS_MIN = 1000;
@@ -45,7 +45,7 @@ export class Supervised {
   /** True if the failure was a loss of quorum and not a fault of the process. */
   #isBlameless = false;
   /** True if the timeout was already restarted for a local stall since the last heartbeat. */
-  #isExcused = false;
+  #isStallDiscounted = false;
   /** True if the process has been pinged since its last heartbeat or the last local stall. */
   #isAsked = false;
 
@@ -82,7 +82,7 @@ export class Supervised {
   check(nowMs: number): void {
     this.enter('checked', nowMs);
     this.#beatAtMs = nowMs;
-    this.#isExcused = false;
+    this.#isStallDiscounted = false;
     this.#isAsked = false;
     this.#isBlameless = false;
     if (this.terms.check === 'ping' && this.terms.intervalMs > 0) this.#pingAtMs = nowMs;
@@ -91,7 +91,7 @@ export class Supervised {
   /** Records a heartbeat. Returns true if the process had been reported as failed and has now recovered. */
   beat(nowMs: number): boolean {
     this.#beatAtMs = nowMs;
-    this.#isExcused = false;
+    this.#isStallDiscounted = false;
     this.#isAsked = false;
     if (this.phase !== 'silent') return false;
     this.check(nowMs);
@@ -106,10 +106,10 @@ export class Supervised {
    * Restarts the heartbeat timeout after a local event loop stall. This happens once per missing heartbeat, so that
    * repeated stalls cannot hide a hung process. It can happen again if the stalls prevented the ping from being sent.
    */
-  excuse(nowMs: number): void {
+  discountStall(nowMs: number): void {
     const mayKnow = this.terms.check === 'event' || this.#isAsked;
-    if (this.phase !== 'checked' || (this.#isExcused && mayKnow)) return;
-    this.#isExcused = true;
+    if (this.phase !== 'checked' || (this.#isStallDiscounted && mayKnow)) return;
+    this.#isStallDiscounted = true;
     this.#isAsked = false;
     this.#beatAtMs = nowMs;
   }
@@ -119,21 +119,21 @@ export class Supervised {
     const { name, recovery } = this.terms;
     this.reason = reason;
     this.#isBlameless = isBlameless;
-    const told = news({ type: 'missed', name, reason, silentMs: this.silentMs(nowMs) });
+    const reportWork = report({ type: 'missed', name, reason, silentMs: this.silentMs(nowMs) });
     if (recovery === 'report') {
       this.enter('silent', nowMs);
-      return [told];
+      return [reportWork];
     }
     this.enter('ending', nowMs);
     this.#phaseDueMs = nowMs + Math.max(WARNING_MS_MIN, this.terms.intervalMs);
-    return [told, { type: 'end', name, how: 'warn' }];
+    return [reportWork, { type: 'end', name, how: 'warn' }];
   }
 
   /** Marks the process as permanently failed, until it disconnects cleanly or registers again. */
   giveUp(reason: string, nowMs: number): readonly SupervisionWork[] {
     this.reason = reason;
     this.enter('failed', nowMs);
-    return [news({ type: 'failed', name: this.terms.name, reason })];
+    return [report({ type: 'failed', name: this.terms.name, reason })];
   }
 
   /**
@@ -149,7 +149,7 @@ export class Supervised {
     this.processId = null;
     if (this.phase === 'restarting' || recovery === 'restart') return this.#restart(nowMs);
     if (vital && !this.#isBlameless) return this.giveUp(this.reason, nowMs);
-    return [news({ type: 'withdrawn', name }), { type: 'forget', name }];
+    return [report({ type: 'withdrawn', name }), { type: 'forget', name }];
   }
 
   /** The time of the next timeout or ping, or `null`. */
@@ -164,7 +164,7 @@ export class Supervised {
   onTimer(nowMs: number): readonly SupervisionWork[] {
     const { name, intervalMs } = this.terms;
     if (this.phase === 'checked' && intervalMs > 0 && this.silentMs(nowMs) >= intervalMs) {
-      return this.fail(`it has not shown a sign of life for ${this.silentMs(nowMs)} ms`, false, nowMs);
+      return this.fail(`it has sent no heartbeat for ${this.silentMs(nowMs)} ms`, false, nowMs);
     }
     if (this.#pingAtMs !== null && nowMs >= this.#pingAtMs && this.client !== null) {
       this.#pingAtMs = nowMs + intervalMs / PINGS_PER_INTERVAL;
@@ -214,8 +214,8 @@ export class Supervised {
     const pauseMs = earlier === 0 ? 0 : Math.min(RESTART_PAUSE_MS_MAX, RESTART_PAUSE_MS * 2 ** (earlier - 1));
     this.instance += 1;
     this.#phaseDueMs = nowMs + pauseMs;
-    return [news({ type: 'restarting', name, instance: this.instance })];
+    return [report({ type: 'restarting', name, instance: this.instance })];
   }
 }
 
-const news = (event: SupervisionNews): SupervisionWork => ({ type: 'tell', event });
+const report = (event: SupervisionReport): SupervisionWork => ({ type: 'tell', event });

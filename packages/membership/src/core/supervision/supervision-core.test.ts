@@ -62,17 +62,17 @@ const started = (terms: Partial<SupervisionTerms> = {}): Bed => {
 };
 
 describe('a supervised process', () => {
-  it('is left alone for as long as it beats', () => {
+  it('is not touched while it sends heartbeats', () => {
     const bed = started();
     for (let beat = 0; beat < 10; beat += 1) {
       bed.pass(900);
       bed.give({ type: 'beat', client: 1 });
     }
     expect(bed.work).toEqual([]);
-    expect(bed.core.troubles).toEqual([]);
+    expect(bed.core.unhealthy).toEqual([]);
   });
 
-  it('is not checked before it asks for that, nor while it has asked for a pause', () => {
+  it('is not checked before it calls start or after it calls stop', () => {
     const bed = new Bed();
     bed.register();
     bed.pass(60_000);
@@ -82,11 +82,11 @@ describe('a supervised process', () => {
     expect(bed.work).toEqual(['registered', 'started']);
   });
 
-  it('that is silent is warned, ended by force after another interval, and started again once it is no more', () => {
+  it('is terminated when it hangs, killed after another interval, and restarted after it exits', () => {
     const bed = started();
     bed.pass(1000);
     expect(bed.work).toEqual(['missed', 'warn']);
-    expect(bed.core.troubles).toHaveLength(1);
+    expect(bed.core.unhealthy).toHaveLength(1);
     bed.pass(999);
     expect(bed.work).toEqual(['missed', 'warn']);
     bed.pass(1);
@@ -96,28 +96,28 @@ describe('a supervised process', () => {
     expect(bed.work).toEqual(['missed', 'warn', 'kill', 'restarting', 'restart']);
   });
 
-  it('that cannot be ended is never well again, and is never started twice', () => {
+  it('stays unhealthy and is not restarted if it cannot be killed', () => {
     const bed = started();
     bed.pass(600_000);
     expect(bed.work).toEqual(['missed', 'warn', 'kill']);
-    expect(bed.core.troubles).toHaveLength(1);
+    expect(bed.core.unhealthy).toHaveLength(1);
   });
 
-  it('is given what its former instance had stored, and how often it was started again', () => {
+  it("receives its previous instance's stored state and its restart count", () => {
     const bed = started();
     bed.give({ type: 'store', client: 1, state: Uint8Array.of(1, 2) });
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
+    bed.give({ type: 'gone', client: 1, isClean: false });
     bed.give({ type: 'process-ended', name: 'worker', processId: null });
     bed.pass(0);
     bed.core.runsAs('worker', 200);
     expect(bed.register({}, 2)).toEqual({ accepted: true, instance: 1, state: Uint8Array.of(1, 2) });
-    expect(bed.core.troubles).toEqual([]);
+    expect(bed.core.unhealthy).toEqual([]);
   });
 
-  it('waits longer for each further restart, and is not started twice at once', () => {
+  it('is restarted with exponential backoff', () => {
     const bed = started();
     const pauses: number[] = [];
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
+    bed.give({ type: 'gone', client: 1, isClean: false });
     for (let round = 1; round <= 6; round += 1) {
       bed.work.length = 0;
       bed.give({ type: 'process-ended', name: 'worker', processId: null });
@@ -129,21 +129,21 @@ describe('a supervised process', () => {
     expect(pauses).toEqual([50, 250, 500, 1000, 2000, 4000]);
   });
 
-  it('that was started again and does not register is ended and started once more', () => {
+  it('is killed if it does not register after a restart', () => {
     const bed = started();
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
+    bed.give({ type: 'gone', client: 1, isClean: false });
     bed.give({ type: 'process-ended', name: 'worker', processId: null });
     bed.pass(0);
     bed.core.runsAs('worker', 200);
     bed.work.length = 0;
     bed.pass(60_000);
     expect(bed.work).toEqual(['kill']);
-    expect(bed.core.troubles).toHaveLength(1);
+    expect(bed.core.unhealthy).toHaveLength(1);
   });
 
-  it('that was started again and ends before it registers is started once more', () => {
+  it('is restarted again if it exits before it registers', () => {
     const bed = started();
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
+    bed.give({ type: 'gone', client: 1, isClean: false });
     bed.give({ type: 'process-ended', name: 'worker', processId: 101 });
     bed.pass(0);
     bed.core.runsAs('worker', 200);
@@ -153,9 +153,9 @@ describe('a supervised process', () => {
     expect(bed.work).toEqual(['restarting', 'restart']);
   });
 
-  it('is started again once, although its end is told twice', () => {
+  it('is restarted only once if its exit is reported twice', () => {
     const bed = started();
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
+    bed.give({ type: 'gone', client: 1, isClean: false });
     bed.work.length = 0;
     bed.give({ type: 'process-ended', name: 'worker', processId: 101 });
     bed.give({ type: 'process-ended', name: 'worker', processId: 101 });
@@ -166,49 +166,49 @@ describe('a supervised process', () => {
     expect(bed.work).toEqual(['restarting', 'restart']);
   });
 
-  it('with the policy quit is ended and stays failed, so that the watchdog may act; an expendable one is forgotten', () => {
+  it('with policy quit stays failed if it is vital, and is forgotten otherwise', () => {
     for (const vital of [true, false]) {
       const bed = started({ recovery: 'quit', vital });
-      bed.give({ type: 'gone', client: 1, withFarewell: false });
+      bed.give({ type: 'gone', client: 1, isClean: false });
       bed.give({ type: 'process-ended', name: 'worker', processId: null });
       bed.pass(600_000);
       expect(bed.work).not.toContain('restart');
-      expect(bed.core.troubles).toHaveLength(vital ? 1 : 0);
+      expect(bed.core.unhealthy).toHaveLength(vital ? 1 : 0);
       expect(bed.phase).toBe(vital ? 'failed' : undefined);
     }
   });
 
-  it('that had failed for good is well once its program registers anew', () => {
+  it('recovers from a permanent failure when the program registers again', () => {
     const bed = started();
     bed.give({ type: 'mark-failed', client: 1, reason: 'the disk is gone' });
     bed.pass(600_000);
     expect(bed.work).toEqual(['failed']);
-    expect(bed.core.troubles).toEqual([{ name: 'worker', reason: 'the disk is gone' }]);
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
-    expect(bed.core.troubles).toHaveLength(1);
+    expect(bed.core.unhealthy).toEqual([{ name: 'worker', reason: 'the disk is gone' }]);
+    bed.give({ type: 'gone', client: 1, isClean: false });
+    expect(bed.core.unhealthy).toHaveLength(1);
     expect(bed.register({}, 2)).toMatchObject({ accepted: true, instance: 0 });
-    expect(bed.core.troubles).toEqual([]);
+    expect(bed.core.unhealthy).toEqual([]);
   });
 
-  it('with the policy report is only told of, once, and recovers by a beat', () => {
+  it('with policy report is reported once and recovers with a heartbeat', () => {
     const bed = started({ recovery: 'report' });
     bed.pass(10_000);
     expect(bed.work).toEqual(['missed']);
-    expect(bed.core.troubles).toHaveLength(1);
+    expect(bed.core.unhealthy).toHaveLength(1);
     bed.give({ type: 'beat', client: 1 });
     expect(bed.work).toEqual(['missed', 'recovered']);
-    expect(bed.core.troubles).toEqual([]);
+    expect(bed.core.unhealthy).toEqual([]);
   });
 
-  it('that takes leave is forgotten without a word of failure', () => {
+  it('is forgotten without a failure after a clean disconnect', () => {
     const bed = started();
-    bed.give({ type: 'gone', client: 1, withFarewell: true });
+    bed.give({ type: 'gone', client: 1, isClean: true });
     bed.pass(60_000);
     expect(bed.work).toEqual(['withdrawn', 'forget']);
     expect(bed.phase).toBeUndefined();
   });
 
-  it('is asked twice in an interval where it wants to be asked, and fails where it does not answer', () => {
+  it('in ping mode is pinged twice per interval and fails if it does not reply', () => {
     const bed = started({ check: 'ping' });
     bed.pass(0);
     for (let round = 0; round < 6; round += 1) {
@@ -220,21 +220,21 @@ describe('a supervised process', () => {
     expect(bed.work).toContain('missed');
   });
 
-  it('with an interval of 0 fails by its end alone', () => {
+  it('with an interval of 0 fails only by exiting', () => {
     const bed = started({ intervalMs: 0 });
     bed.pass(600_000);
     expect(bed.work).toEqual([]);
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
+    bed.give({ type: 'gone', client: 1, isClean: false });
     expect(bed.work).toEqual(['missed', 'warn']);
   });
 
-  it('that depends on the quorum is checked with it, and ended and started again without it', () => {
+  it('that requires quorum is checked only with quorum and restarted when quorum is lost', () => {
     const bed = new Bed();
     bed.register({ whileQuorate: true });
     bed.give({ type: 'start', client: 1 });
     bed.pass(60_000);
     expect(bed.work).toEqual(['registered']);
-    expect(bed.core.troubles).toEqual([]);
+    expect(bed.core.unhealthy).toEqual([]);
     bed.give({ type: 'quorum', quorate: true });
     expect(bed.work).toEqual(['registered', 'started']);
     bed.give({ type: 'quorum', quorate: false });
@@ -247,18 +247,18 @@ describe('a supervised process', () => {
     expect(bed.phase).toBe('waiting-for-quorum');
   });
 
-  it('with the policy quit that was ended for want of quorum is not held against the node', () => {
+  it('with policy quit does not block the watchdog after it is stopped for loss of quorum', () => {
     const bed = new Bed();
     bed.register({ whileQuorate: true, recovery: 'quit' });
     bed.give({ type: 'start', client: 1 });
     bed.give({ type: 'quorum', quorate: true });
     bed.give({ type: 'quorum', quorate: false });
-    expect(bed.core.troubles).toHaveLength(1);
+    expect(bed.core.unhealthy).toHaveLength(1);
     bed.give({ type: 'process-ended', name: 'worker', processId: null });
-    expect(bed.core.troubles).toEqual([]);
+    expect(bed.core.unhealthy).toEqual([]);
   });
 
-  it('is not blamed for a stall of the ring, but silence is found even where every timer is late', () => {
+  it('does not fail because of a ring stall, but a hang is detected even if every timer is late', () => {
     const bed = started();
     bed.nowMs = 5000;
     bed.give({ type: 'timer' });
@@ -270,7 +270,7 @@ describe('a supervised process', () => {
     expect(bed.work[0]).toBe('missed');
   });
 
-  it('is not blamed for silence where one stall after the other kept it from being asked', () => {
+  it('does not fail if repeated stalls prevented the ping from being sent', () => {
     const bed = started({ check: 'ping' });
     bed.pass(0);
     bed.give({ type: 'beat', client: 1 });
@@ -287,21 +287,21 @@ describe('a supervised process', () => {
     expect(bed.work).toContain('warn');
   });
 
-  it('is refused where its name is taken, where its former process has not ended, and where it cannot be ended', () => {
+  it('is rejected if its name is taken, its previous process is still running, or it has no PID', () => {
     const bed = started();
     expect(bed.register({}, 2)).toMatchObject({ accepted: false });
     expect(bed.register({ name: 'other' }, 1)).toMatchObject({ accepted: false });
     expect(bed.register({ name: 'other' }, 3, null)).toMatchObject({ accepted: false });
-    bed.give({ type: 'gone', client: 1, withFarewell: false });
-    expect(bed.register({}, 2)).toMatchObject({ accepted: false, reason: expect.stringContaining('not ended') });
+    bed.give({ type: 'gone', client: 1, isClean: false });
+    expect(bed.register({}, 2)).toMatchObject({ accepted: false, reason: expect.stringContaining('not exited') });
   });
 
-  it('that failed is remembered, but no more than 256 of them', () => {
+  it('is remembered after a failure, up to a limit of 256 processes', () => {
     const bed = new Bed();
     for (let each = 1; each <= 256; each += 1) {
       bed.register({ name: `worker-${each}`, recovery: 'report' }, each);
       bed.give({ type: 'start', client: each });
-      bed.give({ type: 'gone', client: each, withFarewell: false });
+      bed.give({ type: 'gone', client: each, isClean: false });
     }
     expect(bed.register({ name: 'one-more' }, 300)).toMatchObject({ accepted: false });
     expect(bed.register({ name: 'worker-7' }, 300)).toMatchObject({ accepted: true });

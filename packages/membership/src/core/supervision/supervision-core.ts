@@ -34,12 +34,12 @@ export class SupervisionCore {
         this.#take(this.#byName.get(input.name)?.ended(input.processId, nowMs) ?? []);
         break;
       case 'restart-failed':
-        this.#take(this.#byName.get(input.name)?.giveUp(`it cannot be started again: ${input.reason}`, nowMs) ?? []);
+        this.#take(this.#byName.get(input.name)?.giveUp(`restart failed: ${input.reason}`, nowMs) ?? []);
         break;
       default:
         this.#onClient(input);
     }
-    return this.#owed();
+    return this.#takeEffects();
   }
 
   /** Registers a process. Health checks begin only when the process requests them. */
@@ -53,7 +53,7 @@ export class SupervisionCore {
       const { instance } = registration;
       this.#work.push({ type: 'tell', event: { type: 'registered', name, processId, intervalMs, instance } });
     }
-    return { registration, effects: this.#owed() };
+    return { registration, effects: this.#takeEffects() };
   }
 
   /** Records the PID of the restarted program with this name. */
@@ -62,7 +62,7 @@ export class SupervisionCore {
   }
 
   /** The vital processes that are unhealthy, with reasons. The watchdog must not be fed while there are any. */
-  get troubles(): readonly { readonly name: string; readonly reason: string }[] {
+  get unhealthy(): readonly { readonly name: string; readonly reason: string }[] {
     return [...this.#byName.values()]
       .filter(({ terms, isWell }) => terms.vital && !isWell)
       .map(({ terms, reason }) => ({ name: terms.name, reason }));
@@ -74,17 +74,17 @@ export class SupervisionCore {
 
   #admit(client: number, processId: number | null, terms: SupervisionTerms, nowMs: number): Registration {
     const refused = (reason: string): Registration => ({ accepted: false, reason });
-    if (this.#ofClient(client)) return refused('this connection is supervised already');
-    if (terms.recovery !== 'report' && processId === null) return refused('the process has not told its process id');
+    if (this.#ofClient(client)) return refused('this connection is already supervised');
+    if (terms.recovery !== 'report' && processId === null) return refused('the process did not report its PID');
     const known = this.#byName.get(terms.name);
-    if (known?.phase === 'ending') return refused(`the former process of the name ${terms.name} has not ended yet`);
-    if (known && known.client !== null) return refused(`another process is supervised as ${terms.name}`);
+    if (known?.phase === 'ending') return refused(`the previous process named ${terms.name} has not exited yet`);
+    if (known && known.client !== null) return refused(`another process is already registered as ${terms.name}`);
     if (known?.phase === 'restarting') {
       known.resume(terms, client, processId, nowMs);
       return { accepted: true, instance: known.instance, state: known.state };
     }
     if (!known && this.#byName.size >= SUPERVISED_MAX)
-      return refused(`${SUPERVISED_MAX} processes are supervised already`);
+      return refused(`the limit of ${SUPERVISED_MAX} supervised processes has been reached`);
     this.#byName.set(terms.name, new Supervised(terms, client, processId, nowMs));
     return { accepted: true, instance: 0, state: null };
   }
@@ -116,7 +116,7 @@ export class SupervisionCore {
         this.#take(supervised.giveUp(input.reason, nowMs));
         break;
       case 'gone':
-        this.#onGone(supervised, input.withFarewell, nowMs);
+        this.#onGone(supervised, input.isClean, nowMs);
         break;
       default:
         assertNever(input, 'every input of a supervised process is handled');
@@ -133,20 +133,20 @@ export class SupervisionCore {
     if (supervised.client !== null) this.#work.push({ type: 'started', client: supervised.client });
   }
 
-  #onGone(supervised: Supervised, withFarewell: boolean, nowMs: number): void {
+  #onGone(supervised: Supervised, isClean: boolean, nowMs: number): void {
     const { name } = supervised.terms;
     supervised.client = null;
     if (supervised.phase === 'ending') return;
     // With policy `restart`, an exit is a failure in every phase. With other policies, it is a failure only during
     // health checks.
     const isUnchecked = supervised.phase === 'registered' || supervised.phase === 'waiting-for-quorum';
-    if (withFarewell || (isUnchecked && supervised.terms.recovery !== 'restart')) {
+    if (isClean || (isUnchecked && supervised.terms.recovery !== 'restart')) {
       this.#byName.delete(name);
       this.#work.push({ type: 'tell', event: { type: 'withdrawn', name } }, { type: 'forget', name });
       return;
     }
     if (supervised.phase === 'failed') return;
-    this.#take(supervised.fail('its connection has ended', false, nowMs));
+    this.#take(supervised.fail('its connection closed', false, nowMs));
   }
 
   #onQuorum(quorate: boolean, nowMs: number): void {
@@ -158,7 +158,7 @@ export class SupervisionCore {
         supervised.enter('registered', nowMs);
         this.#start(supervised, nowMs);
       } else if (!quorate && supervised.phase === 'checked') {
-        this.#take(supervised.fail('this partition is not quorate any more', true, nowMs));
+        this.#take(supervised.fail('this partition has lost quorum', true, nowMs));
       }
     }
   }
@@ -166,7 +166,7 @@ export class SupervisionCore {
   #onTimer(nowMs: number): void {
     const dueMs = this.#dueMs();
     if (dueMs !== null && nowMs - dueMs > ORDINARY_LATENESS_MS) {
-      for (const supervised of this.#byName.values()) supervised.excuse(nowMs);
+      for (const supervised of this.#byName.values()) supervised.discountStall(nowMs);
     }
     for (const supervised of [...this.#byName.values()]) {
       const due = supervised.dueMs;
@@ -192,7 +192,7 @@ export class SupervisionCore {
     return earliest;
   }
 
-  #owed(): SupervisionEffects {
+  #takeEffects(): SupervisionEffects {
     const work = this.#work;
     this.#work = [];
     return { work, dueMs: this.#dueMs() };

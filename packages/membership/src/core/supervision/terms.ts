@@ -34,7 +34,7 @@ export type SupervisionEventIn =
   /** The process declares that it has failed permanently. */
   | { readonly type: 'mark-failed'; readonly client: number; readonly reason: string }
   /** The process's connection closed. */
-  | { readonly type: 'gone'; readonly client: number; readonly withFarewell: boolean }
+  | { readonly type: 'gone'; readonly client: number; readonly isClean: boolean }
   /**
    * A terminated or restarted process has exited. A `processId` of `null` matches any PID. This event may be duplicated
    * or late.
@@ -59,10 +59,10 @@ export type SupervisionWork =
   | { readonly type: 'restart'; readonly name: string }
   /** Discard all state for this process. */
   | { readonly type: 'forget'; readonly name: string }
-  | { readonly type: 'tell'; readonly event: SupervisionNews };
+  | { readonly type: 'tell'; readonly event: SupervisionReport };
 
 /** Supervision events, for the log and for the program that started the ring. */
-export type SupervisionNews =
+export type SupervisionReport =
   | {
       readonly type: 'registered';
       readonly name: string;

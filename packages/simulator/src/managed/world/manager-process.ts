@@ -11,7 +11,7 @@ import {
   MANAGER_GROUP,
   type ManagerCore,
 } from '@nyx/crm/core';
-import type { EstrangedPeer, MembershipView } from '@nyx/membership';
+import type { ConflictingPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { SimulatedAlertSender } from './alert-sender.ts';
@@ -48,7 +48,7 @@ export class ManagerProcess {
   readonly core: ManagerCore;
   readonly startedMs: number;
   /** Peers with a conflicting node list. Simulated nodes always list each other, so only tests set this. */
-  estrangedPeers: readonly EstrangedPeer[] = [];
+  estrangedPeers: readonly ConflictingPeer[] = [];
   readonly #ports: ManagerPorts;
   readonly #alertSender: SimulatedAlertSender;
   readonly #inbox: InputBody[] = [];
