@@ -5,7 +5,7 @@ import { PROGRAM_NAMES } from '@nyx/crm';
 import { expect, it } from 'vitest';
 import { layOutPrograms } from './cluster-programs.ts';
 
-it('every name leads to a program that can be run, also where a former manager had laid them out', async () => {
+it('links every program name to an executable, even if the links already exist', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-programs-'));
   try {
     await layOutPrograms(directory);

@@ -28,22 +28,25 @@ const OPTIONS = {
 
 export const DAEMON_USAGE = `Usage: nyxd [options]
 
-Runs this host's part of the cluster in the foreground until it is told to leave (SIGTERM, SIGINT).
+Run the Nyx cluster daemon in the foreground. SIGTERM or SIGINT starts a graceful shutdown.
 
-  --config FILE       the configuration              (${OPTIONS.config.default})
-  --state-dir DIR     what outlives a reboot         (${OPTIONS['state-dir'].default})
-  --run-dir DIR       sockets                        (${OPTIONS['run-dir'].default})
-  --secrets-dir DIR   one file a secret, mode 0600   (${OPTIONS['secrets-dir'].default})
+  --config FILE       configuration file             (${OPTIONS.config.default})
+  --state-dir DIR     persistent state               (${OPTIONS['state-dir'].default})
+  --run-dir DIR       sockets and runtime state      (${OPTIONS['run-dir'].default})
+  --secrets-dir DIR   one file per secret, mode 0600 (${OPTIONS['secrets-dir'].default})
   --log-format FORMAT readable or json               (${OPTIONS['log-format'].default})
   --log-level LEVEL   ${LEVELS.join(', ')} (${OPTIONS['log-level'].default})
 
-Exit status: 0 left in order, 1 failed, 2 wrong options, 78 the configuration or the key cannot be used.
+Exit status: 0 graceful shutdown, 1 failure, 2 invalid options, 78 unusable configuration or cluster key.
 `;
 
 const oneOf = <Word extends string>(option: string, value: string, allowed: readonly Word[]): Word => {
   const found = allowed.find((word) => word === value);
   if (found !== undefined) return found;
-  throw new NyxError('NYX_HOST_WRONG_OPTION', `--${option} is one of ${allowed.join(', ')}, not "${value}"`);
+  throw new NyxError(
+    'NYX_HOST_WRONG_OPTION',
+    `Invalid value "${value}" for --${option}. Use one of: ${allowed.join(', ')}`,
+  );
 };
 
 /** Parses the command-line options. Throws `NYX_HOST_WRONG_OPTION`. */
@@ -51,7 +54,7 @@ export function readCommandLine(words: readonly string[]): DaemonOptions {
   const unknown = words.find((word) => word.startsWith('--') && !((word.slice(2).split('=')[0] ?? '') in OPTIONS));
   if (unknown !== undefined) {
     const near = nearestWord(unknown.slice(2), Object.keys(OPTIONS));
-    throw new NyxError('NYX_HOST_WRONG_OPTION', `There is no option ${unknown}`, {
+    throw new NyxError('NYX_HOST_WRONG_OPTION', `Unknown option ${unknown}`, {
       ...(near === null ? {} : { remedy: `Did you mean --${near}? See: nyxd --help` }),
     });
   }

@@ -3,8 +3,8 @@ import { NyxError, silentLog } from '@nyx/foundation';
 import { describe, expect, test } from 'vitest';
 import { leaveOnStop } from './manager-leave.ts';
 
-const READY = { seq: 1, version: 1, summary: 'node-1 asked for leave' };
-const NOT_READY = new NyxError('NYX_CLUSTER_NOT_READY', 'this node takes no commands yet');
+const READY = { seq: 1, version: 1, summary: 'node-1 requested shutdown' };
+const NOT_READY = new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not accept commands yet');
 
 /** Simulates a service stop. The manager gives `answers` in order, and the link to the peer is up or down. */
 async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 'down' = 'up', holder = 'node-2') {
@@ -32,7 +32,7 @@ async function stop(answers: readonly (NyxError | typeof READY)[], peer: 'up' | 
 }
 
 describe('a node whose service is stopped', () => {
-  test('leaves, and says nothing where others take over', async () => {
+  test('leaves without a warning if another node can take over', async () => {
     expect(await stop([READY])).toEqual({
       outcome: 'left',
       commands: [{ type: 'leave', stopServices: false }],
@@ -40,7 +40,7 @@ describe('a node whose service is stopped', () => {
     });
   });
 
-  test('says what ends where nobody can take over, and leaves all the same', async () => {
+  test('warns which services will stop if no node can take over, and leaves anyway', async () => {
     const refusal = new NyxError('NYX_CLUSTER_SERVICE_STOPS', 'web would run nowhere without node-1');
     const { outcome, commands, announced } = await stop([refusal, READY]);
     expect(outcome).toBe('left');
@@ -48,11 +48,11 @@ describe('a node whose service is stopped', () => {
     expect(announced).toEqual([expect.stringContaining('web would run nowhere without node-1')]);
   });
 
-  test('waits until it has caught up, so that no peer takes it for lost', async () => {
+  test('waits until it has caught up, so that peers do not treat it as lost', async () => {
     expect(await stop([NOT_READY, NOT_READY, READY])).toMatchObject({ outcome: 'left' });
   });
 
-  test('does not wait for that where nobody could miss it', async () => {
+  test('does not wait to catch up if no peer is reachable', async () => {
     expect(await stop([NOT_READY, READY], 'down')).toMatchObject({ outcome: NOT_READY });
   });
 
@@ -61,7 +61,7 @@ describe('a node whose service is stopped', () => {
     expect(await stop([restarts, READY], 'down')).toMatchObject({ outcome: 'left', announced: [] });
   });
 
-  test('waits also without a peer where its service would be left running', async () => {
+  test('waits to catch up without a peer if a resource would be left running', async () => {
     expect(await stop([NOT_READY, READY], 'down', 'node-1')).toMatchObject({ outcome: 'left' });
   });
 });

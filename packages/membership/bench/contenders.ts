@@ -134,7 +134,7 @@ export class CorosyncContender extends NodesInNamespaces implements Contender {
         );
       probe.kill();
       if (isUp) return;
-      if (performance.now() > deadlineMs) throw new Error(`Corosync does not serve clients on node ${index + 1}`);
+      if (performance.now() > deadlineMs) throw new Error(`Corosync is not accepting clients on node ${index + 1}`);
     }
   }
 

@@ -1,5 +1,5 @@
 /*
- * A client of Corosync's closed process groups that does what group-client.ts does, for the comparison.
+ * The Corosync CPG equivalent of group-client.ts, for the benchmark.
  * Usage: corosync-client watch | receive | send LENGTH DURATION_MS | round-trip COUNT
  */
 #include <corosync/cpg.h>
@@ -21,7 +21,7 @@ static double now_us(clockid_t clock) {
   return t.tv_sec * 1e6 + t.tv_nsec / 1e3;
 }
 
-/* Sends, and lets deliveries in while Corosync holds senders back. */
+/* Sends a message, dispatching deliveries while Corosync's flow control blocks it. */
 static void multicast(const void *bytes, size_t length) {
   struct iovec part = {.iov_base = (void *)bytes, .iov_len = length};
   while (cpg_mcast_joined(handle, CPG_TYPE_AGREED, &part, 1) == CS_ERR_TRY_AGAIN) cpg_dispatch(handle, CS_DISPATCH_ALL);

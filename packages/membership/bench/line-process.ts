@@ -54,7 +54,7 @@ export class LineProcess<Line> {
       if (leftMs <= 0 || hasEnded) {
         const last = JSON.stringify(this.lines.slice(-3));
         throw new Error(
-          `${this.#process.spawnargs.join(' ')}: not written within ${deadlineMs} ms; last ${last} ${this.#errors}`,
+          `${this.#process.spawnargs.join(' ')}: no match within ${deadlineMs} ms; last lines ${last} ${this.#errors}`,
         );
       }
       await new Promise<void>((resolve) => {

@@ -65,7 +65,8 @@ export async function detectionMs(bed: BenchBed, contender: Contender, deaths: n
     took.push(noticedMs);
     const others = watcher.lines.flatMap(({ members, atMs }) => (members && (atMs ?? 0) >= diedAtMs ? [members] : []));
     console.error(
-      `  death ${death + 1}: ${Math.round(noticedMs)} ms, of which cutting the ports took ${cutMs}; members ${others.join(' then ')}`,
+      `  failure ${death + 1}: ${Math.round(noticedMs)} ms (${cutMs} ms to take the ports down); ` +
+        `members ${others.join(' then ')}`,
     );
     bed.heal(victim);
     await contender.start(victim);

@@ -45,11 +45,11 @@ const durationMs = Number(values.duration ?? amounts.durationMs);
 const parts = new Set(values.only.split(','));
 const unknown = [...parts].filter((part) => !(PARTS as readonly string[]).includes(part));
 if (unknown.length > 0) {
-  console.error(`--only knows ${PARTS.join(', ')}, not ${unknown.join(', ')}.`);
+  console.error(`Unknown part for --only: ${unknown.join(', ')}. Use: ${PARTS.join(', ')}.`);
   process.exit(64);
 }
 if (process.getuid?.() !== 0) {
-  console.error('The benchmark makes network namespaces: run it as root.');
+  console.error('The benchmark creates network namespaces. Run it as root.');
   process.exit(2);
 }
 
@@ -73,7 +73,7 @@ function haveCorosync(): boolean {
     });
     return true;
   } catch {
-    say('Corosync cannot be installed here: its figures will be null');
+    say('cannot install Corosync, so its results will be null');
     return false;
   }
 }

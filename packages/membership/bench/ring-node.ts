@@ -30,7 +30,7 @@ const ring = await startRing({
   stateDirectory: `${directory}/state-${index}`,
   runDirectory: `${directory}/run-${index}`,
   log: silentLog,
-  realtime: { active: false, reason: 'the benchmark decides' },
-  manager: () => ({ state: 'down', restarts: 0, reason: 'the benchmark has none' }),
+  realtime: { active: false, reason: 'set by the benchmark' },
+  manager: () => ({ state: 'down', restarts: 0, reason: 'no manager in the benchmark' }),
 });
 process.stdout.write(`${JSON.stringify({ up: ring.socketPath })}\n`);

@@ -6,8 +6,8 @@ const FUZZ = fileURLToPath(new URL('../tools/fuzz.ts', import.meta.url));
 /** A generous timeout, because the test is CPU-bound and may run on a busy machine. */
 const DEADLINE_MS = 600_000;
 
-describe('a member at fault, and programs at fault', () => {
-  it('are borne by honest members, who form their ring once it falls silent, and by honest programs', {
+describe('fuzzing with a faulty member and faulty clients', () => {
+  it('leaves correct members able to form a ring and correct clients served', {
     timeout: DEADLINE_MS,
   }, () => {
     const output = execFileSync(

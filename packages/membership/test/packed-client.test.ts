@@ -90,15 +90,15 @@ describe('the packed client library', () => {
       () => one.lines.includes('ready') && two.lines.includes('ready'),
       () => [one.lines, two.lines],
     );
-    one.say('set colour blue');
+    one.say('set color blue');
     two.say('set size 4 inches');
-    await one.shows({ colour: 'blue', size: '4 inches' });
-    await two.shows({ colour: 'blue', size: '4 inches' });
+    await one.shows({ color: 'blue', size: '4 inches' });
+    await two.shows({ color: 'blue', size: '4 inches' });
 
     two.kill();
-    one.say('set colour red');
+    one.say('set color red');
     const three = new Store(folder, rings[1]?.ring.socketPath ?? '');
-    await three.shows({ colour: 'red', size: '4 inches' });
+    await three.shows({ color: 'red', size: '4 inches' });
   });
 
   it('keeps the example below 100 lines', () => {

@@ -10,6 +10,6 @@ test.each([
   ['ring', { Frame, Entry }],
   ['links', { LinkMessage }],
   ['client', { ClientFrame, RingFrame }],
-] as const)('the messages of %s.proto have the same bytes as the file says', (protocol, messages) => {
+] as const)('messages are encoded as %s.proto specifies', (protocol, messages) => {
   expectAsInFile(join(import.meta.dirname, `../proto/${protocol}.proto`), messages);
 });

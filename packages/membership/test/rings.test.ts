@@ -313,7 +313,7 @@ describe('the clients of a ring', () => {
     await crashed.ring.ended;
     const left = await startedAlone();
     expect(quorum(left)).toMatchObject({ quorate: false, waitingFor: ['node-2'] });
-    await (await left.client()).endWaitForAll('node-2 is switched off');
+    await (await left.client()).endWaitForAll('node-2 is powered off');
     expect(quorum(left)).toMatchObject({ quorate: true, waitingFor: [] });
     expect(left.log.lines).toContain('warn: wait-for-all was canceled: quorum no longer waits for all nodes');
     await left.ring.close();

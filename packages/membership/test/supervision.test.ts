@@ -44,7 +44,7 @@ afterEach(async () => {
 
 describe('a supervised program', () => {
   it.each(['ping', 'event'])(
-    'that falls silent (%s) is warned, and runs again with its environment and its state',
+    'that stops responding (%s) is terminated and restarted with its environment and state',
     async (check) => {
       const bed = newBed(1);
       const one = await bed.start(0);
@@ -68,7 +68,7 @@ describe('a supervised program', () => {
     },
   );
 
-  it('that hangs is ended by force, one that dies is started at once, each once', async () => {
+  it('is restarted exactly once after a hang and once after a crash', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const output = run(one, bed, 'ping');
@@ -90,7 +90,7 @@ describe('a supervised program', () => {
     expect(() => process.kill(processIdOf(instances(output)[1]), 0)).toThrow();
   });
 
-  it('that depends on the quorum waits for it, and is started again when it is lost', async () => {
+  it('that requires quorum waits for it, and is restarted when quorum is lost', async () => {
     const bed = newBed(3);
     const one = await bed.start(0);
     const output = run(one, bed, 'event', 'while-quorate');
@@ -113,7 +113,7 @@ describe('a supervised program', () => {
     );
   });
 
-  it('cannot be the process of the ring itself, nor take a name that is taken', async () => {
+  it('cannot be the ring process itself or use a name that is taken', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const refused = { code: 'NYX_RING_REQUEST_INVALID' };
@@ -126,7 +126,7 @@ describe('a supervised program', () => {
 });
 
 describe('the status of a ring', () => {
-  it('can be watched: at once, then again and again, until the connection ends', async () => {
+  it('is streamed to a watcher until the connection closes', async () => {
     const bed = newBed(1);
     const one = await bed.start(0);
     const client = await one.client();

@@ -63,7 +63,7 @@ class Hostile {
 
   /** Waits for the ring to close the connection. */
   async ended(): Promise<void> {
-    await before(this.#closed.promise, 'the ring to hang up on a program at fault');
+    await before(this.#closed.promise, 'the ring to disconnect a faulty client');
   }
 
   async end(chance: Chance): Promise<void> {
@@ -75,7 +75,7 @@ class Hostile {
 
 async function before<Value>(promise: Promise<Value>, what: string): Promise<Value> {
   const late = Promise.withResolvers<never>();
-  const timer = setTimeout(() => late.reject(new Error(`waited in vain for ${what}`)), DEADLINE_MS);
+  const timer = setTimeout(() => late.reject(new Error(`timed out waiting for ${what}`)), DEADLINE_MS);
   try {
     return await Promise.race([promise, late.promise]);
   } finally {
@@ -86,7 +86,7 @@ async function before<Value>(promise: Promise<Value>, what: string): Promise<Val
 async function until(what: string, holds: () => boolean): Promise<void> {
   const endMs = performance.now() + DEADLINE_MS;
   while (!holds()) {
-    if (performance.now() > endMs) throw new Error(`waited in vain for ${what}`);
+    if (performance.now() > endMs) throw new Error(`timed out waiting for ${what}`);
     await turn();
   }
 }
@@ -128,7 +128,7 @@ class Frames {
       () => ({ type: 'store-state', state: chance.bytes(chance.below(3000)) }),
       () => ({ type: 'mark-failed', reason: 'so' }),
       () => ({ type: 'watch-status', intervalMs: chance.below(2 ** 31) * 2 }),
-      () => ({ type: 'tell-occupied', occupied: chance.isOneIn(2) }),
+      () => ({ type: 'report-occupied', occupied: chance.isOneIn(2) }),
       () => ({ type: 'reload-files' }),
       () => ({ type: 'rotate-key' }),
       () => ({ type: 'expect-votes', votes: chance.below(12) }),
@@ -200,7 +200,7 @@ const conversation: Fault = async (hostile, frames, chance) => {
     at += length;
     if (chance.isOneIn(4)) await turn();
   }
-  if (chance.isOneIn(2)) await hostile.write(encode({ type: 'farewell' }));
+  if (chance.isOneIn(2)) await hostile.write(encode({ type: 'disconnect' }));
   await hostile.end(chance);
 };
 
@@ -239,7 +239,7 @@ const flood: Fault = async (hostile, frames, chance) => {
     frames.count += 1;
     isHeldBack = !(await Promise.race([hostile.write(message).then(() => true), turns(200)]));
   }
-  if (!isHeldBack) throw new Error('a client that read nothing was not held back as a sender');
+  if (!isHeldBack) throw new Error('a client that never read was not throttled');
   hostile.socket.destroy();
   await hostile.ended();
 };
@@ -301,10 +301,7 @@ class Honest {
     const first = this.#sent;
     this.#sent += count;
     for (let number = first + 1; number <= first + count; number += 1) {
-      await before(
-        this.#group.multicast(Buffer.from(`${number}|`.padEnd(bytes, '.'))),
-        'the ring to take a message over',
-      );
+      await before(this.#group.multicast(Buffer.from(`${number}|`.padEnd(bytes, '.'))), 'the ring to accept a message');
     }
     await until('the messages of the honest client', () => this.failure !== null || this.received === this.#sent);
     if (this.failure !== null) throw new Error(this.failure);
@@ -321,10 +318,10 @@ class Honest {
         this.received += 1;
         const number = Number.parseInt(Buffer.from(event.payload).toString('latin1'), 10);
         if (number !== this.received)
-          this.failure = `the honest client was given ${number} instead of ${this.received}`;
+          this.failure = `the honest client received message ${number} instead of ${this.received}`;
       }
     } catch (error) {
-      this.failure = `the honest client was turned away: ${String(error)}`;
+      this.failure = `the honest client was disconnected: ${String(error)}`;
     }
   }
 }
@@ -343,7 +340,7 @@ async function sleeper(path: string, honest: Honest, ring: Ring): Promise<void> 
     ring.status().groups.some(({ group, members }) => group === HONEST_GROUP && members.length === 2),
   );
   for (let each = 0; each < 100 && slow() === formerly; each += 1) await honest.speak(1, 1024 * 1024);
-  if (slow() === formerly) throw new Error('a client that never read was not turned away');
+  if (slow() === formerly) throw new Error('a client that never read was not disconnected');
   hostile.socket.destroy();
   await hostile.ended();
 }
@@ -385,7 +382,7 @@ export async function fuzzClients(chance: Chance, framesWanted: number): Promise
   const directory = mkdtempSync(join(tmpdir(), 'nyx-fuzz-'));
   const failures: string[] = [];
   const onFault = (error: unknown): void => {
-    failures.push(`the process of the ring would have died: ${error instanceof Error ? error.stack : String(error)}`);
+    failures.push(`the ring process would have crashed: ${error instanceof Error ? error.stack : String(error)}`);
   };
   process.on('uncaughtException', onFault);
   process.on('unhandledRejection', onFault);
@@ -403,17 +400,17 @@ export async function fuzzClients(chance: Chance, framesWanted: number): Promise
         ...faults.map((fault) => fault(new Hostile(ring.socketPath), frames, chance)),
         honest.speak(HONEST_MESSAGES),
       ]);
-      await until('the ring to have forgotten the programs at fault', () => isForgotten(ring));
+      await until('the ring to drop its state for the faulty clients', () => isForgotten(ring));
       if (round === WARM_ROUNDS) warmMiB = memoryMiB();
       if (round % 50 === 0)
-        console.error(`round ${round}: ${frames.count} frames of clients, ${Math.round(memoryMiB())} MiB`);
+        console.error(`round ${round}: ${frames.count} client frames, ${Math.round(memoryMiB())} MiB`);
     }
     honest.close();
   } catch (error) {
     onFault(error);
   }
   const growthMiB = warmMiB === 0 ? 0 : Math.round(memoryMiB() - warmMiB);
-  if (growthMiB > GROWTH_MAX_MIB) failures.push(`memory grew by ${growthMiB} MiB over the frames of clients`);
+  if (growthMiB > GROWTH_MAX_MIB) failures.push(`memory grew by ${growthMiB} MiB during client fuzzing`);
   const { clientsGone, refusals } = ring.status().statistics;
   await ring.close();
   await turn();

@@ -288,7 +288,7 @@ while (datagrams < DATAGRAMS_WANTED && failures.length === 0) {
     for (const [reason, count] of Object.entries(counted)) drops.set(reason, (drops.get(reason) ?? 0) + count);
   }
   if (rounds === 1) heapAfterFirstMiB = heapMiB();
-  console.error(`round ${rounds}: ${datagrams} datagrams, ${mutatedBeforeSealing} changed before sealing`);
+  console.error(`round ${rounds}: ${datagrams} datagrams, ${mutatedBeforeSealing} mutated before encryption`);
 }
 const heapGrowthMiB = Math.round(heapMiB() - heapAfterFirstMiB);
 if (heapGrowthMiB > HEAP_GROWTH_MAX_MIB) failures.push(`memory grew by ${heapGrowthMiB} MiB`);

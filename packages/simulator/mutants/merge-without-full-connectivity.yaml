@@ -3,6 +3,6 @@ caught-by: --seeds 150 --from 8
 edits:
   - file: packages/membership/src/core/ring/merge-detector.ts
     find: |
-      nodes.every((other) => other === node || neighbour.reachable.has(other))
+      nodes.every((other) => other === node || neighbor.reachable.has(other))
     replace: |
-      neighbour.reachable.size >= 0
+      neighbor.reachable.size >= 0

@@ -3,6 +3,6 @@ caught-by: --seeds 150 --from 1
 edits:
   - file: packages/membership/src/core/ring/membership-core.ts
     find: |
-      this.#synchronisations.some
+      this.#synchronizations.some
     replace: |
-      this.#synchronisations.every
+      this.#synchronizations.every

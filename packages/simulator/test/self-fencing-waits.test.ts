@@ -63,7 +63,7 @@ function arrives(message: LinkMessage, sentMs: number, isRejected = false): void
 /** Makes the member end its wait and consider the lost node reset at `atMs`. */
 function fences(atMs: number): void {
   nowMs = atMs;
-  checker.onTrace(MEMBER, { type: 'reset-awaited', ...LOST });
+  checker.onTrace(MEMBER, { type: 'reset-wait-elapsed', ...LOST });
   checker.onTrace(MEMBER, { type: 'self-fenced', ...LOST });
 }
 

@@ -7,13 +7,13 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { Advisor } from '../../src/advice/index.ts';
 
-it('the manager of an installation finds its advisor', async () => {
+it('an installed manager can start its query worker', async () => {
   const destination = mkdtempSync(join(tmpdir(), 'nyx-installed-'));
   try {
     execFileSync(join(import.meta.dirname, '../../../../deploy/install'), [destination]);
     const manager = join(destination, 'usr/lib/nyx/lib/nyx-manager.js');
     const [, program = ''] =
-      /new URL\("([^"]*nyx-advisor[^"]*)", import\.meta\.url\)/.exec(readFileSync(manager, 'utf8')) ?? [];
+      /new URL\("([^"]*nyx-query-worker[^"]*)", import\.meta\.url\)/.exec(readFileSync(manager, 'utf8')) ?? [];
     const advisor = new Advisor(new URL(program, pathToFileURL(manager)));
     const check = await advisor.ask('a test', 'check', () => ['colour: blue', 'nyx.yaml', null]);
     advisor.close();

@@ -11,7 +11,7 @@ const DISK = `  data:
     primitive: { agent: "ocf:linbit:drbd", parameters: { drbd_resource: r0 } }
 `;
 
-describe('a replicated disk that has lost its peer', () => {
+describe('a DRBD resource that has lost its peer', () => {
   const bed = new ProgramBed(['alpha', 'beta'], document(DISK));
   const settled = (): Promise<void> =>
     reached(
@@ -31,14 +31,14 @@ describe('a replicated disk that has lost its peer', () => {
 
   afterAll(() => bed.close());
 
-  it('is promoted on no other node, however fit that calls itself, until the other has caught up', async () => {
+  it('is not promoted on another node, whatever its promotion score, until the claim is released', async () => {
     expect(await bed.run('alpha', 'drbd-fence-peer r0')).toMatchObject({
       exitCode: 4,
-      stderr: expect.stringContaining('data is promoted on alpha alone'),
+      stderr: expect.stringContaining('data can be promoted only on alpha until its peer has resynchronized'),
     });
     expect(await bed.run('beta', 'drbd-fence-peer r0')).toMatchObject({
       exitCode: 1,
-      stderr: expect.stringContaining('data may be promoted on alpha alone'),
+      stderr: expect.stringContaining('data can be promoted only on alpha, which has'),
     });
     await bed.run('beta', 'crm_attribute -p data -v 10000');
     expect((await bed.run('beta', 'crm_simulate -Ls')).stdout).not.toContain('Promote');
@@ -52,7 +52,7 @@ describe('a replicated disk that has lost its peer', () => {
     expect(await bed.run('beta', 'drbd-unfence-peer r0')).toMatchObject({ exitCode: 0 });
   });
 
-  it('counts as the latest only once its lost peer was isolated', async () => {
+  it('can be claimed only after the lost peer has been fenced', async () => {
     await bed.kill('beta');
     expect(await bed.run('alpha', 'drbd-fence-peer r0')).toMatchObject({ exitCode: 4 });
     // The fence device either powered the node off or reported it as already off.
@@ -64,7 +64,7 @@ describe('a replicated disk that has lost its peer', () => {
   it.each([
     ['drbd-fence-peer', 64],
     ['drbd-fence-peer r1', 105],
-  ])('is named: %s', async (line, exitCode) => {
+  ])('must be named correctly in the handler call: %s', async (line, exitCode) => {
     expect((await bed.run('alpha', line)).exitCode).toBe(exitCode);
   });
 });

@@ -3,7 +3,7 @@ import { parseDrbdState } from './drbd-state.ts';
 
 const state = (lines: string): string => `${lines}\nexists -\n`;
 
-test('copies that are the same, of DRBD 9', () => {
+test('parses an up-to-date DRBD 9 resource', () => {
   const copies = parseDrbdState(
     state(`exists resource name:r0 role:Primary suspended:no write-ordering:flush may_promote:no promotion_score:10101
 exists connection name:r0 peer-node-id:1 conn-name:beta local:ipv4:10.77.1.1:7788 peer:ipv4:10.77.1.2:7788 connection:Connected role:Secondary congested:no
@@ -15,7 +15,7 @@ exists peer-device name:r0 peer-node-id:1 conn-name:beta volume:0 replication:Es
   ]);
 });
 
-test('a copy that is brought up to date, with the numbers of events that DRBD 8.4 may print', () => {
+test('parses a resyncing resource with DRBD 8.4 event numbers', () => {
   const copies = parseDrbdState(
     state(`12 exists resource name:r0 role:Secondary suspended:no
 13 exists connection name:r0 local:ipv4:10.77.1.2:7788 peer:ipv4:10.77.1.1:7788 connection:Connected role:Primary
@@ -27,7 +27,7 @@ test('a copy that is brought up to date, with the numbers of events that DRBD 8.
   ]);
 });
 
-test('a copy of DRBD 9 that lacks its quorum, with times and paths, is not one that fencing holds up', () => {
+test('does not report a DRBD 9 resource suspended for lack of quorum as frozen by fencing', () => {
   const lines = [
     'resource name:r0 role:Secondary suspended:quorum force-io-failures:no may_promote:no promotion_score:0',
     'connection name:r0 peer-node-id:1 conn-name:beta connection:Connecting role:Unknown',
@@ -41,7 +41,7 @@ test('a copy of DRBD 9 that lacks its quorum, with times and paths, is not one t
   ]);
 });
 
-test('a resource is as good as the worst of its volumes and connections', () => {
+test("reports the worst state among a resource's volumes and connections", () => {
   const [copy] = parseDrbdState(
     state(`exists resource name:r0 role:Primary
 exists connection name:r0 conn-name:beta connection:Connected role:Secondary
@@ -52,7 +52,7 @@ exists device name:r0 volume:1 minor:1 disk:Diskless`),
   expect(copy).toMatchObject({ disk: 'Diskless', connection: 'StandAlone' });
 });
 
-test('what is no state is no copy, and neither is a resource that is being set up', () => {
+test('ignores unparsable lines and resources that are still being set up', () => {
   expect(parseDrbdState('')).toEqual([]);
   const [resource, device] = ['exists resource name:r0 role:Secondary', 'exists device name:r0 volume:0 disk:UpToDate'];
   expect(parseDrbdState(state(resource))).toEqual([]);
@@ -60,7 +60,7 @@ test('what is no state is no copy, and neither is a resource that is being set u
   expect(parseDrbdState('exists resource\nnonsense: name:r0\nexists widget name:r0\n')).toEqual([]);
 });
 
-test('a client that is meant to have no disk has not lost one', () => {
+test('does not report an intentionally diskless client as having lost its disk', () => {
   const text = (client: string): string =>
     `exists resource name:r0\nexists connection name:r0 connection:Connected\nexists device name:r0 disk:Diskless client:${client}`;
   expect(parseDrbdState(text('no'))).toMatchObject([{ disk: 'Diskless' }]);
@@ -71,7 +71,7 @@ test.each([
   ['fencing', true],
   ['user,fencing', undefined],
   ['no', undefined],
-])('a copy is frozen where fencing alone holds it up: %s', (reasons, frozen) => {
+])('reports a resource as frozen only if fencing suspended its I/O: %s', (reasons, frozen) => {
   const [copy] = parseDrbdState(
     state(`exists resource name:r0 role:Primary suspended:${reasons}
 exists connection name:r0 connection:Connecting role:Unknown

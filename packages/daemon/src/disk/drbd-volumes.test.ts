@@ -11,7 +11,7 @@ exists device name:other volume:0 minor:2 disk:UpToDate
 exists -
 `;
 
-test('each volume has its own state, that of its resource, and its copies elsewhere', () => {
+test("reports each volume's state, its resource's role and its peer devices", () => {
   expect(parseDrbdVolumes(NINE, ['r0'])).toMatchObject([
     {
       ...{ resource: 'r0', volume: '0', role: 'Primary', disk: 'UpToDate', quorate: true },
@@ -22,7 +22,7 @@ test('each volume has its own state, that of its resource, and its copies elsewh
   ]);
 });
 
-test('what version 8.4 does not know is not made up', () => {
+test('leaves fields empty that DRBD 8.4 does not report', () => {
   const text = `exists resource name:r0 role:Secondary suspended:no
 exists connection name:r0 local:ipv4:12.0.1.1:7789 peer:ipv4:12.0.1.2:7789 connection:Connected role:Primary
 exists device name:r0 volume:0 minor:0 disk:UpToDate

@@ -14,7 +14,7 @@ const policies = (pid: number): string[] =>
     return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[38] ?? '';
   });
 
-test('every thread runs in real time and its children do not, or there is a reason why not', async () => {
+test('gives all threads but no children real-time priority, or reports why it cannot', async () => {
   const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000); console.log("up")'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -30,15 +30,15 @@ test('every thread runs in real time and its children do not, or there is a reas
     expect(text.toString()).toMatch(SCHED_RESET_ON_FORK_SHOWN);
   } else {
     console.log(`real-time scheduling is not available here: ${result.reason}`);
-    expect(result.reason).toMatch(/ordinary priority/);
+    expect(result.reason).toMatch(/normal priority/);
     expect(new Set(policies(pid))).toEqual(new Set(['0']));
   }
   child.kill();
 });
 
-test('a process that is not there is a reason, not an exception', async () => {
+test('returns a reason instead of throwing if the process does not exist', async () => {
   expect(await setRealtime({ pid: 2 ** 22, priority: 5, limitMs: 1000 })).toMatchObject({
     isAvailable: false,
-    reason: expect.stringContaining('ordinary priority'),
+    reason: expect.stringContaining('normal priority'),
   });
 });

@@ -24,7 +24,7 @@ export interface RealtimeScheduling {
 }
 
 const run = promisify(execFile);
-const CONSEQUENCE = 'the ring runs at ordinary priority, and a busy host can make it slow';
+const CONSEQUENCE = 'the ring runs at normal priority and can be delayed under high load';
 
 function refusal(program: string, error: unknown): string {
   const { code, stderr } = error as { code?: unknown; stderr?: string };
@@ -46,12 +46,12 @@ export async function setRealtime({
     // Set the CPU limit first, so that the process never has real-time priority without a limit.
     await run('prlimit', ['--pid', String(pid), `--rttime=${limitUs}:${limitUs * 2}`]);
   } catch (error) {
-    return unavailable(`the limit of real-time running cannot be set: ${refusal('prlimit', error)}; ${CONSEQUENCE}`);
+    return unavailable(`cannot set the real-time CPU limit: ${refusal('prlimit', error)}; ${CONSEQUENCE}`);
   }
   try {
     await run('chrt', ['--rr', '--reset-on-fork', '--all-tasks', '--pid', String(priority), String(pid)]);
     return available({ priority, limitMs });
   } catch (error) {
-    return unavailable(`real-time scheduling is refused: ${refusal('chrt', error)}; ${CONSEQUENCE}`);
+    return unavailable(`cannot enable real-time scheduling: ${refusal('chrt', error)}; ${CONSEQUENCE}`);
   }
 }

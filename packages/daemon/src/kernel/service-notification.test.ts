@@ -57,7 +57,7 @@ const path = (): string => {
 test.each([
   ['by path', path],
   ['in the abstract namespace', () => `@nyx-test-${process.pid}-${performance.now()}`],
-])('notices arrive on a socket %s, and children are not told of it', async (_, makeName) => {
+])('sends notifications to a socket %s and hides the socket from child processes', async (_, makeName) => {
   const name = makeName();
   const received = await receiver(name);
   const environment = { NOTIFY_SOCKET: name, WATCHDOG_USEC: '3000000', WATCHDOG_PID: String(process.pid), KEPT: '1' };
@@ -82,14 +82,14 @@ test.each([
   port.close();
 });
 
-test('without a service manager, or with a name that is none, there is a reason and nothing is thrown', async () => {
+test('returns a reason instead of throwing if NOTIFY_SOCKET is unset or invalid', async () => {
   for (const NOTIFY_SOCKET of [undefined, '', 'relative', `/${'x'.repeat(200)}`, 'vsock:1:2']) {
     const opened = await openServiceNotification(NOTIFY_SOCKET === undefined ? {} : { NOTIFY_SOCKET });
     expect(opened).toMatchObject({ isAvailable: false, reason: expect.stringMatching(/./) });
   }
 });
 
-test('a socket that nobody reads makes a notice fail, not wait', async () => {
+test('fails a notification instead of blocking if the socket has no listener', async () => {
   const port = await notification({ NOTIFY_SOCKET: path(), WATCHDOG_USEC: '1', WATCHDOG_PID: '1' });
   expect(port.alive()).toBe(false);
   expect(port.watchdogIntervalMs).toBeNull();

@@ -107,17 +107,17 @@ export async function openServiceNotification(
   const name = environment.NOTIFY_SOCKET;
   const intervalMs = watchdogIntervalMs(environment);
   for (const variable of ['NOTIFY_SOCKET', 'WATCHDOG_USEC', 'WATCHDOG_PID']) delete environment[variable];
-  if (!name) return unavailable('no service manager waits for notices: the process does not run as a systemd service');
-  const consequence = 'systemd is not told of readiness and life';
+  if (!name) return unavailable('the process is not running as a systemd service, so no notifications are sent');
+  const consequence = 'systemd will not receive readiness or watchdog notifications';
   const address = name.startsWith('/') || name.startsWith('@') ? unixAddress(name) : null;
-  if (!address) return unavailable(`NOTIFY_SOCKET names no unix socket (${name}); ${consequence}`);
+  if (!address) return unavailable(`NOTIFY_SOCKET is not a Unix socket address (${name}); ${consequence}`);
   try {
     const library = await cLibrary();
     const fd = library.socket(AF_UNIX, SOCK_DGRAM_CLOSED_ON_EXEC, 0);
     return fd < 0
-      ? unavailable(`no unix socket can be opened (${library.lastError()}); ${consequence}`)
+      ? unavailable(`cannot open a Unix socket (${library.lastError()}); ${consequence}`)
       : available(new DatagramNotification(library, fd, address, intervalMs));
   } catch (error) {
-    return unavailable(`the C library cannot be called (${errorText(error)}); ${consequence}`);
+    return unavailable(`cannot load the C library (${errorText(error)}); ${consequence}`);
   }
 }

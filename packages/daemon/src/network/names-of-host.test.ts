@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { expect, test } from 'vitest';
 import { namesOfHost } from './names-of-host.ts';
 
-test('a host is known by its name in the cluster first, its links, and the addresses that may come to it', async () => {
+test('lists the node name first, includes link and floating addresses, and has no duplicates', async () => {
   const floating = [{ address: '192.168.2.235', interfaceName: null }];
   const names = await namesOfHost('alpha', { floating, linkAddresses: ['12.0.1.1', '127.0.0.1'] });
   expect(names[0]).toBe('alpha');

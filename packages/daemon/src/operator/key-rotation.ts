@@ -162,7 +162,7 @@ export class KeyRotation {
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       log.log('error', 'a step of the cluster key rotation failed', { step: work.type, reason });
-      this.#step({ type: 'trouble', rotation, reason });
+      this.#step({ type: 'error', rotation, reason });
     }
   }
 

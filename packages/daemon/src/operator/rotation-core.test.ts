@@ -58,7 +58,7 @@ class Bed {
       }
       default: {
         if (this.broken?.node === id && this.broken.step === work.type) {
-          this.give(id, { type: 'trouble', rotation: work.rotation, reason: 'the disk is full' });
+          this.give(id, { type: 'error', rotation: work.rotation, reason: 'the disk is full' });
           return;
         }
         const others = held.filter((key) => key !== 'new');
@@ -77,8 +77,8 @@ class Bed {
   }
 }
 
-describe('a replacement of the key', () => {
-  it('ends with the new key alone on every node, and any two share a key at every moment', () => {
+describe('key rotation', () => {
+  it('leaves only the new key on every node, and any two nodes share a key throughout', () => {
     const bed = new Bed();
     let isShared = true;
     bed.onKeys = () => {
@@ -94,14 +94,14 @@ describe('a replacement of the key', () => {
     expect(bed.answers).toEqual([null, null]);
   });
 
-  it('is refused while a node is away, which would be left out', () => {
+  it('is rejected while a node is offline', () => {
     const bed = new Bed([1, 2]);
     bed.ask(1);
     expect(bed.answers).toEqual([expect.stringContaining('three cannot take part')]);
     expect(bed.order).toEqual([]);
   });
 
-  it('goes on once where two nodes are asked at the same time', () => {
+  it('runs only once if two nodes start it at the same time', () => {
     const bed = new Bed();
     bed.ask(1, 'first');
     bed.ask(3, 'second');
@@ -110,24 +110,21 @@ describe('a replacement of the key', () => {
     expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
   });
 
-  it.each(['hold', 'use', 'drop'])(
-    'that fails on a node at %s leaves all understanding each other, and can be asked for again',
-    (step) => {
-      const bed = new Bed();
-      bed.broken = { node: 3, step };
-      bed.ask(1);
-      bed.deliver();
-      expect(bed.answers).toEqual([expect.stringContaining('the disk is full')]);
-      expect(bed.understandEachOther).toBe(true);
-      bed.broken = null;
-      bed.ask(2, 'again');
-      bed.deliver();
-      expect(bed.answers.at(-1)).toBeNull();
-      expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
-    },
-  );
+  it.each(['hold', 'use', 'drop'])('keeps a shared key and can be retried if step %s fails on a node', (step) => {
+    const bed = new Bed();
+    bed.broken = { node: 3, step };
+    bed.ask(1);
+    bed.deliver();
+    expect(bed.answers).toEqual([expect.stringContaining('the disk is full')]);
+    expect(bed.understandEachOther).toBe(true);
+    bed.broken = null;
+    bed.ask(2, 'again');
+    bed.deliver();
+    expect(bed.answers.at(-1)).toBeNull();
+    expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
+  });
 
-  it('stopped at any message by a node that goes away leaves all understanding each other', () => {
+  it('keeps a shared key if a node leaves after any message', () => {
     for (let count = 0; count < 16; count += 1) {
       for (const gone of [1, 3]) {
         const bed = new Bed();
@@ -143,7 +140,7 @@ describe('a replacement of the key', () => {
     }
   });
 
-  it('names who is missing when the time is up', () => {
+  it('names the unresponsive nodes on timeout', () => {
     const bed = new Bed();
     bed.nodes.delete(3);
     bed.ask(1);

@@ -25,7 +25,7 @@ export type RotationInput =
   | { readonly type: 'message'; readonly node: number; readonly message: RotationMessage }
   /** The result of a local step: `done` on success, the next variant on failure. */
   | { readonly type: 'done'; readonly rotation: string; readonly step: 'offer' | 'hold' | 'use' | 'drop' }
-  | { readonly type: 'trouble'; readonly rotation: string; readonly reason: string }
+  | { readonly type: 'error'; readonly rotation: string; readonly reason: string }
   /** The rotation timed out. */
   | { readonly type: 'timeout' };
 
@@ -102,12 +102,12 @@ export class RotationCore {
           this.#send({ step: CONFIRMS[input.step], rotation: input.rotation });
         }
         break;
-      case 'trouble':
+      case 'error':
         this.#send({ step: 'failed', rotation: input.rotation, reason: input.reason });
         break;
       case 'timeout':
         this.#giveUp(
-          `not every node has ${this.#pendingStepText()} in time; missing: ${this.#listed(this.#missing())}`,
+          `not all nodes have ${this.#pendingStepText()} in time; missing: ${this.#listed(this.#missing())}`,
         );
         break;
     }

@@ -194,7 +194,7 @@ class RingConnection implements RingClient {
   }
 
   async reportOccupied(occupied: boolean): Promise<void> {
-    await this.#ask({ type: 'tell-occupied', occupied });
+    await this.#ask({ type: 'report-occupied', occupied });
   }
 
   async expectVotes(votes: number, withinMs = DURABLE_WITHIN_MS): Promise<boolean> {
@@ -242,7 +242,7 @@ class RingConnection implements RingClient {
    * next write would fail and Node.js would discard the ring's unread input, including this message.
    */
   #sendDisconnect(): void {
-    this.#post({ type: 'farewell' });
+    this.#post({ type: 'disconnect' });
     this.#writer.flush();
     this.#socket.resume();
     const timeout = setTimeout(() => this.#socket.destroy(), DISCONNECT_TIMEOUT_MS);

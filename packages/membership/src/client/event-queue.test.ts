@@ -8,7 +8,7 @@ async function all<Event>(queue: UnreadEvents<Event>): Promise<Event[]> {
 }
 
 describe('an event queue', () => {
-  it('gives what was pushed before and while it is read, in order, then the end', async () => {
+  it('yields events pushed before and during iteration in order, then ends', async () => {
     const queue = new UnreadEvents<number>();
     for (let number = 0; number < 1000; number += 1) queue.push(number);
     const reading = all(queue);
@@ -20,7 +20,7 @@ describe('an event queue', () => {
     expect(queue.length).toBe(0);
   });
 
-  it('gives an error after the last event, not before', async () => {
+  it('throws the error only after the last event', async () => {
     const queue = new UnreadEvents<string>();
     queue.push('last');
     queue.end(new Error('gone'));
@@ -29,7 +29,7 @@ describe('an event queue', () => {
     await expect(iterator.next()).rejects.toThrow('gone');
   });
 
-  it('tells its owner what was taken, and keeps nothing once the reader has given up', async () => {
+  it('notifies its owner of each read, and discards events once the reader stops', async () => {
     let taken = 0;
     const queue = new UnreadEvents<number>(() => {
       taken += 1;

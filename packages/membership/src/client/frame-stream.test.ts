@@ -9,7 +9,7 @@ const framed = (content: Uint8Array): Uint8Array => {
   return frame;
 };
 
-test('frames come out as they were put in, wherever the stream is cut', () => {
+test('reassembles frames regardless of how the stream is split', () => {
   fc.assert(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 12 }),
@@ -34,7 +34,7 @@ test('frames come out as they were put in, wherever the stream is cut', () => {
   );
 });
 
-test('a frame that comes byte by byte takes little more memory than its bytes', () => {
+test('uses few buffers for a frame that arrives byte by byte', () => {
   const bytes = 300_000;
   const reader = new FrameReader();
   const head = new Uint8Array(LENGTH_BYTES);
@@ -48,7 +48,7 @@ test('a frame that comes byte by byte takes little more memory than its bytes', 
   expect(reader.chunkCount).toBeLessThan(2);
 });
 
-test('a length out of bounds is seen before the frame is', () => {
+test('rejects an excessive length before the frame body arrives', () => {
   const reader = new FrameReader();
   const head = new Uint8Array(LENGTH_BYTES);
   writeLength(head, 0, FRAME_BYTES_MAX + 1);

@@ -35,7 +35,7 @@ function required<Value>(value: Value | null, words: string): Value {
 }
 
 function checked<From, To extends From>(value: From, is: (value: From) => value is To, words: string): To {
-  if (!is(value)) throw new MalformedFrame(`${words} is ${JSON.stringify(value)}`);
+  if (!is(value)) throw new MalformedFrame(`${words} has the invalid value ${JSON.stringify(value)}`);
   return value;
 }
 
@@ -110,11 +110,11 @@ export function decodeGroupConfiguration({
     members: members.map(decodeGroupMember),
     joined: joined.map(({ member, reason }) => ({
       ...decodeGroupMember(member),
-      reason: checked(reason, isJoinReason, 'a reason of joining'),
+      reason: checked(reason, isJoinReason, 'a join reason'),
     })),
     left: left.map(({ member, reason }) => ({
       ...decodeGroupMember(member),
-      reason: checked(reason, isLeaveReason, 'a reason of leaving'),
+      reason: checked(reason, isLeaveReason, 'a leave reason'),
     })),
   };
 }
@@ -140,7 +140,7 @@ export function decodeMembership(membership: Membership): MembershipView {
     members: members.map(decodeRingMember),
   };
   return {
-    self: decodeRingMember(required(self, 'the own member')),
+    self: decodeRingMember(required(self, 'the local member')),
     configuration,
     absent: absent.map(decodeAbsentPeer),
     quorum: decodeQuorum(required(quorum, 'the quorum')),

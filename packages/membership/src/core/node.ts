@@ -234,7 +234,7 @@ export class NodeCore {
     if (!this.#selfFencing) return;
     const { reset, atMs } = this.#selfFencing.check(this.ring.view(), nowMs);
     this.#setTimer('self-fencing', atMs);
-    for (const peer of reset) this.#stepRing({ type: 'reset-awaited', ...peer }, nowMs);
+    for (const peer of reset) this.#stepRing({ type: 'reset-wait-elapsed', ...peer }, nowMs);
   }
 
   #setTimer(timer: NodeTimer, atMs: number | null): void {

@@ -15,7 +15,7 @@ const message = fc.record({ type: fc.constant('multicast' as const), group, clie
 const encodingOf = (each: { readonly group: string; readonly client: number }): PayloadEncoding =>
   new PayloadEncoding(encodeEntry({ type: 'multicast', ...each, payload: new Uint8Array(0) }));
 
-test('what is encoded is what the codec encodes, and is read back', () => {
+test('encodes the same bytes as the codec and reads the payload back', () => {
   fc.assert(
     fc.property(message, (each) => {
       const encoding = encodingOf(each);
@@ -28,7 +28,7 @@ test('what is encoded is what the codec encodes, and is read back', () => {
   );
 });
 
-test('of changed bytes only what the codec reads alike is read', () => {
+test('accepts corrupted bytes only if the codec decodes them the same way', () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { minLength: 1, maxLength: 3 });
   const short = message.map((each) => ({ ...each, payload: each.payload.subarray(0, 40) }));
   fc.assert(
@@ -45,7 +45,7 @@ test('of changed bytes only what the codec reads alike is read', () => {
   );
 });
 
-test('messages of many clients and groups, in any order, are told apart', () => {
+test('distinguishes messages from many clients and groups in any order', () => {
   const few = fc.constantFrom('a', 'b', 'c', 'd').map((name) => ({ group: name, client: name.charCodeAt(0) }));
   const ofFew = fc.tuple(few, message).map(([sender, each]) => ({ ...each, ...sender }));
   fc.assert(

@@ -24,16 +24,18 @@ export function withCanonicalAddresses(nodes: readonly LinkedNode[]): readonly L
   return nodes.map((node) => {
     const count = node.addresses.length;
     if (count < 1 || count > LINKS_MAX) {
-      throw refusal(`Node ${node.name} has ${count} links; a node has from 1 to ${LINKS_MAX}.`, node);
+      throw refusal(`Node ${node.name} has ${count} links. A node must have 1 to ${LINKS_MAX}.`, node);
     }
     if (count !== linkCount) {
       throw refusal(`Node ${node.name} has ${count} links, but ${nodes[0]?.name} has ${linkCount}.`, node);
     }
     const addresses = node.addresses.map((address) => {
       const canonical = canonicalAddress(address);
-      if (canonical === null) throw refusal(`${address} of node ${node.name} is no IPv4 or IPv6 address.`, node);
+      if (canonical === null)
+        throw refusal(`The address ${address} of node ${node.name} is not a valid IP address.`, node);
       const user = users.get(canonical);
-      if (user !== undefined) throw refusal(`${address} of node ${node.name} is used by ${user} too.`, node);
+      if (user !== undefined)
+        throw refusal(`The address ${address} of node ${node.name} is also used by ${user}.`, node);
       users.set(canonical, `node ${node.name}`);
       return canonical;
     });

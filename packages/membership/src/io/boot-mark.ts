@@ -33,7 +33,7 @@ export class BootMark {
       writeFileSync(`${this.#path}.new`, this.#text, { mode: 0o600 });
       renameSync(`${this.#path}.new`, this.#path);
     } catch (error) {
-      this.#log.log('warn', `cannot remember something until the next boot; ${consequence}`, {
+      this.#log.log('warn', `cannot write a state file in the run directory; ${consequence}`, {
         path: this.#path,
         error,
       });
@@ -46,7 +46,7 @@ export class BootMark {
     } catch (error) {
       this.#log.log(
         'error',
-        'cannot forget what was true until this node left; remove the file before the next start',
+        'cannot delete a stale state file during shutdown; remove the file before the next start',
         {
           path: this.#path,
           error,
@@ -62,7 +62,7 @@ export function readIfThere(path: string): string | null {
     return readFileSync(path, 'utf8');
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw new NyxError('NYX_RING_STATE_UNUSABLE', `${path} cannot be read.`, { data: { path }, cause });
+    throw new NyxError('NYX_RING_STATE_UNUSABLE', `Cannot read ${path}.`, { data: { path }, cause });
   }
 }
 

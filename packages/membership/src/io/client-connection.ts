@@ -130,7 +130,7 @@ export class ClientConnection {
       this.refuse('NYX_RING_CLIENT_MALFORMED', `The client sent an invalid request: ${error.message}.`, 'malformed');
       return;
     }
-    if (request.request.type === 'farewell') this.#sentDisconnect = true;
+    if (request.request.type === 'disconnect') this.#sentDisconnect = true;
     this.#owner.onRequest(this, request);
   }
 

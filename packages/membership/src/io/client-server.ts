@@ -41,7 +41,7 @@ export class ClientServer {
       chmodSync(this.#path, SOCKET_MODE);
     } catch (cause) {
       if (cause instanceof NyxError) throw cause;
-      throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `The socket ${this.#path} cannot be opened.`, {
+      throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `Cannot open the socket ${this.#path}.`, {
         data: { path: this.#path, reason: (cause as NodeJS.ErrnoException).code ?? String(cause) },
         cause,
       });
@@ -79,7 +79,7 @@ async function removeStale(path: string): Promise<void> {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (!stats) return;
   if (!stats.isSocket()) {
-    throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `${path} is there and is no socket.`, { data: { path } });
+    throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `${path} exists but is not a socket.`, { data: { path } });
   }
   const answers = await new Promise<boolean>((resolve) => {
     const probe = connect(path);
@@ -90,7 +90,9 @@ async function removeStale(path: string): Promise<void> {
     probe.once('error', () => resolve(false));
   });
   if (answers) {
-    throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `Another ring process serves ${path}.`, { data: { path } });
+    throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `Another ring process is already listening on ${path}.`, {
+      data: { path },
+    });
   }
   unlinkSync(path);
 }

@@ -61,11 +61,11 @@ const WHILE_LEAVING: ReadonlySet<ClientRequest['type']> = new Set<ClientRequest[
   'mark-failed',
   'get-status',
   'watch-status',
-  'tell-occupied',
+  'report-occupied',
   'leave-group',
   'leave-cluster',
   'watch-membership',
-  'farewell',
+  'disconnect',
 ]);
 
 type SupervisionRequest = Extract<
@@ -253,7 +253,7 @@ export class ClientService implements ConnectionOwner {
       case 'watch-status':
         this.#watchStatus(connection, client, request.intervalMs);
         break;
-      case 'tell-occupied':
+      case 'report-occupied':
         this.#options.occupied(request.occupied);
         connection.send(ringFrames.done(number));
         break;
@@ -271,7 +271,7 @@ export class ClientService implements ConnectionOwner {
       case 'leave-cluster':
         void this.#options.leaveCluster().then(() => connection.send(ringFrames.done(number)));
         break;
-      case 'farewell':
+      case 'disconnect':
         connection.close();
         break;
       default:

@@ -15,7 +15,7 @@ function written(name: string, text: string, mode = 0o600): string {
 }
 
 describe('the key file', () => {
-  it('is private once it was written, and read as it was written', () => {
+  it('is written with mode 0600 and read back unchanged', () => {
     const path = join(directory, 'made.key');
     const key = generateKey();
     replaceKeyFile(path, [key]);
@@ -23,7 +23,7 @@ describe('the key file', () => {
     expect(readKeyFile(path)).toEqual([key]);
   });
 
-  it('may hold several keys, in their order', () => {
+  it('can contain several keys, in order', () => {
     const keys = [generateKey(), generateKey()];
     expect(readKeyFile(written('two.key', formatKeyFile(keys)))).toEqual(keys);
   });
@@ -34,22 +34,16 @@ describe('the key file', () => {
     ['writable by others', good, 0o602, 'NYX_RING_KEY_EXPOSED', /has mode 0602/],
     ['empty', '', 0o600, 'NYX_RING_KEY_MALFORMED', /does not begin with the line "nyx-key 1"/],
     ['of an unknown format', good.replace('1', '2'), 0o600, 'NYX_RING_KEY_MALFORMED', /does not begin with/],
-    ['without a key', 'nyx-key 1\n', 0o600, 'NYX_RING_KEY_MALFORMED', /holds no key/],
-    [
-      'with a key cut short',
-      good.slice(0, -10),
-      0o600,
-      'NYX_RING_KEY_MALFORMED',
-      /has 55 characters in line 2, where 64/,
-    ],
+    ['missing a key', 'nyx-key 1\n', 0o600, 'NYX_RING_KEY_MALFORMED', /contains no key/],
+    ['truncated', good.slice(0, -10), 0o600, 'NYX_RING_KEY_MALFORMED', /has 55 characters in line 2, where 64/],
     ['far too long', good.repeat(100), 0o600, 'NYX_RING_KEY_MALFORMED', /at most 4096/],
-  ])('that is %s is refused by name', (name, text, mode, code, words) => {
+  ])('is rejected with its path if it is %s', (name, text, mode, code, words) => {
     const path = written(`${name}.key`, text, mode);
     expect(() => readKeyFile(path)).toThrow(expect.objectContaining({ code, message: expect.stringMatching(words) }));
     expect(() => readKeyFile(path)).toThrow(path);
   });
 
-  it('that is missing, or is a directory, is refused by name with the command that makes one', () => {
+  it('is rejected if it is missing or a directory, and the error suggests nyxctl keygen', () => {
     const missing = join(directory, 'missing.key');
     expect(() => readKeyFile(missing)).toThrow(
       expect.objectContaining({

@@ -80,10 +80,10 @@ function openKeyFile(path: string): number {
     if (code === 'ENOENT') {
       throw new NyxError('NYX_RING_KEY_MISSING', `The cluster key ${path} does not exist.`, {
         data: { path },
-        remedy: `Make it on one node with: nyxctl keygen ${path}, and copy it to every node of the cluster.`,
+        remedy: `Run nyxctl keygen ${path} on one node and copy the file to every other node.`,
       });
     }
-    throw new NyxError('NYX_RING_KEY_UNREADABLE', `The cluster key ${path} cannot be read (${code}).`, {
+    throw new NyxError('NYX_RING_KEY_UNREADABLE', `Cannot read the cluster key ${path} (${code}).`, {
       data: { path, reason: code },
       cause,
     });
@@ -92,18 +92,18 @@ function openKeyFile(path: string): number {
 
 function checkExposure(path: string, stats: Stats): void {
   if (!stats.isFile()) {
-    throw new NyxError('NYX_RING_KEY_UNREADABLE', `The cluster key ${path} is no regular file.`, { data: { path } });
+    throw new NyxError('NYX_RING_KEY_UNREADABLE', `The cluster key ${path} is not a regular file.`, { data: { path } });
   }
   const mode = stats.mode & 0o777;
   const isForeign = stats.uid !== 0 && stats.uid !== process.getuid?.();
   if ((mode & 0o077) === 0 && !isForeign) return;
   const octal = mode.toString(8).padStart(4, '0');
-  const words = isForeign
-    ? `belongs to user ${stats.uid}`
-    : `has mode ${octal}, so that others than its owner can use it`;
+  const words = isForeign ? `is owned by user ${stats.uid}` : `has mode ${octal}, which gives other users access to it`;
   throw new NyxError('NYX_RING_KEY_EXPOSED', `The cluster key ${path} ${words}.`, {
     data: { path, mode: octal, owner: stats.uid },
-    remedy: `Make it private with: chown root ${path} && chmod 0600 ${path}. Where others may have read it, make a new key with: nyxctl keygen`,
+    remedy:
+      `Restrict access with: chown root ${path} && chmod 0600 ${path}. ` +
+      'If other users may have read the key, generate a new one with: nyxctl keygen',
   });
 }
 
@@ -112,17 +112,19 @@ function parseKeyFile(path: string, text: string): readonly Uint8Array[] {
   const malformed = (words: string): NyxError =>
     new NyxError('NYX_RING_KEY_MALFORMED', `The cluster key ${path} ${words}.`, {
       data: { path },
-      remedy: `Make a new one with: nyxctl keygen ${path}, and copy it to every node of the cluster.`,
+      remedy: `Run nyxctl keygen ${path} to generate a new key and copy the file to every other node.`,
     });
   if (text.length > FILE_BYTES_MAX)
-    throw malformed(`has ${text.length} bytes; a key file has at most ${FILE_BYTES_MAX}`);
+    throw malformed(`has ${text.length} bytes, but a key file has at most ${FILE_BYTES_MAX}`);
   if (lines[0] !== FORMAT_LINE) throw malformed(`does not begin with the line "${FORMAT_LINE}"`);
   const keyLines = lines.slice(1);
-  if (keyLines.length === 0) throw malformed('holds no key');
+  if (keyLines.length === 0) throw malformed('contains no key');
   keyLines.forEach((line, index) => {
     const digits = SHARED_KEY_BYTES * 2;
     if (!KEY_LINE.test(line)) {
-      throw malformed(`has ${line.length} characters in line ${index + 2}, where ${digits} hexadecimal digits belong`);
+      throw malformed(
+        `has ${line.length} characters in line ${index + 2}, where ${digits} hexadecimal digits are expected`,
+      );
     }
   });
   return keyLines.map((line) => new Uint8Array(Buffer.from(line, 'hex')));

@@ -120,7 +120,7 @@ export class LinkSockets {
       try {
         widen();
       } catch (error) {
-        this.#options.log.log('debug', 'the kernel allows no larger socket buffers', { link: link.link, error });
+        this.#options.log.log('debug', 'cannot increase the socket buffer size', { link: link.link, error });
       }
     }
     link.socket = socket;
@@ -165,8 +165,8 @@ function bindingProblem(code: string, address: string, port: number): string {
     case 'EADDRNOTAVAIL':
       return `no interface of this host has the address ${address}`;
     case 'EADDRINUSE':
-      return `another process uses port ${port} of ${address}`;
+      return `port ${port} on ${address} is in use by another process`;
     default:
-      return `port ${port} of ${address} cannot be opened (${code})`;
+      return `cannot bind to port ${port} on ${address} (${code})`;
   }
 }

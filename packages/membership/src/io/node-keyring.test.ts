@@ -10,7 +10,7 @@ const text = new TextEncoder().encode('a message');
 const header = Uint8Array.from([1, 2, 3]);
 
 describe('a keyring', () => {
-  it('opens what the same sender sealed in the same session of the same cluster, and nothing else', () => {
+  it('decrypts only with the same cluster, sender, session, nonce and header', () => {
     const sealed = createNodeKeyring('a', [key])
       .derive(keyIdOf(key), nodeId(1), salt)
       .seal(nonceOf(1), header, [text.subarray(0, 2), text.subarray(2)])
@@ -33,7 +33,7 @@ describe('a keyring', () => {
     expect(opened('a', 1, salt, 1, header.with(0, 9))).toBeNull();
   });
 
-  it('refuses every single flipped bit, and anything shorter than a tag', () => {
+  it('rejects any single flipped bit and any input shorter than a tag', () => {
     const session = createNodeKeyring('a', [key]).derive(keyIdOf(key), nodeId(1), salt);
     const sealed = session.seal(nonceOf(1), header, [text.subarray(0, 2), text.subarray(2)]).subarray(header.length);
     for (let bit = 0; bit < sealed.length * 8; bit += 1) {
@@ -44,7 +44,7 @@ describe('a keyring', () => {
     expect(session.open(nonceOf(1), header, sealed.subarray(0, 15))).toBeNull();
   });
 
-  it('names keys by what does not reveal them, in the order given', () => {
+  it('lists key IDs in order without revealing the keys', () => {
     const keyring = createNodeKeyring('a', [other, key]);
     expect(keyring.keyIds).toEqual([keyIdOf(other), keyIdOf(key)]);
     expect(keyring.keyIds[0]).toMatch(/^[0-9a-f]{8}$/);

@@ -67,7 +67,7 @@ class NodeKeyring implements Keyring {
 
   derive(keyId: string, sender: NodeId, session: Uint8Array): SessionKey {
     const key = this.#keys.get(keyId);
-    assert(key, 'a session key is derived only from a shared key that is held');
+    assert(key, 'a session key is derived only from a key in the keyring');
     const info = `nyx session ${sender} ${this.#cluster}`;
     return new NodeSessionKey(hkdfSync('sha256', key, session, info, SHARED_KEY_BYTES));
   }

@@ -46,7 +46,7 @@ export class ProcessControl {
 
   /** Records how the process was started. Throws `NYX_RING_REQUEST_INVALID` if that cannot be read from /proc. */
   remember(name: string, processId: number): void {
-    if (processId === process.pid) throw unusable(processId, 'it is the process of the ring itself');
+    if (processId === process.pid) throw unusable(processId, 'it is the ring process itself');
     try {
       this.#images.set(name, readImage(processId));
     } catch (cause) {
@@ -74,7 +74,7 @@ export class ProcessControl {
   restart(name: string): void {
     const image = this.#images.get(name);
     if (!image) {
-      setImmediate(() => this.#events.onRestartFailed(name, 'how it was started is not known'));
+      setImmediate(() => this.#events.onRestartFailed(name, 'its command line is unknown'));
       return;
     }
     let child: ChildProcess;
@@ -135,7 +135,7 @@ function startAgain(image: ProcessImage): ChildProcess {
 }
 
 const unusable = (processId: number, reason: string): NyxError =>
-  new NyxError('NYX_RING_REQUEST_INVALID', `The process ${processId} cannot be supervised: ${reason}.`);
+  new NyxError('NYX_RING_REQUEST_INVALID', `Cannot supervise process ${processId}: ${reason}.`);
 
 /** Returns a process's state and start time. Throws if the process does not exist. */
 function identityOf(processId: number): { readonly startedAt: string; readonly state: string } {

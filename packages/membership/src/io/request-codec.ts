@@ -33,14 +33,14 @@ export type ClientRequest =
   | { readonly type: 'store-state'; readonly state: Uint8Array }
   | { readonly type: 'mark-failed'; readonly reason: string }
   | { readonly type: 'watch-status'; readonly intervalMs: number }
-  | { readonly type: 'tell-occupied'; readonly occupied: boolean }
+  | { readonly type: 'report-occupied'; readonly occupied: boolean }
   | { readonly type: 'get-status' }
   | { readonly type: 'expect-votes'; readonly votes: number }
   | { readonly type: 'end-wait-for-all'; readonly reason: string }
   | { readonly type: 'reload-files' }
   | { readonly type: 'rotate-key' }
   | { readonly type: 'leave-cluster' }
-  | { readonly type: 'farewell' };
+  | { readonly type: 'disconnect' };
 
 export interface NumberedRequest {
   /** The request number, or 0 if no reply is expected. */
@@ -54,9 +54,9 @@ export function decodeRequest(bytes: Uint8Array): NumberedRequest {
   try {
     frame = ClientFrame.decode(bytes);
   } catch {
-    throw new MalformedFrame('a frame is not in the encoding of the protocol');
+    throw new MalformedFrame('the frame cannot be decoded');
   }
-  if (frame.body === null) throw new MalformedFrame('a frame holds no request that this release knows');
+  if (frame.body === null) throw new MalformedFrame('the request type is unknown to this release');
   return { number: frame.request, request: checkedRequest(frame.body) };
 }
 
@@ -75,7 +75,7 @@ function checkedRequest(body: RequestBody): ClientRequest {
       return superviseOf(body);
     case 'store-state':
       if (body.state.length > STATE_BYTES_MAX) {
-        throw new MalformedFrame(`the state of a supervised process has at most ${STATE_BYTES_MAX} bytes`);
+        throw new MalformedFrame(`the stored state of a supervised process must be at most ${STATE_BYTES_MAX} bytes`);
       }
       return { type: 'store-state', state: body.state.slice() };
     case 'mark-failed':
@@ -91,22 +91,22 @@ function checkedRequest(body: RequestBody): ClientRequest {
 function groupName(name: string): string {
   const bytes = Buffer.byteLength(name);
   if (bytes === 0 || bytes > GROUP_NAME_BYTES_MAX) {
-    throw new MalformedFrame(`a group name has from 1 to ${GROUP_NAME_BYTES_MAX} bytes, not ${bytes}`);
+    throw new MalformedFrame(`a group name must have 1 to ${GROUP_NAME_BYTES_MAX} bytes, not ${bytes}`);
   }
   return name;
 }
 
 function fencedOf({ node, incarnation }: Extract<RequestBody, { type: 'report-fenced' }>): ClientRequest {
-  if (!isNodeId(node)) throw new MalformedFrame(`a report of fencing names node ${node}`);
+  if (!isNodeId(node)) throw new MalformedFrame(`the fencing report has the invalid node ID ${node}`);
   if (incarnation !== 0 && !isIncarnation(incarnation)) {
-    throw new MalformedFrame(`a report of fencing names incarnation ${incarnation}`);
+    throw new MalformedFrame(`the fencing report has the invalid incarnation ${incarnation}`);
   }
   return { type: 'report-fenced', node, incarnation: incarnation === 0 ? null : incarnation };
 }
 
 function givenUpOf({ node, incarnation }: Extract<RequestBody, { type: 'give-up' }>): ClientRequest {
   if (!isNodeId(node) || !isIncarnation(incarnation)) {
-    throw new MalformedFrame(`node ${node} is to be given up in its start ${incarnation}`);
+    throw new MalformedFrame(`the eviction request has an invalid node ID (${node}) or incarnation (${incarnation})`);
   }
   return { type: 'give-up', node, incarnation };
 }
@@ -118,12 +118,12 @@ function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientR
   const { name, intervalMs, processId, whileQuorate } = body;
   const recovery = body.recovery || 'report';
   if (name === '' || name.length > PROGRAM_NAME_MAX) {
-    throw new MalformedFrame(`the name of a supervised process has from 1 to ${PROGRAM_NAME_MAX} characters`);
+    throw new MalformedFrame(`the name of a supervised process must have 1 to ${PROGRAM_NAME_MAX} characters`);
   }
   if (intervalMs > INTERVAL_MS_MAX) {
-    throw new MalformedFrame(`the interval of a supervised process is at most ${INTERVAL_MS_MAX} ms`);
+    throw new MalformedFrame(`the interval of a supervised process must be at most ${INTERVAL_MS_MAX} ms`);
   }
-  if (!isRecovery(recovery)) throw new MalformedFrame('the recovery is none of quit, restart and report');
+  if (!isRecovery(recovery)) throw new MalformedFrame('the recovery policy must be quit, restart or report');
   const check = body.byPing ? 'ping' : 'event';
   const terms: SupervisionTerms = { name, check, intervalMs, recovery, whileQuorate, vital: !body.expendable };
   return { type: 'supervise', processId: processId === 0 ? null : processId, terms };

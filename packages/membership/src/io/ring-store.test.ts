@@ -17,8 +17,8 @@ function newStore(base = mkdtempSync(join(tmpdir(), 'nyx-store-'))): { store: Ri
   return { store: new RingStore({ stateDirectory, runDirectory: join(base, 'run'), log: silentLog }), base };
 }
 
-describe('the store of a ring', () => {
-  it('remembers the highest reservation across starts, and nothing where it never wrote', async () => {
+describe('the ring store', () => {
+  it('starts empty and keeps the highest reservation across restarts', async () => {
     const { store, base } = newStore();
     expect(store.load()).toEqual({ reservedRingSeq: 0, waitForAllSatisfied: false });
     const durable: number[] = [];
@@ -31,7 +31,7 @@ describe('the store of a ring', () => {
     expect(durable).toEqual([...durable].sort((a, b) => a - b));
   });
 
-  it('remembers that all nodes were seen and that this one was quorate, until the next boot or an orderly leave', () => {
+  it('keeps the wait-for-all and quorate flags until a reboot or graceful shutdown', () => {
     const { store, base } = newStore();
     const remembered = (): readonly boolean[] => {
       const next = newStore(base).store;
@@ -49,7 +49,7 @@ describe('the store of a ring', () => {
     expect(newStore(base).store.load().waitForAllSatisfied).toBe(false);
   });
 
-  it('tries again where the disk refuses, and calls nothing durable before it is', async () => {
+  it('retries a failed write and confirms it only once it is durable', async () => {
     const { store, base } = newStore();
     store.load();
     const state = join(base, 'state');
@@ -70,7 +70,7 @@ describe('the store of a ring', () => {
   });
 
   it.each(['', 'nyx-ring-sequence 1\n', 'nyx-ring-sequence 2\n64\n', 'nyx-ring-sequence 1\n-4\n', '\0\0\0\0'])(
-    'refuses to start on a damaged reservation: %j',
+    'refuses to start with a corrupt reservation file: %j',
     (text) => {
       const { store, base } = newStore();
       store.load();

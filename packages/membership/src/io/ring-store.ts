@@ -89,8 +89,11 @@ export class RingStore {
     if (format === VOTES_FORMAT && version > 0 && votes > 0) return { version, votes };
     throw new NyxError(
       'NYX_RING_STATE_UNUSABLE',
-      `${this.#votesPath} does not hold expected votes in the format "${VOTES_FORMAT}".`,
-      { data: { path: this.#votesPath }, remedy: 'Remove it; the other members tell this node what was set.' },
+      `${this.#votesPath} does not contain expected votes in the format "${VOTES_FORMAT}".`,
+      {
+        data: { path: this.#votesPath },
+        remedy: 'Delete the file. This node will get the value from the other members.',
+      },
     );
   }
 
@@ -110,7 +113,7 @@ export class RingStore {
 
   /** Records that this node has been quorate, until the next boot or `forgetBoot`. */
   rememberQuorate(): void {
-    this.#quorate.set('after a restart the watchdog is fed until the node is quorate');
+    this.#quorate.set('after a restart, the watchdog will be fed without quorum until the node becomes quorate');
   }
 
   close(): void {
@@ -125,7 +128,7 @@ export class RingStore {
       await replaceFile(this.#sequencePath, `${SEQUENCE_FORMAT}\n${upTo}\n`);
     } catch (error) {
       const fields = { path: this.#sequencePath, error, retryMs: RETRY_MS };
-      this.#options.log.log('error', 'cannot reserve ring sequences on disk; trying again', fields);
+      this.#options.log.log('error', 'cannot write the ring sequence reservation to disk; retrying', fields);
       if (!this.#isClosed) this.#retry = setTimeout(() => void this.#writeSequence(onDurable), RETRY_MS);
       return;
     }
@@ -143,7 +146,7 @@ export class RingStore {
         return;
       } catch (error) {
         const fields = { path: this.#votesPath, error, retryMs: RETRY_MS };
-        this.#options.log.log('error', 'cannot write the expected votes to disk; trying again', fields);
+        this.#options.log.log('error', 'cannot write the expected votes to disk; retrying', fields);
         await delay(RETRY_MS, undefined, { ref: false });
       }
     }
@@ -157,10 +160,12 @@ export class RingStore {
     if (format === SEQUENCE_FORMAT && Number.isSafeInteger(seq) && seq > 0) return seq;
     throw new NyxError(
       'NYX_RING_STATE_UNUSABLE',
-      `${this.#sequencePath} does not hold a number of ring sequences in the format "${SEQUENCE_FORMAT}".`,
+      `${this.#sequencePath} does not contain a ring sequence number in the format "${SEQUENCE_FORMAT}".`,
       {
         data: { path: this.#sequencePath },
-        remedy: `Remove it only if every other node of the cluster runs and this one is not a member: it then learns the sequence anew.`,
+        remedy:
+          'Delete the file only if all other nodes are running and this node is not a member. ' +
+          'This node will then get the sequence number from them.',
       },
     );
   }
@@ -170,6 +175,6 @@ function makeDirectory(path: string, mode: number): void {
   try {
     mkdirSync(path, { recursive: true, mode });
   } catch (cause) {
-    throw new NyxError('NYX_RING_STATE_UNUSABLE', `The directory ${path} cannot be made.`, { data: { path }, cause });
+    throw new NyxError('NYX_RING_STATE_UNUSABLE', `Cannot create the directory ${path}.`, { data: { path }, cause });
   }
 }

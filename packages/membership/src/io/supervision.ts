@@ -115,7 +115,7 @@ export class Supervision {
       case 'forget':
         this.#processes.forget(work.name);
         break;
-      case 'tell':
+      case 'report':
         this.#owner.report(work.event);
         break;
       default:

@@ -49,13 +49,13 @@ async function turns(
 }
 
 describe('the timer queue', () => {
-  it('fires in the order of the due times, each once, and not what was cancelled or put off', async () => {
+  it('fires each timer once in deadline order, honoring cancellation and rescheduling', async () => {
     const bed = newQueue();
     bed.queue.set('c', 3);
     bed.queue.set('a', 1);
     bed.queue.set('b', 2);
-    bed.queue.set('cancelled', 1);
-    bed.queue.set('cancelled', null);
+    bed.queue.set('canceled', 1);
+    bed.queue.set('canceled', null);
     bed.queue.set('a', 2.5);
     bed.clock.atMs = 3;
     await passTimers();
@@ -63,7 +63,7 @@ describe('the timer queue', () => {
     expect(bed.fired).toEqual(['b after 0', 'a after 0', 'c after 0']);
   });
 
-  it('lets in what waits in the sockets before a timer that is late', async () => {
+  it('drains queued datagrams before it fires a late timer', async () => {
     const bed = newQueue();
     bed.queue.set('late', 1);
     bed.clock.atMs = 1000;
@@ -74,7 +74,7 @@ describe('the timer queue', () => {
     expect(Number(taken)).toBe(103);
   });
 
-  it('fires though datagrams never cease, as on a busy ring', async () => {
+  it('fires even if datagrams keep arriving, as on a busy ring', async () => {
     const bed = newQueue();
     bed.queue.set('late', 1);
     bed.clock.atMs = 1000;
@@ -82,12 +82,12 @@ describe('the timer queue', () => {
     expect(await turns(bed, () => 3, 50)).toBeLessThanOrEqual(3);
   });
 
-  it('does not wake the process for a timer that was put off or cancelled meanwhile', async () => {
+  it('does not wake the process for a postponed or canceled timer', async () => {
     const bed = newQueue();
     bed.queue.set('put off', 2);
     bed.queue.set('put off', 60_000);
-    bed.queue.set('cancelled', 2);
-    bed.queue.set('cancelled', null);
+    bed.queue.set('canceled', 2);
+    bed.queue.set('canceled', null);
     const { readings } = bed.clock;
     await passTimers();
     await turn();
@@ -95,7 +95,7 @@ describe('the timer queue', () => {
     bed.queue.close();
   });
 
-  it('fires nothing once it is closed', async () => {
+  it('fires no timers after it is closed', async () => {
     const bed = newQueue();
     bed.queue.set('a', 1);
     bed.queue.close();

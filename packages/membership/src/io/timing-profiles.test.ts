@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkTiming, ringTimingOf, TIMING_PROFILES } from './timing-profiles.ts';
 
 describe('the timing', () => {
-  it.each(Object.values(TIMING_PROFILES))('of each profile is within its own bounds: $profile', (timing) => {
+  it.each(Object.values(TIMING_PROFILES))('of each profile is valid: $profile', (timing) => {
     expect(() => checkTiming(timing, 20_000)).not.toThrow();
     const ring = ringTimingOf(timing);
     expect(ring.tokenHoldMs + 2 * ring.tokenRetransmitMs).toBeLessThan(ring.tokenTimeoutMs);
@@ -10,18 +10,26 @@ describe('the timing', () => {
   });
 
   it.each([
-    ['a heartbeat of 0', { heartbeatIntervalMs: 0 }, /heartbeatIntervalMs is 0; it must be from 5 to 600000/],
-    ['a suspicion of two heartbeats', { suspicionTimeoutMs: 80 }, /less than 3 heartbeat intervals of 100/],
-    ['a retransmission as late as the loss', { tokenRetransmitMs: 900 }, /more than a third of tokenTimeoutMs, 1000/],
-    ['a join after the consensus', { joinTimeoutMs: 1200 }, /not below consensusTimeoutMs, 1200/],
-    ['no number', { mergeIntervalMs: Number.NaN }, /mergeIntervalMs is NaN/],
-  ])('with %s is refused by the name of the value', (_, change, words) => {
+    ['a heartbeat interval of 0', { heartbeatIntervalMs: 0 }, /heartbeatIntervalMs is 0; it must be from 5 to 600000/],
+    [
+      'a suspicion timeout below three heartbeats',
+      { suspicionTimeoutMs: 80 },
+      /less than 3 heartbeat intervals of 100/,
+    ],
+    [
+      'a retransmit interval close to the token timeout',
+      { tokenRetransmitMs: 900 },
+      /more than a third of tokenTimeoutMs, 1000/,
+    ],
+    ['a join timeout equal to the consensus timeout', { joinTimeoutMs: 1200 }, /not below consensusTimeoutMs, 1200/],
+    ['NaN', { mergeIntervalMs: Number.NaN }, /mergeIntervalMs is NaN/],
+  ])('with %s is rejected, naming the setting', (_, change, words) => {
     expect(() => checkTiming({ ...TIMING_PROFILES.default, ...change })).toThrow(
       expect.objectContaining({ code: 'NYX_RING_TIMING_INVALID', message: expect.stringMatching(words) }),
     );
   });
 
-  it('is refused with a watchdog that resets members while they agree on who is lost', () => {
-    expect(() => checkTiming(TIMING_PROFILES['wide-area'], 10_000)).toThrow(/it must take 18900 ms or more/);
+  it('is rejected if the watchdog could fire while a new ring is forming', () => {
+    expect(() => checkTiming(TIMING_PROFILES['wide-area'], 10_000)).toThrow(/it must be at least 18900 ms/);
   });
 });

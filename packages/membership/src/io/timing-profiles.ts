@@ -85,8 +85,8 @@ export function ringTimingOf(timing: TimingView): RingTiming {
  */
 export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null = null): void {
   const refuse = (words: string): never => {
-    throw new NyxError('NYX_RING_TIMING_INVALID', `The timing cannot work: ${words}.`, {
-      data: { profile: timing.profile },
+    throw new NyxError('NYX_RING_TIMING_INVALID', `Invalid timing: ${words}.`, {
+      data: { profile: timing.profile, reason: words },
     });
   };
   const { profile: _, ...values } = timing;
@@ -97,7 +97,8 @@ export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null
   }
   if (timing.suspicionTimeoutMs < timing.heartbeatIntervalMs * BEATS_IN_SUSPICION) {
     refuse(
-      `suspicionTimeoutMs is ${timing.suspicionTimeoutMs}, less than ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
+      `suspicionTimeoutMs is ${timing.suspicionTimeoutMs}, ` +
+        `less than ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
     );
   }
   if (timing.tokenRetransmitMs * 3 > timing.tokenTimeoutMs) {
@@ -111,7 +112,8 @@ export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null
   const watchdogMsMin = WATCHDOG_SHARE * (timing.suspicionTimeoutMs + timing.consensusTimeoutMs);
   if (watchdogTimeoutMs !== null && watchdogTimeoutMs < watchdogMsMin) {
     refuse(
-      `the watchdog resets its host after ${watchdogTimeoutMs} ms, and members may be without a quorum for so long; with these timings it must take ${watchdogMsMin} ms or more`,
+      `the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; ` +
+        `with these timings it must be at least ${watchdogMsMin} ms`,
     );
   }
 }

@@ -7,12 +7,12 @@ import type { RingTrace } from '../core/ring/effects.ts';
 const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], readonly [LogLevel, string]>>> = {
   'link-up': ['info', 'link is up'],
   'link-down': ['warn', 'link is down'],
-  'session-accepted': ['info', 'peer has proven its session'],
-  stalled: ['warn', 'this process was not run for a while'],
+  'session-accepted': ['info', 'authenticated a new peer session'],
+  stalled: ['warn', 'the ring process stalled'],
   installed: ['info', 'new ring'],
   'token-late': ['warn', 'the token is late'],
-  'reservation-awaited': ['warn', 'the disk has not yet confirmed the reservation of ring sequences'],
-  'wait-for-all-ended': ['warn', 'wait-for-all was ended: all nodes count as seen since the boot'],
+  'reservation-pending': ['warn', 'waiting for the ring sequence reservation to be written to disk'],
+  'wait-for-all-ended': ['warn', 'wait-for-all was canceled: quorum no longer waits for all nodes'],
   merge: ['info', 'merging with another ring'],
 };
 

@@ -86,7 +86,7 @@ export class Watchdog {
 
   #check(): void {
     const { clock } = this.#owner;
-    this.#perform(this.#core.step({ type: 'look', facts: this.#owner.facts(), nowMs: clock.nowMs() }));
+    this.#perform(this.#core.step({ type: 'check', facts: this.#owner.facts(), nowMs: clock.nowMs() }));
   }
 
   async #open(device: WatchdogDevice): Promise<void> {

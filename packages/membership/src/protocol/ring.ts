@@ -85,7 +85,7 @@ const PeerKnowledge = message({
   state: [4, uint32],
 });
 const NodeLeave = message({});
-const ResetAwaited = message({ node: [1, uint32], incarnation: [2, uint64] });
+const ResetWaitElapsed = message({ node: [1, uint32], incarnation: [2, uint64] });
 const SetVotes = message({ version: [1, uint64], votes: [2, uint32] });
 const Guard = message({
   node: [1, uint32],
@@ -93,7 +93,7 @@ const Guard = message({
   watchdogTimeoutMs: [3, uint32],
   detectionMs: [4, uint32],
 });
-const Synchronisation = message({
+const Synchronization = message({
   groups: [1, list(LocalGroup)],
   peers: [2, list(PeerKnowledge)],
   guards: [3, list(Guard)],
@@ -106,11 +106,11 @@ export const Entry = message({
     multicast: [1, Multicast],
     'group-join': [2, GroupJoin],
     'group-leave': [3, GroupLeave],
-    synchronisation: [4, Synchronisation],
+    synchronization: [4, Synchronization],
     peer: [5, PeerKnowledge],
     'node-leave': [6, NodeLeave],
     guard: [7, Guard],
-    'reset-awaited': [8, ResetAwaited],
+    'reset-wait-elapsed': [8, ResetWaitElapsed],
     'votes-proposed': [9, SetVotes],
     'votes-stored': [10, SetVotes],
   }),

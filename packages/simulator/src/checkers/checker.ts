@@ -40,7 +40,7 @@ export interface GroupsAtAMoment {
 }
 
 /** A member's state after all members of its ring have exchanged their state. */
-export type SynchronisedMoment = Extract<RingTrace, { type: 'synchronised' }>;
+export type SynchronisedMoment = Extract<RingTrace, { type: 'synchronized' }>;
 
 /** One step of the membership state machine, with the frames that it received and sent. */
 export interface CoreStep {

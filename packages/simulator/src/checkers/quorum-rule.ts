@@ -35,7 +35,7 @@ export class QuorumFollowsTheRule implements Checker {
       // `wait-for-all`.
       const knows = this.#isComplete(node) || this.#turning.has(node);
       if (trace.type === 'installed' && knows) this.#knowing.add(ringName(trace.ring));
-      if (trace.type !== 'synchronised' || this.#isComplete(node)) continue;
+      if (trace.type !== 'synchronized' || this.#isComplete(node)) continue;
       if (this.#knowing.has(ringName(trace.ring))) this.#turning.set(node, null);
     }
   }

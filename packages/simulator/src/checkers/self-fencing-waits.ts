@@ -56,7 +56,7 @@ export class SelfFencingIsWaitedFor implements Checker {
   }
 
   onTrace(process: SimulatedProcess, trace: BodyEffects['trace'][number]): void {
-    if (trace.type === 'reset-awaited') this.#check(process, trace.node, trace.incarnation);
+    if (trace.type === 'reset-wait-elapsed') this.#check(process, trace.node, trace.incarnation);
     if (trace.type !== 'self-fenced') return;
     if (this.#truth.mayRunResources(trace.node, trace.incarnation)) {
       const words = `${process.name} considers ${trace.node}/${trace.incarnation} reset while its resources may still run`;

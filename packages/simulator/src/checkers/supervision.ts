@@ -135,7 +135,7 @@ export class SupervisionGuaranteesHold implements SupervisionListener {
     } else if (work.type === 'ping') history.pingedMs = nowMs;
     else if (work.type === 'end') this.#onEnd(program, history, work.how);
     else if (work.type === 'restart') this.#onRestart(program, history);
-    else if (work.type === 'tell') this.#onNotification(program, history, work.event);
+    else if (work.type === 'report') this.#onNotification(program, history, work.event);
   }
 
   #onNotification(program: Program, history: History, { type }: SupervisionReport): void {

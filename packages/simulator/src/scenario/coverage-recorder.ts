@@ -12,7 +12,7 @@ const NAMES: Readonly<Record<string, string>> = {
   'token-retransmitted': 'token retransmission',
   'token-late': 'token late',
   merge: 'merge of rings',
-  'reservation-awaited': 'wait for a ring ID reservation',
+  'reservation-pending': 'wait for a ring ID reservation',
   installed: 'rings entered',
   synchronised: 'rings synchronised',
   'link-up': 'links up',

@@ -40,7 +40,7 @@ export function runSupervision(random: SeededRandom): { readonly property: strin
   const look = (): void => {
     judge.look(host);
     const facts = { ...WELL, troubles: host.core.unhealthy };
-    const { device } = watchdog.step({ type: 'look', facts, nowMs: queue.nowMs });
+    const { device } = watchdog.step({ type: 'check', facts, nowMs: queue.nowMs });
     if (device === 'feed' && !host.isStalled) judge.onFed(host);
     queue.after(LOOK_MS, look);
   };

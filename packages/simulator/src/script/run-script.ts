@@ -253,6 +253,6 @@ function wordsFor(event: Trace): string | null {
 }
 
 function plainWords(type: string): string | null {
-  const shown = ['token-late', 'token-retransmitted', 'messages-retransmitted', 'reservation-awaited', 'left-behind'];
+  const shown = ['token-late', 'token-retransmitted', 'messages-retransmitted', 'reservation-pending', 'left-behind'];
   return shown.includes(type) ? type.replaceAll('-', ' ') : null;
 }

@@ -442,9 +442,9 @@ export class ClusterWorld implements WorldTruth {
   }
 }
 
-type Synchronised = Extract<RingTrace, { type: 'synchronised' }>;
+type Synchronised = Extract<RingTrace, { type: 'synchronized' }>;
 
-const isSynchronised = (trace: BodyEffects['trace'][number]): trace is Synchronised => trace.type === 'synchronised';
+const isSynchronised = (trace: BodyEffects['trace'][number]): trace is Synchronised => trace.type === 'synchronized';
 
 const isFrame = (decoded: ReturnType<typeof decodeFrame> | null): decoded is RingFrame =>
   decoded !== null && typeof decoded !== 'string';

@@ -191,7 +191,7 @@ export class Watchdogs {
     const device = this.#deviceOf(node);
     if (device.core !== core || !(body instanceof NodeBody)) return NO_EFFECTS;
     const facts = this.#factsOf(node, device, body, nowMs);
-    const effects = core.step({ type: 'look', facts, nowMs });
+    const effects = core.step({ type: 'check', facts, nowMs });
     const isFeed = effects.device !== 'nothing';
     if (isFeed && facts.runsResources) this.#onFed(node);
     if (isFeed && device.stallMs !== null) {

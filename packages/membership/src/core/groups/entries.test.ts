@@ -29,7 +29,7 @@ const entry: fc.Arbitrary<Entry> = fc.oneof(
     reason: fc.constantFrom('leave' as const, 'process-died' as const, 'too-slow' as const),
   }),
   fc.record({
-    type: fc.constant('synchronisation' as const),
+    type: fc.constant('synchronization' as const),
     groups: fc.array(fc.record({ group, clients: fc.array(client, { maxLength: 4 }) }), { maxLength: 4 }),
     peers: fc.array(peer, { maxLength: 4 }),
     guards: fc.array(guard, { maxLength: 4 }),
@@ -38,7 +38,7 @@ const entry: fc.Arbitrary<Entry> = fc.oneof(
   }),
   fc.record({ type: fc.constantFrom('votes-proposed' as const, 'votes-stored' as const), set: votes }),
   fc.option(guard).map((each): Entry => ({ type: 'guard', guard: each })),
-  guard.map(({ node, incarnation: born }): Entry => ({ type: 'reset-awaited', node, incarnation: born })),
+  guard.map(({ node, incarnation: born }): Entry => ({ type: 'reset-wait-elapsed', node, incarnation: born })),
   peer.map((knowledge): Entry => ({ type: 'peer', knowledge })),
   fc.constant<Entry>({ type: 'node-leave' }),
 );
@@ -51,7 +51,7 @@ const plain = (value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, plain(each)]));
 };
 
-test('what is encoded comes back', () => {
+test('decodes every entry that it encodes', () => {
   fc.assert(
     fc.property(entry, (each) => {
       expect(plain(decodeEntry(encodeEntry(each)))).toEqual(plain(each));
@@ -59,7 +59,7 @@ test('what is encoded comes back', () => {
   );
 });
 
-test('no bytes make it throw', () => {
+test('never throws on arbitrary bytes', () => {
   const mutated = fc
     .tuple(entry, fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { maxLength: 5 }))
     .map(([each, changes]) => {

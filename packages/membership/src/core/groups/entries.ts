@@ -48,8 +48,8 @@ export interface LocalGroup {
 /**
  * The first entry that a member sends in a new ring: its clients' group memberships and its knowledge of absent peers.
  */
-export interface SynchronisationEntry {
-  readonly type: 'synchronisation';
+export interface SynchronizationEntry {
+  readonly type: 'synchronization';
   readonly groups: readonly LocalGroup[];
   readonly peers: readonly PeerKnowledge[];
   readonly guards: readonly GuardKnowledge[];
@@ -73,7 +73,7 @@ export interface GuardEntry {
 
 /** The sender has waited long enough for a lost node's watchdog to have reset that node. */
 export interface ResetWaitElapsedEntry {
-  readonly type: 'reset-awaited';
+  readonly type: 'reset-wait-elapsed';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
@@ -92,7 +92,7 @@ export type Entry =
   | MulticastEntry
   | GroupJoinEntry
   | GroupLeaveEntry
-  | SynchronisationEntry
+  | SynchronizationEntry
   | PeerEntry
   | NodeLeaveEntry
   | GuardEntry
@@ -113,7 +113,7 @@ function entryBody(entry: Entry): EntryBody {
   switch (entry.type) {
     case 'group-leave':
       return { ...entry, reason: LEAVE_REASONS.indexOf(entry.reason) };
-    case 'synchronisation':
+    case 'synchronization':
       return { ...entry, peers: entry.peers.map(peerBody) };
     case 'peer':
       return { type: 'peer', ...peerBody(entry.knowledge) };
@@ -176,8 +176,8 @@ function checkedEntry(body: EntryBody): Entry | null {
       const reason = LEAVE_REASONS[body.reason];
       return isGroupName(body.group) && reason ? { ...body, reason } : null;
     }
-    case 'synchronisation':
-      return synchronisation(body);
+    case 'synchronization':
+      return synchronization(body);
     case 'peer': {
       const knowledge = peerKnowledge(body);
       return knowledge && { type: 'peer', knowledge };
@@ -192,22 +192,22 @@ function checkedEntry(body: EntryBody): Entry | null {
     case 'votes-proposed':
     case 'votes-stored':
       return { type: body.type, set: { version: body.version, votes: body.votes } };
-    case 'reset-awaited': {
+    case 'reset-wait-elapsed': {
       const { node, incarnation } = body;
-      return isNodeId(node) && isIncarnation(incarnation) ? { type: 'reset-awaited', node, incarnation } : null;
+      return isNodeId(node) && isIncarnation(incarnation) ? { type: 'reset-wait-elapsed', node, incarnation } : null;
     }
   }
 }
 
 const isGroupName = (name: string): boolean => name.length > 0 && name.length <= GROUP_NAME_LENGTH_MAX;
 
-function synchronisation(body: Wire<'synchronisation'>): SynchronisationEntry | null {
+function synchronization(body: Wire<'synchronization'>): SynchronizationEntry | null {
   const { groups, peers, guards, votes, allSeen } = body;
   const knownPeers = peers.map(peerKnowledge);
   const knownGuards = guards.map(guardKnowledge);
   if (!groups.every(({ group }) => isGroupName(group)) || !isComplete(knownPeers) || !isComplete(knownGuards))
     return null;
-  return { type: 'synchronisation', groups, peers: knownPeers, guards: knownGuards, votes: votes ?? NO_VOTES, allSeen };
+  return { type: 'synchronization', groups, peers: knownPeers, guards: knownGuards, votes: votes ?? NO_VOTES, allSeen };
 }
 
 const NO_VOTES: SetVotes = { version: 0, votes: 0 };

@@ -15,7 +15,7 @@ describe('published watchdog guarantees', () => {
   it('come from each member itself, and from the most cautious report for an absent node', () => {
     const ledger = new GuardLedger(ONE);
     ledger.enter([ONE, TWO]);
-    ledger.synchronise(
+    ledger.synchronize(
       [
         { sender: ONE, guards: [guard(ONE), guard(THREE, 4000), guard(TWO, 1)] },
         { sender: TWO, guards: [guard(THREE, 9000), guard(THREE, 99_000, incarnation(6))] },

@@ -55,7 +55,7 @@ export class GuardLedger {
   }
 
   /** Merges all members' announcements. `lastIncarnation` returns the agreed last incarnation of an absent node. */
-  synchronise(announced: readonly GuardsAnnounced[], lastIncarnation: (node: NodeId) => Incarnation | null): void {
+  synchronize(announced: readonly GuardsAnnounced[], lastIncarnation: (node: NodeId) => Incarnation | null): void {
     this.#known.clear();
     for (const { sender, guards } of announced) {
       for (const guard of guards) {

@@ -18,7 +18,7 @@ function armed(hasBeenQuorate = false): (facts?: Partial<WatchdogFacts>, passMs?
   core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs });
   return (facts = {}, passMs = 1000) => {
     nowMs += passMs;
-    return core.step({ type: 'look', facts: { ...WELL, ...facts }, nowMs });
+    return core.step({ type: 'check', facts: { ...WELL, ...facts }, nowMs });
   };
 }
 
@@ -29,9 +29,9 @@ describe('the watchdog', () => {
     const { guard, againMs } = core.step({ type: 'opened', timeoutMs: TIMEOUT_MS, nowMs: 0 });
     expect(guard).toEqual({ watchdogTimeoutMs: TIMEOUT_MS, detectionMs: DETECTION_MS });
     expect(againMs).toBe(0);
-    expect(core.step({ type: 'look', facts: WELL, nowMs: 1 })).toMatchObject({ device: 'feed', againMs: 1000 });
+    expect(core.step({ type: 'check', facts: WELL, nowMs: 1 })).toMatchObject({ device: 'feed', againMs: 1000 });
     expect(core.step({ type: 'unusable', reason: 'EIO', nowMs: 2 }).guard).toBeNull();
-    expect(core.step({ type: 'look', facts: WELL, nowMs: 3 }).device).toBe('nothing');
+    expect(core.step({ type: 'check', facts: WELL, nowMs: 3 }).device).toBe('nothing');
   });
 
   it('is fed on a node that has not been quorate since boot', () => {
@@ -58,7 +58,7 @@ describe('the watchdog', () => {
     expect(core.step({ type: 'quorate' }).rememberQuorate).toBe(true);
     expect(core.step({ type: 'quorate' }).rememberQuorate).toBe(false);
     const facts = { ...WELL, quorate: false };
-    expect(core.step({ type: 'look', facts, nowMs: 1 }).device).toBe('nothing');
+    expect(core.step({ type: 'check', facts, nowMs: 1 }).device).toBe('nothing');
   });
 
   it('remembers across a process restart that the node was quorate', () => {

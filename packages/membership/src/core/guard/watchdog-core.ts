@@ -39,7 +39,7 @@ export interface WatchdogFacts {
 export type WatchdogInput =
   | { readonly type: 'opened'; readonly timeoutMs: number; readonly nowMs: number }
   | { readonly type: 'unusable'; readonly reason: string; readonly nowMs: number }
-  | { readonly type: 'look'; readonly facts: WatchdogFacts; readonly nowMs: number }
+  | { readonly type: 'check'; readonly facts: WatchdogFacts; readonly nowMs: number }
   /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
   /** The ring process is exiting. `inOrder` is true for a graceful shutdown, after which the node needs no fencing. */
@@ -100,7 +100,7 @@ export class WatchdogCore {
         this.#hasBeenQuorate = true;
         return { ...NOTHING, rememberQuorate };
       }
-      case 'look':
+      case 'check':
         return this.#check(input.facts, input.nowMs);
       case 'end':
         return this.#unusableFor === null && input.isGraceful ? { ...NOTHING, device: 'disarm' } : NOTHING;

@@ -58,8 +58,8 @@ function comparable(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, comparable(each)]));
 }
 
-describe('the messages of the links', () => {
-  it('are decoded as they were encoded', () => {
+describe('link messages', () => {
+  it('survive an encode and decode round trip', () => {
     fc.assert(
       fc.property(messages, (message) => {
         expect(comparable(decodeLinkMessage(encoded(message)))).toEqual(comparable(message));
@@ -67,7 +67,7 @@ describe('the messages of the links', () => {
     );
   });
 
-  it('have the same meaning where frames are encoded one behind the other', () => {
+  it('decode concatenated frames as one batch', () => {
     fc.assert(
       fc.property(fc.array(fragments, { minLength: 2, maxLength: 5 }), (several) => {
         const whole = several.map((fragment) => ({ ...fragment, index: 0, count: 1 }));
@@ -78,12 +78,12 @@ describe('the messages of the links', () => {
     );
   });
 
-  it('are null where a part of a frame travels together with others', () => {
+  it('decode to null if a partial frame is batched with other frames', () => {
     const part = { type: 'fragment' as const, frameSeq: 1, index: 0, count: 2, bytes: new Uint8Array(3) };
     expect(decodeLinkMessage(encoded(part, { ...part, frameSeq: 2, count: 1 }))).toBeNull();
   });
 
-  it('are null, never an exception, where the bytes are none, or were changed', () => {
+  it('never throw on random or corrupted bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (garbage) => {
         decodeLinkMessage(garbage);
@@ -101,7 +101,7 @@ describe('the messages of the links', () => {
     );
   });
 
-  it('are refused where a number is not safe', () => {
+  it('are rejected if a number is not a safe integer', () => {
     const unsafe = Uint8Array.from([0x12, 0x0b, 0x08, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01]);
     expect(decodeLinkMessage(unsafe)).toBeNull();
   });

@@ -16,7 +16,7 @@ const answer = (seq: number, echoSeq: number): Heartbeat => ({
   asks: false,
 });
 
-test('an answer to what left longer ago than a silence may last proves nothing', () => {
+test('ignores a reply to a heartbeat that is older than the suspicion timeout', () => {
   const detector = new LinkDetector(0, ANSWER_WITHIN_MS);
   detector.nextHeartbeat(10);
   expect(detector.onHeartbeat(answer(1, 1), true, 10 + ANSWER_WITHIN_MS + 1)).toBe('nothing');
@@ -25,7 +25,7 @@ test('an answer to what left longer ago than a silence may last proves nothing',
   expect(detector.answeredSentAtMs).toBe(10);
 });
 
-test('the answer that comes last within that time makes the link rise', () => {
+test('brings the link up on a reply that arrives exactly at the timeout', () => {
   const detector = new LinkDetector(0, ANSWER_WITHIN_MS);
   detector.nextHeartbeat(10);
   expect(detector.onHeartbeat(answer(1, 1), true, 10 + ANSWER_WITHIN_MS)).toBe('rise');

@@ -26,14 +26,14 @@ function established(setups: ConstructorParameters<typeof LinksWorld>[0] = [{}, 
 }
 
 describe('links', () => {
-  it('make peers reachable within three heartbeats of the later start', () => {
+  it('make peers reachable within three heartbeats of startup', () => {
     const world = new LinksWorld([{}, {}, {}]);
     const tookMs = world.runUntil(() => world.nodes.every((node) => node.events.length === 2), 1000);
     expect(tookMs).toBeLessThanOrEqual(150);
     expect(world.states(0)).toEqual(['up', 'up', 'up', 'up']);
   });
 
-  it('carry frames to one peer and to all, with the incarnation that the peer has', () => {
+  it("deliver unicast and broadcast frames with the sender's incarnation", () => {
     const world = established([{}, {}, {}]);
     world.send(0, [
       { to: 'all', frame: frame('to all') },
@@ -46,7 +46,7 @@ describe('links', () => {
     expect(received).toMatchObject({ from: nodeId(1), incarnation: world.at(0).incarnation });
   });
 
-  it('suspect a peer once it is silent on every link, within suspicion timeout and one heartbeat', () => {
+  it('suspect a peer within the suspicion timeout once all of its links are silent', () => {
     const world = established();
     world.passes = () => false;
     const tookMs = world.runUntil(() => kinds(world.at(0).events).includes('peer-suspected'), 1000);
@@ -54,7 +54,7 @@ describe('links', () => {
     expect(tookMs).toBeLessThanOrEqual(TIMING.suspicionTimeoutMs + 5);
   });
 
-  it('do not suspect a peer that one link still reaches, and lose no frame to the cut link for long', () => {
+  it('fail over to the second link without suspecting the peer', () => {
     const world = established();
     world.passes = ({ link }) => link === 1;
     world.run(1.5 * TIMING.heartbeatIntervalMs + 5);
@@ -67,7 +67,7 @@ describe('links', () => {
     expect(kinds(world.at(0).events)).not.toContain('peer-suspected');
   });
 
-  it('call a link that carries one way only down on both sides', () => {
+  it('mark a one-way link as down on both sides', () => {
     const world = established([{}, {}], 1);
     world.passes = ({ from }) => from === 1;
     world.run(500);
@@ -75,7 +75,7 @@ describe('links', () => {
     expect(world.states(1)).toEqual(['down']);
   });
 
-  it('bring a peer back after the cut is healed, by several proofs in a row, in its old incarnation', () => {
+  it('make a peer reachable again with the same incarnation after a partition heals', () => {
     const world = established();
     world.passes = () => false;
     world.run(1000);
@@ -85,7 +85,7 @@ describe('links', () => {
     expect(world.at(0).events.at(-1)).toMatchObject({ incarnation: world.at(1).incarnation });
   });
 
-  it('accuse nobody of a silence through which this node itself was not run', () => {
+  it('do not suspect a peer because of a local stall', () => {
     const world = established();
     for (const stallMs of [200, 900, 5000]) {
       world.at(0).stalledUntilMs = world.nowMs + stallMs;
@@ -104,7 +104,7 @@ describe('links', () => {
     }
   });
 
-  it('find a dead peer by the cap of the widened timeout, also when this node stalls again and again', () => {
+  it('detect a dead peer within the maximum timeout despite repeated local stalls', () => {
     const world = established();
     world.passes = () => false;
     let tookMs = 0;
@@ -116,7 +116,7 @@ describe('links', () => {
     expect(tookMs).toBeLessThanOrEqual(800);
   });
 
-  it('bear a peer that is stopped for 200 ms every second', () => {
+  it('tolerate a peer that stalls for 200 ms every second', () => {
     const world = established();
     for (let round = 0; round < 20; round += 1) {
       world.at(1).stalledUntilMs = world.nowMs + 200;
@@ -126,7 +126,7 @@ describe('links', () => {
     expect(kinds(world.at(1).events)).toEqual(['peer-reachable']);
   });
 
-  it('send the heartbeats of all nodes together, once in an interval', () => {
+  it('synchronize the heartbeats of all nodes into one burst per interval', () => {
     const world = established([{}, {}, {}]);
     const moments = new Map<number, Set<number>>();
     world.onSent = ({ from }) => moments.set(world.nowMs, (moments.get(world.nowMs) ?? new Set()).add(from));
@@ -141,7 +141,7 @@ describe('links', () => {
     }
   });
 
-  it('ask for proofs that are missing, so that losses alone do not take a link down', () => {
+  it('request missing replies, so that packet loss alone does not take a link down', () => {
     const world = established([{}, {}], 1);
     const random = seededRandom(1);
     world.passes = () => random.below(10) !== 0;
@@ -150,7 +150,7 @@ describe('links', () => {
     expect(downs).toEqual([]);
   });
 
-  it('answer one that asks once, and so come to rest', () => {
+  it('answer a reply request only once, without starting a heartbeat storm', () => {
     const world = established([{}, {}], 1);
     world.passes = () => false;
     world.run(2.2 * TIMING.heartbeatIntervalMs);
@@ -162,7 +162,7 @@ describe('links', () => {
     expect(sent.length).toBeLessThanOrEqual(22);
   });
 
-  it('take a restarted peer for another incarnation, and suspect the former one first', () => {
+  it("suspect a restarted peer's old incarnation before reporting the new one", () => {
     const world = established();
     world.restart(1);
     world.runUntil(() => kinds(world.at(0).events).length === 3, 500);
@@ -170,7 +170,7 @@ describe('links', () => {
     expect(world.at(0).events.at(-1)).toMatchObject({ incarnation: world.at(1).incarnation });
   });
 
-  it('measure the round trip without the time that the echo was held', () => {
+  it("exclude the peer's echo delay from the round-trip time", () => {
     const world = established();
     world.run(2000);
     const [link] = world.at(0).core.view(world.nowMs).links;
@@ -178,7 +178,7 @@ describe('links', () => {
     expect(link?.roundTripUs).toBeLessThanOrEqual(4000);
   });
 
-  it('send on every link by the active policy, and the receiver takes each frame once', () => {
+  it('send on every link with the active policy and deliver each frame once', () => {
     const world = established([{ policy: 'active' }, {}]);
     const sent: Travelling[] = [];
     world.onSent = (datagram) => sent.push(datagram);
@@ -188,7 +188,7 @@ describe('links', () => {
     expect(frames(world.at(1).events)).toEqual(['twice']);
   });
 
-  it('carry short frames that are sent at once together, and in their order', () => {
+  it('batch short frames into one datagram, in order', () => {
     const world = established();
     const sent: Travelling[] = [];
     world.onSent = (datagram) => sent.push(datagram);
@@ -201,7 +201,7 @@ describe('links', () => {
     expect(frames(world.at(1).events)).toEqual(['first', 'second', 'third']);
   });
 
-  it('send last what one peer alone is sent, because it may answer before the others have theirs', () => {
+  it('send a unicast frame last, so that the token does not overtake broadcasts', () => {
     const world = new LinksWorld([{}, {}, {}]);
     world.run(1000);
     const sent: Travelling[] = [];
@@ -217,7 +217,7 @@ describe('links', () => {
     expect(frames(world.at(2).events)).toEqual(['message']);
   });
 
-  it('begin another datagram where the next frame does not fit, and none for a frame that was cut', () => {
+  it('deliver a mix of batched and fragmented frames', () => {
     const world = established();
     const texts = ['a'.repeat(700), 'b'.repeat(700), 'c'.repeat(2500), 'd'];
     world.send(
@@ -228,7 +228,7 @@ describe('links', () => {
     expect(frames(world.at(1).events).sort()).toEqual(texts);
   });
 
-  it('take turns among the links by the round-robin policy', () => {
+  it('alternate between links with the round-robin policy', () => {
     const world = established([{ policy: 'round-robin' }, {}]);
     const sent: number[] = [];
     world.onSent = ({ link }) => sent.push(link);
@@ -237,7 +237,7 @@ describe('links', () => {
     expect(sent.slice(2)).toEqual(sent.slice(0, 2));
   });
 
-  it('move traffic at once from a link whose local address is gone', () => {
+  it('stop using a link as soon as its local address is gone', () => {
     const world = established();
     const { core } = world.at(0);
     core.step({ type: 'local-address', link: 0, problem: 'no interface has it', nowMs: world.nowMs });
@@ -250,7 +250,7 @@ describe('links', () => {
   });
 });
 
-describe('links that are changed while running', () => {
+describe('links that are reconfigured at runtime', () => {
   const chatter = (world: LinksWorld, sent: { count: number }): void => {
     for (let each = 0; each < 20; each += 1) {
       sent.count += 1;
@@ -259,7 +259,7 @@ describe('links that are changed while running', () => {
     }
   };
 
-  it('lose no frame and no session while a link is added, another changed, and the first removed', () => {
+  it('lose no frame or session when links are added, changed and removed', () => {
     const world = established([{}, {}], 1);
     const sent = { count: 0 };
     for (const links of [
@@ -282,7 +282,7 @@ describe('links that are changed while running', () => {
     }
   });
 
-  it('are up soon after one was taken away and given back, first on one node, then on the other', () => {
+  it('come up quickly after being removed and restored on each node in turn', () => {
     const world = established();
     world.run(5000);
     for (const index of [1, 0]) {
@@ -295,7 +295,7 @@ describe('links that are changed while running', () => {
     ]);
   });
 
-  it('believe no recording on a link that is new', () => {
+  it('reject replayed datagrams on a newly added link', () => {
     const world = established([{}, {}], 2);
     const recorded: Travelling[] = [];
     world.onSent = (datagram) => datagram.to === 2 && datagram.link === 1 && recorded.push(datagram);
@@ -308,7 +308,7 @@ describe('links that are changed while running', () => {
     expect(world.at(1).core.view(world.nowMs).drops.replayed).toBe(before + recorded.length);
   });
 
-  it('are not accused of what they sent from an address that they had, once a link is up from the new one', () => {
+  it("clear the rejection of a peer's old address once its new address works", () => {
     const world = established();
     const refused = () => world.at(0).core.view(world.nowMs).refusedPeers;
     world.changeLinks(0, [0, 5]);
@@ -320,7 +320,7 @@ describe('links that are changed while running', () => {
     expect(refused()).toEqual([]);
   });
 
-  it('suspect a peer whose last link that was up is gone', () => {
+  it('suspect a peer when its last working link is removed', () => {
     const world = established([{}, {}], 1);
     world.changeLinks(0, [5]);
     expect(kinds(world.at(0).events)).toEqual(['peer-reachable', 'peer-suspected']);
@@ -330,7 +330,7 @@ describe('links that are changed while running', () => {
 describe('long frames', () => {
   const long = (length: number): Uint8Array => Uint8Array.from({ length }, (_, index) => (index * 31) & 255);
 
-  it('arrive whole over a path of 1,280 bytes, and over one that carries all', () => {
+  it('arrive intact over paths with a small or a large MTU', () => {
     for (const longest of [1280, 65_535]) {
       const world = established();
       world.passes = ({ bytes }) => bytes.length <= longest;
@@ -345,7 +345,7 @@ describe('long frames', () => {
     }
   });
 
-  it('travel in longer datagrams once the path has shown that it carries them, and in short ones when it no longer does', () => {
+  it('use larger datagrams after path MTU discovery, and smaller ones if the MTU shrinks', () => {
     const world = established();
     const count = (): number => {
       let datagrams = 0;
@@ -365,8 +365,8 @@ describe('long frames', () => {
   });
 });
 
-describe('protection', () => {
-  it('believes no recording of an earlier session at a node that has restarted', () => {
+describe('datagram authentication', () => {
+  it('rejects replays of an earlier session after a restart', () => {
     const world = established();
     const recorded: Travelling[] = [];
     world.onSent = (datagram) => datagram.to === 2 && recorded.push(datagram);
@@ -384,7 +384,7 @@ describe('protection', () => {
     expect(world.at(1).events).toEqual([]);
   });
 
-  it('takes each datagram once, on its link, for its recipient', () => {
+  it('accepts a datagram only once, on its own link and at its own recipient', () => {
     const world = established([{}, {}, {}]);
     let sent: Travelling | undefined;
     world.onSent = (datagram) => {
@@ -408,10 +408,10 @@ describe('protection', () => {
       'another key',
       { keys: [new Uint8Array(32).fill(9)] },
       'unknown-key',
-      /its key is [0-9a-f]{8}; this node has [0-9a-f]{8}/,
+      /it uses cluster key [0-9a-f]{8}, but this node has [0-9a-f]{8}/,
     ],
-    ['another cluster name', { cluster: 'other' }, 'other-cluster', /a cluster of another name/],
-  ])('refuses a peer with %s, says why on both sides, and goes on with the others', (_, setup, reason, words) => {
+    ['another cluster name', { cluster: 'other' }, 'other-cluster', /a cluster with a different name/],
+  ])('rejects a peer with %s, reports the reason on both sides, and keeps other peers', (_, setup, reason, words) => {
     const world = new LinksWorld([{}, {}, setup]);
     world.run(2000);
     expect(world.at(0).events).toEqual([expect.objectContaining({ type: 'peer-reachable', node: nodeId(2) })]);
@@ -428,7 +428,7 @@ describe('protection', () => {
     }
   });
 
-  it('refuses a peer with other local settings, and names both values on both sides', () => {
+  it('rejects a peer with different local settings and names both values on both sides', () => {
     const world = new LinksWorld([
       { settings: { port: '5405', 'timing.token': '1000 ms' } },
       { settings: { port: '5405', 'timing.token': '3000 ms' } },
@@ -443,7 +443,7 @@ describe('protection', () => {
     ]);
   });
 
-  it('replaces keys while running without losing a frame', () => {
+  it('replaces keys at runtime without losing a frame', () => {
     const second = new Uint8Array(32).fill(8);
     const world = established();
     let sent = 0;
@@ -468,7 +468,7 @@ describe('protection', () => {
     expect(kinds(world.at(0).events)).not.toContain('peer-suspected');
   });
 
-  it('turns away whatever is not of a listed peer, counts it, and goes on', () => {
+  it('drops and counts invalid datagrams without affecting the links', () => {
     const world = established();
     let genuine = new Uint8Array(0);
     world.onSent = ({ to, bytes }) => {
@@ -492,7 +492,7 @@ describe('protection', () => {
     expect(world.states(1)).toEqual(['up', 'up']);
   });
 
-  it('never throws and never believes, whatever arrives', () => {
+  it('neither throws on nor accepts random or corrupted datagrams', () => {
     const world = established();
     const recorded: Uint8Array[] = [];
     world.onSent = ({ to, bytes }) => to === 2 && recorded.push(bytes);

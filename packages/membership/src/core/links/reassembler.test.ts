@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fragmentsOf, OPEN_BYTES_MAX, OPEN_FRAMES_MAX, Reassembler } from './reassembler.ts';
 
 describe('fragments', () => {
-  it('give the frame again, in whatever order and however often they arrive', () => {
+  it('are reassembled despite reordering and duplicates', () => {
     const cases = fc.record({
       frame: fc.uint8Array({ maxLength: 5000 }),
       bytesMax: fc.integer({ min: 1, max: 2000 }),
@@ -27,7 +27,7 @@ describe('fragments', () => {
     );
   });
 
-  it('are put together for as long as a session lasts, whatever it has carried, and what was left unfinished', () => {
+  it('are still reassembled after heavy traffic with many incomplete frames', () => {
     const reassembler = new Reassembler();
     const frame = new Uint8Array(60_000);
     for (let frameSeq = 1; frameSeq * frame.length < 3 * OPEN_BYTES_MAX; frameSeq += 1) {
@@ -39,11 +39,11 @@ describe('fragments', () => {
     }
   });
 
-  it('of one frame that came over links of different lengths are not mixed', () => {
+  it('are not mixed across links with different fragment sizes', () => {
     const frame = Uint8Array.from({ length: 100 }, (_, index) => index);
     const [firstShort, lastShort] = fragmentsOf(frame, 1, 60) ?? [];
     const [firstLong, lastLong] = fragmentsOf(frame, 1, 80) ?? [];
-    if (!firstShort || !lastShort || !firstLong || !lastLong) throw new Error('each is cut in two');
+    if (!firstShort || !lastShort || !firstLong || !lastLong) throw new Error('each frame should have two fragments');
     const reassembler = new Reassembler();
     expect(reassembler.add(firstShort, 0)).toBeNull();
     expect(reassembler.add(lastLong, 1)).toBeNull();
@@ -51,11 +51,11 @@ describe('fragments', () => {
     expect(reassembler.openFrames).toBe(0);
   });
 
-  it('are refused where they would be too many', () => {
+  it('are not created if a frame would need too many', () => {
     expect(fragmentsOf(new Uint8Array(10_000), 1, 1)).toBeNull();
   });
 
-  it('of frames that never become whole are kept within bounds, the oldest going first', () => {
+  it('of incomplete frames are evicted oldest first to stay within the limits', () => {
     const reassembler = new Reassembler();
     for (let frameSeq = 1; frameSeq <= 3 * OPEN_FRAMES_MAX; frameSeq += 1) {
       reassembler.add({ type: 'fragment', frameSeq, index: 0, count: 2, bytes: new Uint8Array(10) }, 0);

@@ -17,13 +17,13 @@ const reached = (world: LinksWorld, index: number): string[] =>
   world.at(index).events.flatMap(({ type }) => (type === 'peer-frame' ? [] : [type]));
 
 describe('a peer', () => {
-  it('that answers is never called silent', () => {
+  it('is never reported as silent while it responds', () => {
     const world = together();
     world.run(100 * heartbeatIntervalMs);
     expect(world.nodes.map(({ silences }) => silences)).toEqual([[], []]);
   });
 
-  it('that one link reaches is not silent', () => {
+  it('is not reported as silent while one link works', () => {
     const world = together();
     world.passes = ({ link }) => link === 1;
     world.run(suspicionTimeoutMs * 2);
@@ -31,7 +31,7 @@ describe('a peer', () => {
   });
 
   it.each([0, 1])(
-    'is called silent by node %i as soon as a heartbeat is missing, once, and heard when it answers',
+    'is reported as silent once by node %i after one missed heartbeat, and cleared when it responds',
     (index) => {
       const world = together();
       const { silences } = world.at(index);
@@ -47,7 +47,7 @@ describe('a peer', () => {
     },
   );
 
-  it('is heard again also where it was suspected meanwhile', () => {
+  it('is reported as responding again even if it was suspected meanwhile', () => {
     const world = together();
     world.passes = () => false;
     world.runUntil(() => reached(world, 0).includes('peer-suspected'), 2 * suspicionTimeoutMs);
@@ -55,7 +55,7 @@ describe('a peer', () => {
     world.runUntil(() => world.at(0).silences.at(-1)?.isSilent === false, 1000);
   });
 
-  it('is not suspected for standing still for 200 ms behind links that lose a fifth', () => {
+  it('is not suspected for 200 ms stalls combined with 20% packet loss', () => {
     const world = together();
     const random = seededRandom(1);
     world.passes = () => random.below(100) >= 20;
@@ -66,7 +66,7 @@ describe('a peer', () => {
     expect([reached(world, 0), reached(world, 1)]).toEqual([['peer-reachable'], ['peer-reachable']]);
   });
 
-  it('is given more time after a lost heartbeat, up to the cap, and the usual time once none is lost', () => {
+  it('gets a longer, capped timeout after a lost heartbeat, and the normal one again later', () => {
     const world = together();
     const { core } = world.at(0);
     world.passes = () => false;
@@ -79,7 +79,7 @@ describe('a peer', () => {
     expect(core.suspicionTimeoutMs(world.nowMs)).toBe(suspicionTimeoutMs);
   });
 
-  it('that is said to be dead is suspected at once, and let in again if it answers', () => {
+  it('is suspected immediately when declared dead, and is reachable again if it responds', () => {
     const world = together();
     world.giveUp(0, 1);
     expect(reached(world, 0)).toEqual(['peer-reachable', 'peer-suspected']);
@@ -87,7 +87,7 @@ describe('a peer', () => {
     expect(reached(world, 0).at(-1)).toBe('peer-reachable');
   });
 
-  it('is not suspected for the death of an earlier start', () => {
+  it('is not suspected when an earlier incarnation is declared dead', () => {
     const world = together();
     const { incarnation } = world.at(1);
     world.restart(1);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { StallMeter } from './stall-meter.ts';
 
-test('a stall widens the suspicion for as long as it is remembered, also where a worse one before it is forgotten first', () => {
+test('each stall extends the timeout for its own lifetime, even after a worse one expires', () => {
   const meter = new StallMeter(100, 10);
   meter.observe(60, 0);
   expect(meter.timeoutMs(1)).toBe(190);
@@ -11,7 +11,7 @@ test('a stall widens the suspicion for as long as it is remembered, also where a
   expect(meter.timeoutMs(18_001)).toBe(100);
 });
 
-test('a worse stall counts at once, and none widens beyond the cap', () => {
+test('a worse stall takes effect immediately, and the timeout never exceeds the cap', () => {
   const meter = new StallMeter(100, 10);
   meter.observe(20, 0);
   meter.observe(40, 1);

@@ -25,7 +25,7 @@ const toFrame = (content: FrameContent, seq: number): MessageFrame =>
   encodeMessage({ ring: RING, seq, sender: nodeId(1), recovered: null, ...content });
 
 describe('message store', () => {
-  test('knows what is received and what is missing as a plain set does', () => {
+  test('tracks received and missing messages like a plain set', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 40 })), fc.integer({ min: 1, max: 45 }), (seqs, upTo) => {
         const store = new MessageStore();
@@ -52,10 +52,10 @@ describe('message store', () => {
   });
 });
 
-describe('cutting and joining', () => {
+describe('entry splitting and reassembly', () => {
   const submission = fc.record({ length: fc.integer({ min: 0, max: 4000 }), safe: fc.boolean() });
 
-  test('entries come out whole, once and in order, and no frame is larger than allowed', () => {
+  test('delivers each entry intact, once and in order, within the frame size limit', () => {
     fc.assert(
       fc.property(
         fc.array(submission, { maxLength: 40 }),
@@ -82,7 +82,7 @@ describe('cutting and joining', () => {
     );
   });
 
-  test('an entry that was cut starts again after a change of ring, and its first part is forgotten', () => {
+  test('resends a split entry from the start after a ring change', () => {
     const queue = new SubmissionQueue(1000);
     const assembler = new EntryAssembler(10_000);
     const bytes = new Uint8Array(2500).fill(3);
@@ -103,7 +103,7 @@ describe('cutting and joining', () => {
     expect(queue.backlogBytes(5)).toBe(0);
   });
 
-  test('a part without its beginning, and an entry beyond the bound, are dropped', () => {
+  test('drops a continuation without its first part, and an oversized entry', () => {
     const assembler = new EntryAssembler(5);
     const part = (seq: number, continues: boolean, continued: boolean): MessageFrame =>
       toFrame({ entries: [new Uint8Array(3)], safe: false, continues, continued }, seq);
@@ -113,7 +113,7 @@ describe('cutting and joining', () => {
     expect(assembler.accept(part(4, false, false))).toHaveLength(1);
   });
 
-  test('first entries go first, even while the queue is shut', () => {
+  test('sends priority entries first, even while the queue is closed', () => {
     const queue = new SubmissionQueue(1000);
     queue.push({ bytes: new Uint8Array([1]), safe: false, client: null });
     queue.pushFirst({ bytes: new Uint8Array([2]), safe: false, client: null });
@@ -130,22 +130,22 @@ describe('final delivery', () => {
     { regular: number[]; transitional: number[] },
   ][] = [
     [
-      'without gap or safe messages all belongs to the regular configuration',
+      'delivers everything in the regular configuration if there are no gaps or safe messages',
       { messages: [message(1), message(2, 2)], transitional: [1], safeUpTo: 0 },
       { regular: [1, 2], transitional: [] },
     ],
     [
-      'a safe message not known to be held by all, and what follows it, belong to the transitional one',
+      'switches to the transitional configuration at the first unconfirmed safe message',
       { messages: [message(1), message(2, 2, true), message(3, 3)], transitional: [1], safeUpTo: 1 },
       { regular: [1], transitional: [2, 3] },
     ],
     [
-      'a safe message that one of the others knew to be held by all belongs to the regular one',
+      'delivers a safe message in the regular configuration if another member had confirmed it',
       { messages: [message(1), message(2, 2, true), message(3, 3)], transitional: [1, 2], safeUpTo: 2 },
       { regular: [1, 2, 3], transitional: [] },
     ],
     [
-      'behind a gap only messages of those who go on are delivered',
+      'delivers only messages from transitional members after a gap',
       { messages: [message(1), message(3, 3), message(4, 2), message(5, 1)], transitional: [1, 2], safeUpTo: 0 },
       { regular: [1], transitional: [4, 5] },
     ],

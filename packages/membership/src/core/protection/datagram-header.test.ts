@@ -15,7 +15,7 @@ const headers = fc.record({
 });
 
 describe('the header of a datagram', () => {
-  it('is read as it was written', () => {
+  it('survives an encode and decode round trip', () => {
     fc.assert(
       fc.property(headers, (header) => {
         const datagram = new Uint8Array(ENVELOPE_BYTES);
@@ -43,7 +43,7 @@ describe('the header of a datagram', () => {
     ]);
   });
 
-  it('is refused, without an exception, wherever it cannot be one', () => {
+  it('is rejected without an exception if it is invalid', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (datagram) => {
         const reading = decodeHeader(datagram);
@@ -53,7 +53,7 @@ describe('the header of a datagram', () => {
     );
   });
 
-  it('gives each counter a nonce of its own', () => {
+  it('maps each counter to a distinct nonce', () => {
     const nonces = [1, 2, 2 ** 32, 2 ** 32 + 1, Number.MAX_SAFE_INTEGER].map((counter) =>
       hexadecimal(nonceOf(counter)),
     );

@@ -1,12 +1,11 @@
 /**
- * The header of every datagram: what the receiver must know before it can open the rest.
+ * The datagram header, which has the fields that the receiver needs to decrypt the rest.
  *
- * It is sent in the clear and authenticated with the sealed text. It names the recipient and the link
- * too, so that a datagram recorded on its way to one node proves nothing to another. All numbers are
- * big-endian.
+ * It is sent in the clear and authenticated together with the ciphertext. It includes the recipient and the link, so a
+ * datagram captured on its way to one node cannot be replayed to another. All numbers are big-endian.
  *
  *     0  format version    4  recipient      12  key id      32  counter (8 bytes)
- *     1  link              6  zero           16  session     40  sealed text and tag
+ *     1  link              6  zero           16  session     40  ciphertext and tag
  *     2  sender            8  cluster tag
  */
 import { isNodeId, type NodeId } from '@nyx/foundation';

@@ -16,7 +16,7 @@ class ObviousWindow {
 }
 
 describe('a replay window', () => {
-  it('takes each counter once and none that is too old, like the obvious rule', () => {
+  it('accepts each counter once and rejects old ones, like the reference implementation', () => {
     const counters = fc.array(
       fc.oneof(
         fc.nat({ max: 50 }),

@@ -29,7 +29,7 @@ describe('expected votes set at runtime', () => {
     votes.enter([ONE, TWO]);
     const latest = { version: 2, votes: 5 };
     expect(
-      votes.synchronise([
+      votes.synchronize([
         { member: ONE, set: votes.announcement() },
         { member: TWO, set: latest },
       ]),
@@ -49,7 +49,7 @@ describe('expected votes set at runtime', () => {
     for (const own of sets) {
       const votes = new ExpectedVotes(3, own.set);
       votes.enter([ONE, TWO]);
-      const stores = votes.synchronise(sets);
+      const stores = votes.synchronize(sets);
       expect(votes.effective).toBe(6);
       expect(stores).toEqual(own.member === ONE ? { version: 1, votes: 6 } : null);
       expect(votes.stored(ONE, { version: 1, votes: 6 })).toBe(true);
@@ -95,7 +95,7 @@ describe('expected votes set at runtime', () => {
       { member: TWO, set: ahead },
     ];
     // A default value is not persisted, because it would still apply after nodes are removed.
-    expect(votes.synchronise(announced)).toBeNull();
+    expect(votes.synchronize(announced)).toBeNull();
     expect(votes.effective).toBe(2);
     votes.configure(3);
     expect(votes.effective).toBe(3);

@@ -100,7 +100,7 @@ export class ExpectedVotes {
   /**
    * Merges the values announced by all members of a new ring. Returns the value that this node must persist, or `null`.
    */
-  synchronise(announced: readonly { readonly member: NodeId; readonly set: SetVotes }[]): SetVotes | null {
+  synchronize(announced: readonly { readonly member: NodeId; readonly set: SetVotes }[]): SetVotes | null {
     const sets = announced.map(({ set }) => set).filter((set) => this.#isPossible(set));
     const [first] = sets;
     if (first === undefined) return null;

@@ -103,7 +103,7 @@ export type GatherReason =
   | 'member-failed-to-receive'
   | 'sequence-exhausted'
   | 'member-moved-on'
-  | 'not-synchronised'
+  | 'not-synchronized'
   | 'consensus-timeout';
 
 /** Why a frame was dropped. */
@@ -156,9 +156,9 @@ export type RingTrace =
   | { readonly type: 'token-retransmitted'; readonly to: NodeId }
   | { readonly type: 'messages-retransmitted'; readonly count: number }
   | { readonly type: 'merge'; readonly with: readonly NodeId[] }
-  | { readonly type: 'reservation-awaited'; readonly ringSeq: number }
+  | { readonly type: 'reservation-pending'; readonly ringSeq: number }
   | {
-      readonly type: 'synchronised';
+      readonly type: 'synchronized';
       readonly ring: RingId;
       /** All groups at this position in the agreed order. */
       readonly groups: readonly { readonly group: string; readonly members: readonly GroupMember[] }[];
@@ -167,7 +167,7 @@ export type RingTrace =
   /** A client canceled wait-for-all. */
   | { readonly type: 'wait-for-all-ended'; readonly reason: string }
   /** This member has waited long enough for a lost node's watchdog reset, and announces that to the other members. */
-  | { readonly type: 'reset-awaited'; readonly node: NodeId; readonly incarnation: Incarnation }
+  | { readonly type: 'reset-wait-elapsed'; readonly node: NodeId; readonly incarnation: Incarnation }
   /** All members agree that a lost node has been reset by its watchdog. */
   | { readonly type: 'self-fenced'; readonly node: NodeId; readonly incarnation: Incarnation }
   | { readonly type: 'peer-refused'; readonly node: NodeId; readonly reason: string }

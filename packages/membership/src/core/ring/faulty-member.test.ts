@@ -20,7 +20,7 @@ const TIMING = {
   joinTimeoutMs: 50,
   consensusTimeoutMs: 1200,
   mergeIntervalMs: 200,
-  synchronisationTimeoutMs: 2000,
+  synchronizationTimeoutMs: 2000,
 };
 
 type Core = ReturnType<typeof createMembershipCore>;

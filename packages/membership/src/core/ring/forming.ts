@@ -57,7 +57,7 @@ export class Forming {
     const format = this.#context.commonFormat(members);
     if (format === null) return;
     if (!reservation.covers(seq)) {
-      outbox.trace({ type: 'reservation-awaited', ringSeq: seq });
+      outbox.trace({ type: 'reservation-pending', ringSeq: seq });
       return;
     }
     const ring = { seq, representative: self };
@@ -173,7 +173,7 @@ export class Forming {
       return;
     }
     this.#waiting = token;
-    outbox.trace({ type: 'reservation-awaited', ringSeq: seq });
+    outbox.trace({ type: 'reservation-pending', ringSeq: seq });
   }
 
   #commit(token: CommitTokenFrame): void {

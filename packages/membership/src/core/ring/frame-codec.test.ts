@@ -117,7 +117,7 @@ const isSafe = (value: unknown): boolean => {
 };
 
 describe('frame codec', () => {
-  test('what is encoded comes back', () => {
+  test('decodes every frame that it encodes', () => {
     fc.assert(
       fc.property(fc.oneof(join, commitToken, token, announcement, release), (frame) => {
         expect(plain(decodeFrame(encodeFrame(frame)))).toEqual(plain(frame));
@@ -131,7 +131,7 @@ describe('frame codec', () => {
     );
   });
 
-  test('no bytes make it throw, and whatever it gives has safe numbers alone', () => {
+  test('never throws on arbitrary bytes and returns only safe integers', () => {
     const encoded = fc.oneof(
       fc.oneof(join, commitToken, token, announcement, release).map(encodeFrame),
       message.map((frame) => frame.encoded),
@@ -153,7 +153,7 @@ describe('frame codec', () => {
   });
 });
 
-describe('frames without a possible meaning', () => {
+describe('invalid frames', () => {
   type Body = NonNullable<Parameters<typeof Frame.encode>[0]['body']>;
   const ring = { seq: 5, representative: 1 };
   const token = { type: 'token', ring, tokenSeq: 1, seq: 9, aru: 2, aruMember: 0, retransmit: [] } as const;
@@ -166,28 +166,28 @@ describe('frames without a possible meaning', () => {
   const message = { type: 'message', ring, seq: 1, sender: 1, ...flags, recovered: new Uint8Array(0) } as const;
   const members = [1, 2].map((each) => ({ node: each, ...none }));
   const impossible: readonly [string, Body][] = [
-    ['a ring number beyond any cluster', { type: 'release-token', ring: { seq: 2 ** 53 - 1, representative: 1 } }],
+    ['an excessive ring sequence number', { type: 'release-token', ring: { seq: 2 ** 53 - 1, representative: 1 } }],
     ['an aru above the highest message', { ...token, ...rotations, aru: 10 }],
-    ['requests out of order', { ...token, ...rotations, retransmit: [4, 3] }],
+    ['unsorted retransmission requests', { ...token, ...rotations, retransmit: [4, 3] }],
     ['a request beyond the highest message', { ...token, ...rotations, retransmit: [10] }],
-    ['a node twice', { ...join, ...formats, proc: [1, 1] }],
+    ['a duplicate node', { ...join, ...formats, proc: [1, 1] }],
     ['node 0', { ...join, ...formats, proc: [0, 1] }],
-    ['formats the wrong way round', { ...join, formatMin: 2, formatMax: 1 }],
-    ['a join after a ring that its sender does not know of', { ...join, ...formats, committedSeq: 2 }],
-    ['a message without a number', { ...message, seq: 0, entries: [new Uint8Array(1)] }],
+    ['a reversed format range', { ...join, formatMin: 2, formatMax: 1 }],
+    ['a join whose committed ring is newer than its highest known ring', { ...join, ...formats, committedSeq: 2 }],
+    ['a message with sequence number 0', { ...message, seq: 0, entries: [new Uint8Array(1)] }],
     ['a message without content', { ...message, entries: [] }],
     ['a third rotation', { ...commitToken, rotation: 3, members }],
-    ['a commit token of one', { ...commitToken, members: members.slice(0, 1) }],
+    ['a commit token with one member', { ...commitToken, members: members.slice(0, 1) }],
     [
-      'a representative that is not the lowest',
+      'a representative that is not the lowest member',
       { type: 'announcement', ring, members: [2, 3], reachable: [], ...formats },
     ],
   ];
-  test.each(impossible)('refuses %s', (_, body) => {
+  test.each(impossible)('rejects %s', (_, body) => {
     expect(decodeFrame(Frame.encode({ body }))).toBe('invalid');
   });
 
-  test('a number beyond the safe integers is undecodable', () => {
+  test('an unsafe integer is undecodable', () => {
     const highest = Frame.encode({ body: { ...token, ...rotations, tokenSeq: Number.MAX_SAFE_INTEGER } });
     expect(decodeFrame(highest)).toMatchObject({ tokenSeq: Number.MAX_SAFE_INTEGER });
     expect(decodeFrame(highest.map((byte) => (byte === 0x0f ? 0x1f : byte)))).toBe('undecodable');

@@ -46,7 +46,7 @@ function isLeftUnanswered(gather: Gathering): readonly NodeId[] {
   return gather.candidates;
 }
 
-test('a representative is given up when it leaves an agreement unanswered twice for one ring, not once for each of many', () => {
+test('fails a representative after two missed commit tokens for one ring, but not one per ring', () => {
   const gather = gathering();
   for (let ring = 1; ring <= 5; ring++) {
     gather.begin('operational', 'token-lost', NODES, []);

@@ -95,7 +95,7 @@ export class Gathering {
     outbox.arm('join', options.timing.joinTimeoutMs);
     const ringSeq = reservation.highest;
     if (!reservation.covers(ringSeq + 1)) {
-      outbox.trace({ type: 'reservation-awaited', ringSeq: ringSeq + 1 });
+      outbox.trace({ type: 'reservation-pending', ringSeq: ringSeq + 1 });
       return;
     }
     const { proc, failed } = this.#sets;

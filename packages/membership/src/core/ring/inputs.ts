@@ -22,7 +22,7 @@ export type RingTimer =
   | 'consensus'
   | 'commit-retransmit'
   | 'merge'
-  | 'synchronisation'
+  | 'synchronization'
   | 'leave';
 
 /** Must be the first input, and is sent exactly once. */
@@ -99,7 +99,7 @@ export interface GuardChanged {
 
 /** This node has waited long enough for a lost node's watchdog to have reset that node. */
 export interface ResetWaitElapsed {
-  readonly type: 'reset-awaited';
+  readonly type: 'reset-wait-elapsed';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }

@@ -32,7 +32,7 @@ const BACKOFF_INTERVALS_MAX = 64;
 
 export class MergeDetector {
   readonly #intervalMs: number;
-  readonly #neighbours = new Map<NodeId, Neighbor>();
+  readonly #neighbors = new Map<NodeId, Neighbor>();
   readonly #backoffs = new Map<NodeId, Backoff>();
 
   constructor(intervalMs: number) {
@@ -41,16 +41,16 @@ export class MergeDetector {
 
   announced(from: NodeId, announcement: AnnouncementFrame, nowMs: number): void {
     const { ring, members } = announcement;
-    this.#neighbours.set(from, { ring, members, reachable: new Set(announcement.reachable), atMs: nowMs });
+    this.#neighbors.set(from, { ring, members, reachable: new Set(announcement.reachable), atMs: nowMs });
   }
 
   /** Records the nodes reachable from a node that is in the Gather state. */
   gathers(from: NodeId, reachable: readonly NodeId[], nowMs: number): void {
-    this.#neighbours.set(from, { ring: null, members: [], reachable: new Set(reachable), atMs: nowMs });
+    this.#neighbors.set(from, { ring: null, members: [], reachable: new Set(reachable), atMs: nowMs });
   }
 
   forget(node: NodeId): void {
-    this.#neighbours.delete(node);
+    this.#neighbors.delete(node);
     this.#backoffs.delete(node);
   }
 
@@ -89,9 +89,9 @@ export class MergeDetector {
   ): boolean {
     return nodes.every((node) => {
       if (known.includes(node)) return true;
-      const neighbour = this.#fresh(node, nowMs);
-      if (neighbour === null || !reached.has(node)) return false;
-      return nodes.every((other) => other === node || neighbour.reachable.has(other));
+      const neighbor = this.#fresh(node, nowMs);
+      if (neighbor === null || !reached.has(node)) return false;
+      return nodes.every((other) => other === node || neighbor.reachable.has(other));
     });
   }
 
@@ -100,17 +100,17 @@ export class MergeDetector {
   }
 
   #fresh(node: NodeId, nowMs: number): Neighbor | null {
-    const neighbour = this.#neighbours.get(node);
-    if (neighbour === undefined || nowMs - neighbour.atMs > this.#intervalMs * FRESH_INTERVALS) return null;
-    return neighbour;
+    const neighbor = this.#neighbors.get(node);
+    if (neighbor === undefined || nowMs - neighbor.atMs > this.#intervalMs * FRESH_INTERVALS) return null;
+    return neighbor;
   }
 
   /** Returns the rings that all of their members have announced, sorted by lowest node ID. */
   #announcedRings(nowMs: number): readonly (readonly NodeId[])[] {
     const rings = new Map<string, readonly NodeId[]>();
-    for (const node of this.#neighbours.keys()) {
-      const neighbour = this.#fresh(node, nowMs);
-      if (neighbour?.ring) rings.set(ringKey(neighbour.ring), neighbour.members);
+    for (const node of this.#neighbors.keys()) {
+      const neighbor = this.#fresh(node, nowMs);
+      if (neighbor?.ring) rings.set(ringKey(neighbor.ring), neighbor.members);
     }
     const complete = [...rings].filter(([key, members]) =>
       members.every((member) => {

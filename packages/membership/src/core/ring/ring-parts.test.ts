@@ -276,11 +276,11 @@ describe('peer ledger', () => {
   test('prefers the later incarnation on merge, and fenced over left and lost', () => {
     const ledger = new PeerLedger(nodes);
     ledger.enter([member(1, 10)], 6);
-    expect(ledger.synchronise([knowledge(30, 5, 'lost'), knowledge(30, 4, 'fenced'), knowledge(29, 4, 'left')])).toBe(
+    expect(ledger.synchronize([knowledge(30, 5, 'lost'), knowledge(30, 4, 'fenced'), knowledge(29, 4, 'left')])).toBe(
       true,
     );
     expect(ledger.absent().find((peer) => peer.node === 3)).toMatchObject({ state: 'fenced', incarnation: 30 });
-    expect(ledger.synchronise([knowledge(30, 5, 'lost'), knowledge(31, 9, 'lost')])).toBe(true);
+    expect(ledger.synchronize([knowledge(30, 5, 'lost'), knowledge(31, 9, 'lost')])).toBe(true);
     expect(ledger.absent().find((peer) => peer.node === 3)).toMatchObject({ state: 'lost', incarnation: 31 });
   });
 
@@ -339,7 +339,7 @@ describe('peer ledger', () => {
           ledger.enter([member(1, 10)], 6);
           ledger.learn(own);
           const shuffled = all.map((each) => ({ each, key: order.next().value })).sort((a, b) => a.key - b.key);
-          ledger.synchronise(shuffled.map(({ each }) => each));
+          ledger.synchronize(shuffled.map(({ each }) => each));
           return JSON.stringify(ledger.absent());
         });
         expect(new Set(views).size).toBe(1);
@@ -353,6 +353,6 @@ describe('peer ledger', () => {
     expect(ledger.fenced(nodeId(9), at(5))).toBe(false);
     const stranger: PeerKnowledge = { node: nodeId(9), incarnation: at(5), ringSeq: 7, state: 'lost' };
     expect(ledger.learn(stranger)).toBe(false);
-    expect(ledger.synchronise([stranger])).toBe(false);
+    expect(ledger.synchronize([stranger])).toBe(false);
   });
 });

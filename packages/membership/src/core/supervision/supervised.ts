@@ -218,4 +218,4 @@ export class Supervised {
   }
 }
 
-const report = (event: SupervisionReport): SupervisionWork => ({ type: 'tell', event });
+const report = (event: SupervisionReport): SupervisionWork => ({ type: 'report', event });

@@ -46,7 +46,7 @@ class Bed {
   #take({ work, dueMs }: SupervisionEffects): void {
     this.dueMs = dueMs;
     for (const each of work) {
-      if (each.type === 'tell') this.work.push(each.event.type);
+      if (each.type === 'report') this.work.push(each.event.type);
       else if (each.type === 'end') this.work.push(each.how);
       else this.work.push(each.type);
     }

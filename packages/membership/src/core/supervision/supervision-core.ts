@@ -51,7 +51,7 @@ export class SupervisionCore {
     if (registration.accepted) {
       const { name, intervalMs } = terms;
       const { instance } = registration;
-      this.#work.push({ type: 'tell', event: { type: 'registered', name, processId, intervalMs, instance } });
+      this.#work.push({ type: 'report', event: { type: 'registered', name, processId, intervalMs, instance } });
     }
     return { registration, effects: this.#takeEffects() };
   }
@@ -106,7 +106,7 @@ export class SupervisionCore {
         break;
       case 'beat':
         if (supervised.beat(nowMs)) {
-          this.#work.push({ type: 'tell', event: { type: 'recovered', name: supervised.terms.name } });
+          this.#work.push({ type: 'report', event: { type: 'recovered', name: supervised.terms.name } });
         }
         break;
       case 'store':
@@ -142,7 +142,7 @@ export class SupervisionCore {
     const isUnchecked = supervised.phase === 'registered' || supervised.phase === 'waiting-for-quorum';
     if (isClean || (isUnchecked && supervised.terms.recovery !== 'restart')) {
       this.#byName.delete(name);
-      this.#work.push({ type: 'tell', event: { type: 'withdrawn', name } }, { type: 'forget', name });
+      this.#work.push({ type: 'report', event: { type: 'withdrawn', name } }, { type: 'forget', name });
       return;
     }
     if (supervised.phase === 'failed') return;

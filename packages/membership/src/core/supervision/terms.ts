@@ -59,7 +59,7 @@ export type SupervisionWork =
   | { readonly type: 'restart'; readonly name: string }
   /** Discard all state for this process. */
   | { readonly type: 'forget'; readonly name: string }
-  | { readonly type: 'tell'; readonly event: SupervisionReport };
+  | { readonly type: 'report'; readonly event: SupervisionReport };
 
 /** Supervision events, for the log and for the program that started the ring. */
 export type SupervisionReport =
