@@ -73,7 +73,7 @@ function managerFacts(status: StatusView, columns: number, styles: Styles): stri
   const { state, reason } = status.manager;
   if (state === 'dc' || state === 'member') return [];
   if (isStarting(status)) return fact('Manager', reason, columns, styles, styles.warn);
-  const isWarnedOf = status.warnings.some(({ message }) => message.endsWith(`waits: ${reason}`));
+  const isWarnedOf = status.warnings.some(({ message }) => message.endsWith(`: ${reason}`));
   return fact(
     'Manager',
     `${state}: ${isWarnedOf ? 'waiting, see Warnings below' : printable(reason)}`,

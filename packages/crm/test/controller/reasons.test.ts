@@ -59,10 +59,10 @@ describe('a command that sets an override', () => {
     [
       'maintenance of a resource',
       alone([], ['service']),
-      `service was put in maintenance ${ASKED}`,
+      `service was put in maintenance mode ${ASKED}`,
       'maintenance off service',
     ],
-    ['maintenance', alone([], []), `the whole cluster was put in maintenance ${ASKED}`, 'maintenance off'],
+    ['maintenance', alone([], []), `the cluster was put in maintenance mode ${ASKED}`, 'maintenance off'],
   ] as const)(
     'is given as the reason, with the command that undoes it, for the resource and its dependents: %s',
     (_, command, reason, end) => {
@@ -151,7 +151,7 @@ constraints:
 `,
       { data: BOTH },
     );
-    expect(placementWords(model, schedule(model), 'data')).toMatch(/^it is promoted nowhere: .*ticket berlin/);
+    expect(placementWords(model, schedule(model), 'data')).toMatch(/^it is not promoted on any node: .*ticket berlin/);
   });
 
   it('stays active on two nodes until an operator intervenes if multiple-active is block', () => {
@@ -159,7 +159,7 @@ constraints:
       modelOf(`  one: { ${AGENT}, multiple-active: block }\n`, { one: BOTH }),
       'one',
     );
-    expect(sentence).toBe('one runs on alpha and beta, and is left alone');
+    expect(sentence).toBe('one runs on alpha and beta, and is unmanaged');
     expect(reasons[0]?.sentence).toContain('multiple-active is block');
     expect(suggestion?.command).toBe('cleanup one');
   });
@@ -188,14 +188,14 @@ constraints:
       'on-fail is stop',
       { operation: 'monitor', intervalMs: 10_000, exitCode: 1 },
       ['alpha'],
-      /on-fail of its monitor is stop$/,
+      /its monitor operation has on-fail=stop$/,
     ],
-    ['its settings are wrong', { operation: 'start', intervalMs: 0, exitCode: 6 }, ['alpha'], /tried on no node$/],
+    ['its settings are wrong', { operation: 'start', intervalMs: 0, exitCode: 6 }, ['alpha'], /banned from all nodes$/],
     [
       'it is not installed',
       { operation: 'monitor', intervalMs: 0, exitCode: 5, expectedExitCode: 7 },
       BOTH,
-      /cannot run on beta: .* not installed there .*exit code 5/,
+      /cannot run on beta: .* not installed .*exit code 5/,
     ],
   ])('is stopped after a failure, according to both status and why: %s', (_, how, nodes, words) => {
     const well = modelOf(`  one: { ${AGENT}, operations: { monitor: { interval: 10s, on-fail: stop } } }\n`, {});

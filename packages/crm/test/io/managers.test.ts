@@ -27,7 +27,7 @@ const runsOn = (bed: ManagerBed, name: string): boolean =>
   GROUP.every((resource) => bed.placesOf(resource).join() === name);
 
 describe('managers on real rings', () => {
-  it('found the cluster, run the group on one node, and take it over from a dead node once that is fenced', async () => {
+  it('create the cluster, run the group on one node, and fail it over after fencing a dead node', async () => {
     const bed = await started();
     expect(runsOn(bed, 'alpha')).toBe(true);
     await bed.kill('alpha');
@@ -53,7 +53,7 @@ describe('managers on real rings', () => {
     expect(runsOn(bed, 'beta')).toBe(true);
   });
 
-  it('a manager that is killed comes back, adopts what runs, and nothing was disturbed', async () => {
+  it('a killed manager restarts and adopts the running resources without disturbing them', async () => {
     const bed = await started();
     const before = bed.node('alpha').executor.requests.length;
     await bed.killManager('alpha');
@@ -68,7 +68,7 @@ describe('managers on real rings', () => {
     expect(bed.manager('beta').status().dc).toBe('beta');
   });
 
-  it('a command given to any member is accepted, settles, and says what moved', async () => {
+  it('any member accepts a command and reports which resources moved', async () => {
     const bed = await started();
     const acceptance = await bed.manager('beta').submit({ type: 'standby', nodes: ['alpha'], stopServices: false });
     expect(acceptance.version).toBe(2);
@@ -82,7 +82,7 @@ describe('managers on real rings', () => {
     });
   });
 
-  it('any member says why, why not and what if of the live cluster, and changes nothing by it', async () => {
+  it('any member answers why, why-not and what-if queries without changing the cluster', async () => {
     const bed = await started();
     const [resource = ''] = GROUP;
     await bed.manager('alpha').submit({ type: 'standby', nodes: ['alpha'], stopServices: false });
@@ -95,7 +95,7 @@ describe('managers on real rings', () => {
     expect(isAssigned).toBe(false);
     expect(reasons.map(({ sentence }) => sentence)).toEqual(['alpha is in standby']);
     expect((await bed.manager('alpha').why(resource, 'a test')).sentence).toBe(
-      `${resource} runs on beta, and no other node could take it over`,
+      `${resource} runs on beta, and cannot fail over to any other node`,
     );
     const { differences } = await bed.manager('beta').whatIf(['node alpha unstandby', 'node beta standby'], 'a test');
     expect(differences).toMatchObject([{ before: 'on beta', after: 'on alpha' }]);
@@ -105,7 +105,7 @@ describe('managers on real rings', () => {
     expect(bed.manager('beta').status().lastEvent).toBe(before);
   });
 
-  it('files go on saying what is in force, except one that a person has changed, until that says it too', async () => {
+  it('local files follow the current configuration, and an edited file causes a warning until it matches', async () => {
     const bed = await started();
     const own = `${document()}\ndefaults: { stickiness: 3 }\n`;
     const commented = `# mine\n${document()}`;
@@ -138,7 +138,7 @@ describe('managers on real rings', () => {
     );
   });
 
-  it('a node that leaves in order has its service moved first and is not fenced', async () => {
+  it('a node that shuts down gracefully moves its service first and is not fenced', async () => {
     const bed = await started();
     const { ended } = bed.manager('alpha');
     await bed.manager('alpha').submit({ type: 'leave', stopServices: false });

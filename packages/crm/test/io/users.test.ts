@@ -22,7 +22,7 @@ const areMembers = (): boolean =>
   });
 const untilMembers = (): Promise<void> => reached(areMembers, () => bed.describe());
 
-it('users are the same on every node, over restarts of managers and a power cut of all, and are shown nowhere', async () => {
+it('users are replicated, survive manager restarts and a total power loss, and their credentials never leak', async () => {
   await Promise.all(NAMES.map((name) => bed.boot(name)));
   await untilMembers();
   const alice = user('alice', 'a');
@@ -64,7 +64,7 @@ it('users are the same on every node, over restarts of managers and a power cut 
     const shown = [manager.status(), manager.eventsAfter(0), manager.configurationDocument(), documents];
     return JSON.stringify([shown, bed.node(name).log.lines]);
   }).join('\n');
-  expect(said).toContain('alice may sign in and change things (version 2, by root)');
+  expect(said).toContain('user alice was created with admin access (version 2, by root)');
   expect(said).not.toMatch(/digest-of|a{43}|b{43}|c{43}|d{43}/);
 
   await Promise.all(NAMES.map((name) => bed.kill(name)));

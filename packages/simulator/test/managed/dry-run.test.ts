@@ -42,7 +42,7 @@ describe('the dry run of a configuration change', () => {
     [
       'a removed resource',
       { resources: SERVICE_MEMBERS },
-      ['stop mail on node-2: it is not configured any more'],
+      ['stop mail on node-2: it is no longer configured'],
       ['stop mail'],
     ],
     [

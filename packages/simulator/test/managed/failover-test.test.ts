@@ -21,8 +21,8 @@ describe('a failover test', () => {
     cluster.ask('node-2', { type: 'report-rehearsal', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
     expect(cluster.core('node-1').status().lastFailoverTest).toMatchObject({
       node: 'node-1',
-      awayMs: 1200,
-      isBack: true,
+      downtimeMs: 1200,
+      rejoined: true,
     });
   });
 

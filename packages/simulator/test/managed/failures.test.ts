@@ -29,7 +29,9 @@ describe('a failure', () => {
     cluster.runUntil(hasFailed(cluster, 'web'), 30_000, 'a failure');
     cluster.runFor(60_000);
     expect(statusOf(cluster, 'web')).toMatchObject({ state: 'failed', node: 'node-1', activeOn: ['node-1'] });
-    expect(statusOf(cluster, 'web').why).toMatch(/^monitor failed on node-1: not running, which is ignored/);
+    expect(statusOf(cluster, 'web').why).toMatch(
+      /^monitor failed on node-1: not running \(ignored because on-fail is ignore\)/,
+    );
     expect(cluster.core('node-1').state).toMatchObject({ blocked: [], settled: true });
     expect(countOf(cluster, 'web')).toBe(1);
   });

@@ -236,7 +236,7 @@ describe('a promotable resource', () => {
       .status()
       .resources.find(({ id }) => id === DATA);
     expect(status?.state).toBe('blocked');
-    expect(status?.why).toContain('promoted nowhere');
+    expect(status?.why).toContain('not promoted on any node');
   });
 });
 

@@ -71,7 +71,7 @@ describe('a lost node that cannot be fenced', () => {
     expect(refusalOf(cluster, 'node-2', 'node-1')).toBeUndefined();
     cluster.settle();
     cluster.expectService('node-2');
-    expect(cluster.core('node-2').recovery()).toMatchObject({ pending: null, absent: [], risk: null });
+    expect(cluster.core('node-2').recovery()).toMatchObject({ blockedBy: null, absent: [], risk: null });
     cluster.boot('node-1');
     cluster.settle();
     cluster.expectService('node-2');

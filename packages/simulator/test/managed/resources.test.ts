@@ -82,7 +82,7 @@ describe('resources', () => {
     expect(journal.filter(({ kind }) => kind === 'failover')).toEqual([]);
     const causeOf = (entry?: JournalEntry) => journal.find(({ seq }) => seq === entry?.cause);
     const [stop, start] = journal.filter(({ kind }) => kind === 'transition-started').slice(-2);
-    expect(causeOf(stop)?.message).toBe('probe of web on node-2 succeeded; it is active there and also on node-1');
+    expect(causeOf(stop)?.message).toBe('probe of web on node-2 completed; it is active there and also on node-1');
     expect(causeOf(causeOf(start))?.kind).toBe('multiply-active');
   });
 
