@@ -52,7 +52,10 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
   };
 }
 
-/** Sets the timeout if `mayFeed` permits it, and returns the driver's timeout in milliseconds. Throws if the driver does not report it. */
+/**
+ * Sets the timeout if `mayFeed` permits it, and returns the driver's timeout in milliseconds. Throws if the driver does
+ * not report it.
+ */
 async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed: () => boolean): Promise<number> {
   const library = await cLibrary().catch(() => null);
   if (library === null) return timeoutFromSysfs(path, 'cannot load the C library');

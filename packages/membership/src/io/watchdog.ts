@@ -14,8 +14,8 @@ export interface WatchdogDevice {
   /** The device path, used in messages. */
   readonly path: string;
   /**
-   * Arms the device and resolves with its timeout. That may feed it once; any further step that feeds it is taken only if `mayFeed` returns
-   * true just before. Rejects with the reason if the device is missing, busy or does not report its timeout.
+   * Arms the device and resolves to its timeout. Opening may feed it once. Any further step that feeds it is taken only
+   * if `mayFeed` returns true just before. Rejects if the device is missing or busy, or does not report its timeout.
    */
   open(mayFeed: () => boolean): Promise<{ readonly timeoutMs: number }>;
   /** Feeds the device once, before it returns. Throws if the write fails. */

@@ -9,7 +9,9 @@ const MARGIN_MS_MIN = 1000;
 export const marginMs = (terms: GuardTerms): number =>
   Math.max(MARGIN_MS_MIN, Math.ceil(terms.watchdogTimeoutMs * TIMER_INEXACTNESS));
 
-/** Some devices count their timeout down twice before they reset the host, and report the single timeout (Intel's `iTCO_wdt`). */
+/**
+ * Some devices, such as Intel's `iTCO_wdt`, count down twice before they reset the host but report only one timeout.
+ */
 const TIMEOUTS_PER_COUNTDOWN = 2;
 
 /**
