@@ -190,12 +190,12 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await confirm(page, 'End maintenance');
     await isWell(page);
     const idle = otherThan(session, active);
-    const heirIs = (heir: string) => page.getByRole('complementary').getByText(`${heir} could take it over`).waitFor();
-    await heirIs(idle);
+    const panelSays = (text: string) => page.getByRole('complementary').getByText(text).waitFor();
+    await panelSays(`can fail over to ${idle}`);
     await session.nyxctl(active, 'standby', idle);
-    await heirIs('no other node');
+    await panelSays('cannot fail over to any other node');
     await session.nyxctl(active, 'unstandby', idle);
-    await heirIs(idle);
+    await panelSays(`can fail over to ${idle}`);
   });
 
   it('draws the death of the active node, also where the first questions get lost', async () => {
@@ -218,7 +218,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await goTo(page, '#/simulate');
     await page.getByRole('row', { name: `${active} fails nyx-service would stop` }).waitFor();
     await page.getByRole('button', { name: `${active} fails` }).click();
-    await page.locator('.trial').getByText(`cannot switch ${active} off`).waitFor();
+    await page.locator('.trial').getByText(`currently cannot fence ${active}`).waitFor();
     await undo();
     await page.getByRole('row', { name: `${active} fails brief outage` }).waitFor();
   });
@@ -301,9 +301,9 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
       await row.getByRole('button').click();
       return row.locator('.outcome p').textContent();
     };
-    expect(await outcomeOf(`power-${node}`)).toContain(`${peer} was told the power of ${node}`);
+    expect(await outcomeOf(`power-${node}`)).toContain(`${peer} got the power status of ${node}`);
     expect(await outcomeOf('deaf')).toContain('ECONNREFUSED');
-    expect(await outcomeOf('log')).toContain('has handed a test');
+    expect(await outcomeOf('log')).toContain('sent a test alert to log');
     expect(await outputOf(session, node, 'cat', '/run/told')).toContain(`${node} member`);
     await expect(session.lab.api(node).testDevice('none')).rejects.toMatchObject({
       code: 'NYX_CLUSTER_UNKNOWN_DEVICE',

@@ -9,7 +9,7 @@ it('groups a failover into one incident with its phases and downtime', () => {
   const [incident, ...others] = incidentsOf(failover);
   expect(others).toEqual([]);
   expect(incident?.entries).toEqual(failover);
-  expect(incident).toMatchObject({ awayMs: 350, isEstimated: true });
+  expect(incident).toMatchObject({ downtimeMs: 350, isEstimated: true });
   expect(incident?.parts.map(({ kind, subject, durationMs }) => [kind, subject, durationMs])).toEqual([
     ['detection', 'alpha', 200],
     ['fencing', 'alpha', 50],
@@ -19,7 +19,7 @@ it('groups a failover into one incident with its phases and downtime', () => {
 });
 
 it('starts a new incident at an event without a cause, and lists the newest first', () => {
-  const later = entry(20, 90_000, 'command', { message: 'alpha may run resources again' });
+  const later = entry(20, 90_000, 'command', { message: 'alpha is no longer in standby' });
   expect(incidentsOf([...failover, later]).map(({ first }) => first.seq)).toEqual([20, 1]);
 });
 
@@ -32,8 +32,8 @@ it('reports a full cluster restart as a separate outage with unknown downtime', 
     back,
   ];
   expect(incidentsOf([...failover, ...again])).toMatchObject([
-    { entries: again, isOutage: true, awayMs: null, parts: [] },
-    { entries: failover, isOutage: true, awayMs: 350 },
+    { entries: again, isOutage: true, downtimeMs: null, parts: [] },
+    { entries: failover, isOutage: true, downtimeMs: 350 },
   ]);
   expect(incidentsOf([back])).toMatchObject([{ isOutage: true }]);
 });

@@ -24,7 +24,7 @@ test.each([
   'systemd:a:b',
   'OCF:a:b',
   'fence_',
-])('%j is no name', (text) => {
+])('rejects %j', (text) => {
   expect(parseAgentName(text)).toBeInstanceOf(NyxError);
 });
 
@@ -41,7 +41,7 @@ test.each([
   expect(listedAgents(agent)).toEqual(names);
 });
 
-test('a unit without a type is a service', () => {
+test('adds .service to a unit name without a type', () => {
   expect(['nginx', 'nginx.service', 'node-1.2', 'data.mount'].map(systemdUnit)).toEqual([
     'nginx.service',
     'nginx.service',
@@ -50,7 +50,7 @@ test('a unit without a type is a service', () => {
   ]);
 });
 
-test('no name leads out of the directory of its agents', () => {
+test('no valid name can escape the agent directory', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom('ocf:', 'a', ':', '/', '.', '..', '\0', 'fence_', '\n')), (pieces) => {
       const parsed = parseAgentName(pieces.join(''));

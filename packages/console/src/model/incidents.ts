@@ -81,7 +81,7 @@ function incidentOf(entries: readonly JournalEntry[]): Incident | null {
   const [first] = entries;
   if (!first) return null;
   const back = entries.findLast(({ kind }) => kind === 'service-back');
-  const { downtimeMs = null, estimated = false } = back?.data ?? {};
+  const { awayMs: downtimeMs = null, estimated = false } = back?.data ?? {};
   return {
     first,
     entries,
