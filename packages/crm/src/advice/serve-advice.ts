@@ -32,7 +32,7 @@ export type AnswerMessage =
 
 /** Answers queries from the parent thread until this thread is terminated. */
 export function serveAdvice(surroundings: Omit<Surroundings, 'agents'>): void {
-  assert(parentPort !== null, 'the advisor is a thread of the manager');
+  assert(parentPort !== null, 'the query worker runs in a worker thread');
   const port = parentPort;
   const advice = adviceWith(surroundings);
   const answerTo = ({ question, about }: QuestionMessage): AnswerMessage => {

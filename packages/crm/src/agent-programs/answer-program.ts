@@ -50,7 +50,7 @@ const EXIT_CODES: Partial<Record<NyxErrorCode, number>> = {
 export async function answerProgram(call: ProgramCall, cluster: ProgramCluster): Promise<ProgramAnswer> {
   const program = PROGRAMS.get(call.program);
   try {
-    if (!program) throw new ProgramFailure(PROGRAM_EXIT.usage, 'Nyx has no such program');
+    if (!program) throw new ProgramFailure(PROGRAM_EXIT.usage, 'Nyx does not provide this command');
     return { exitCode: PROGRAM_EXIT.ok, stdout: await program(call, cluster), stderr: '' };
   } catch (error) {
     return { ...failureOf(error), stdout: '' };

@@ -54,7 +54,7 @@ const unset = (name: string): ProgramFailure => new ProgramFailure(PROGRAM_EXIT.
 /** Returns the name of the node attribute that holds a resource's promotion score, as in Pacemaker. */
 const promotionScore = (resource: string): string => {
   if (resource === '')
-    throw new ProgramFailure(PROGRAM_EXIT.usage, 'it was not called by an agent: it needs the resource');
+    throw new ProgramFailure(PROGRAM_EXIT.usage, 'a resource name is required when the caller is not a resource agent');
   return `master-${resource}`;
 };
 
@@ -157,7 +157,7 @@ function refuseSettings({ scope, owner, name }: Place): void {
   const isSetting = scope === 'cluster' ? owner === DEFAULT_SET && CLUSTER_OPTIONS.test(name) : SETTINGS.has(name);
   if (!isSetting) return;
   const instead = SETTINGS.get(name) ?? 'nyxctl config apply FILE';
-  throw new ProgramFailure(PROGRAM_EXIT.usage, `${name} is no attribute in Nyx but a setting; use: ${instead}`);
+  throw new ProgramFailure(PROGRAM_EXIT.usage, `${name} is a setting in Nyx, not an attribute; use: ${instead}`);
 }
 
 const UPDATER_OPTIONS: OptionWords = {
@@ -221,7 +221,7 @@ export const attributeUpdater: AgentProgram = async ({ words }, cluster) => {
       return found.map((entry) => `name="${name}" host="${entry.owner}" value="${entry.value}"\n`).join('');
     }
     default:
-      throw new ProgramFailure(PROGRAM_EXIT.usage, 'it was not told what to do');
+      throw new ProgramFailure(PROGRAM_EXIT.usage, 'no action was specified');
   }
 };
 
@@ -235,7 +235,7 @@ function scopeOfUpdates(options: Options, { attributes }: KnownCluster, name: st
 
 function delayOf(text: string): number {
   const delayMs = parseDurationMs(/^\d+$/.test(text) ? `${text}s` : text);
-  if (delayMs === null) throw new ProgramFailure(PROGRAM_EXIT.usage, `${text} is no time`);
+  if (delayMs === null) throw new ProgramFailure(PROGRAM_EXIT.usage, `${text} is not a valid duration`);
   return delayMs;
 }
 

@@ -17,7 +17,7 @@ export const cibQuery: AgentProgram = async ({ words }, cluster) => {
     flags: { query: 'Q query', local: 'l local', verbose: 'V verbose', sync: 's sync-call' },
     values: { xpath: 'A xpath', scope: 'o scope', timeout: 't timeout' },
   });
-  if (!options.has('query')) throw unsupported('a call without --query (Nyx is changed by nyxctl)');
+  if (!options.has('query')) throw unsupported('a call without --query (use nyxctl to make changes)');
   const cib = cibOf(await cluster.known(), cluster.name);
   const [xpath, scope] = [options.get('xpath'), options.get('scope')];
   if (xpath !== undefined) return search(cib, xpath);
@@ -25,7 +25,7 @@ export const cibQuery: AgentProgram = async ({ words }, cluster) => {
   const section = [cib, ...cib.children, ...cib.children.flatMap(({ children }) => children)].find(
     ({ name }) => name === scope,
   );
-  if (!section) throw new ProgramFailure(PROGRAM_EXIT.noSuch, `there is no section ${scope}`);
+  if (!section) throw new ProgramFailure(PROGRAM_EXIT.noSuch, `the CIB has no section ${scope}`);
   return xmlText(section);
 };
 

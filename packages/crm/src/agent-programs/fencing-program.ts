@@ -22,14 +22,14 @@ export const fencingProgram: AgentProgram = async ({ program, words }, cluster) 
   const history = options.get('history');
   if (history !== undefined) {
     if (options.get('format') !== 'xml')
-      throw unsupported('--history without --output-as=xml (for people: nyxctl events)');
+      throw unsupported('--history without --output-as=xml (use nyxctl events for readable output)');
     return programResult(program, words, [await fencingHistory(cluster, history)]);
   }
   const target = options.get('off') ?? options.get('reboot');
   if (target === undefined) throw unsupported('a call without --fence, --reboot or --history');
   const tolerance = options.get('tolerance') ?? '0s';
   const toleranceMs = parseDurationMs(/^\d+$/.test(tolerance) ? `${tolerance}s` : tolerance);
-  if (toleranceMs === null) throw new ProgramFailure(PROGRAM_EXIT.usage, `${tolerance} is no time`);
+  if (toleranceMs === null) throw new ProgramFailure(PROGRAM_EXIT.usage, `${tolerance} is not a valid duration`);
   const { model } = await cluster.known();
   await cluster.isolate(nodeNamed(model, target), toleranceMs);
   return '';

@@ -36,11 +36,11 @@ export const crmNode: AgentProgram = async ({ words }, cluster) => {
     case 'name-for-id': {
       const wanted = options.required('name-for-id');
       const node = (await cluster.known()).model.nodes.find((each) => each.id === wanted);
-      if (!node) throw new ProgramFailure(PROGRAM_EXIT.noHost, `there is no node with the number ${wanted}`);
+      if (!node) throw new ProgramFailure(PROGRAM_EXIT.noHost, `there is no node with ID ${wanted}`);
       return `${node.name}\n`;
     }
     case undefined:
-      throw new ProgramFailure(PROGRAM_EXIT.usage, 'it was not told what to do');
+      throw new ProgramFailure(PROGRAM_EXIT.usage, 'no action was specified');
   }
 };
 
@@ -49,7 +49,11 @@ const membersOf = ({ model }: KnownCluster): readonly string[] =>
 
 export const versionProgram: AgentProgram = ({ words }) => {
   const options = readOptionWords(words, { flags: { version: '$ version' } });
-  if (!options.has('version')) throw new ProgramFailure(PROGRAM_EXIT.usage, 'Nyx is started by: systemctl start nyxd');
+  if (!options.has('version'))
+    throw new ProgramFailure(
+      PROGRAM_EXIT.usage,
+      'only --version is supported; to start Nyx, run: systemctl start nyxd',
+    );
   return `Pacemaker ${PACEMAKER_VERSION}\nAnswered by Nyx\n`;
 };
 

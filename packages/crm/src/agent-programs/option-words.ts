@@ -42,7 +42,7 @@ export class Options {
   /** Returns the value of a required option. Throws a usage error if the option is missing or empty. */
   required(meaning: string): string {
     const value = this.#given.get(meaning);
-    if (value === undefined || value === '') throw new ProgramFailure(PROGRAM_EXIT.usage, `it needs --${meaning}`);
+    if (value === undefined || value === '') throw new ProgramFailure(PROGRAM_EXIT.usage, `--${meaning} is required`);
     return value;
   }
 }
@@ -97,5 +97,5 @@ export function readOptionWords(words: readonly string[], known: OptionWords): O
 export const unsupported = (word: string): ProgramFailure =>
   new ProgramFailure(
     PROGRAM_EXIT.usage,
-    `Nyx does not answer ${word} here; docs/reference/agent-programs.md lists what it does`,
+    `Nyx does not support ${word}; see docs/reference/agent-programs.md for the supported options`,
   );

@@ -18,7 +18,10 @@ export const claimLatestData: AgentProgram = async (call, cluster) => {
   const resource = replicatedBy(call, await cluster.known());
   const { name } = cluster.self;
   await cluster.submitPatiently({ type: 'claim-promotion', resource, node: name });
-  throw new ProgramFailure(PEER_OUTDATED, `${resource} is promoted on ${name} alone until its peer has caught up`);
+  throw new ProgramFailure(
+    PEER_OUTDATED,
+    `${resource} can be promoted only on ${name} until its peer has resynchronized`,
+  );
 };
 
 export const releaseLatestData: AgentProgram = async (call, cluster) => {
@@ -33,14 +36,11 @@ export const releaseLatestData: AgentProgram = async (call, cluster) => {
 function replicatedBy({ words }: ProgramCall, { model }: KnownCluster): string {
   const [device, ...others] = words;
   if (device === undefined || others.length > 0) {
-    throw new ProgramFailure(PROGRAM_EXIT.usage, 'it takes the name of one resource of DRBD');
+    throw new ProgramFailure(PROGRAM_EXIT.usage, 'expected exactly one DRBD resource name');
   }
   const replicates = (each: ResourceModel): boolean =>
     each.id === device || primitivesIn(each).some(({ parameters }) => parameters.drbd_resource === device);
   const resource = model.resources.find((each) => each.kind === 'clone' && replicates(each));
   if (resource) return resource.id;
-  throw new ProgramFailure(
-    PROGRAM_EXIT.noSuch,
-    `no resource of the cluster has the parameter drbd_resource: ${device}`,
-  );
+  throw new ProgramFailure(PROGRAM_EXIT.noSuch, `no cluster resource has the parameter drbd_resource: ${device}`);
 }

@@ -29,7 +29,8 @@ export const crmStatus: AgentProgram = async ({ program, words }, cluster) => {
   });
   const format = options.get('format');
   if (format !== undefined && format !== 'xml') throw unsupported(`--output-as=${format}`);
-  if (format === undefined && !options.has('xml')) throw unsupported('a call without XML (for people: nyxctl status)');
+  if (format === undefined && !options.has('xml'))
+    throw unsupported('a call without XML output (use nyxctl status for readable output)');
   const { model } = await cluster.known();
   const parts = statusParts(model, cluster.name);
   return format === 'xml'

@@ -46,7 +46,8 @@ export const ticketProgram: AgentProgram = async ({ words }, cluster) => {
   if (command === 'get') {
     const name = options.required('get');
     const value = findAttribute(known.attributes, { scope: 'ticket', owner, name })?.value ?? options.get('default');
-    if (value === undefined) throw new ProgramFailure(PROGRAM_EXIT.noSuch, `${name} of the ticket ${owner} is not set`);
+    if (value === undefined)
+      throw new ProgramFailure(PROGRAM_EXIT.noSuch, `attribute ${name} of ticket ${owner} is not set`);
     return `${value}\n`;
   }
   await cluster.write(changesOf(options, owner, known.model.nowMs));
@@ -64,7 +65,7 @@ function changesOf({ inOrder }: Options, owner: string, nowMs: number): readonly
     if (meaning !== 'set' && meaning !== 'delete') return [];
     const value = meaning === 'set' ? values.shift() : null;
     if (name === '' || value === undefined || value === '')
-      throw new ProgramFailure(PROGRAM_EXIT.usage, `it needs --${name === '' ? meaning : 'value'}`);
+      throw new ProgramFailure(PROGRAM_EXIT.usage, `--${name === '' ? meaning : 'value'} is required`);
     return [{ scope: 'ticket', owner, name, value, delayMs: null }];
   });
 }

@@ -4,11 +4,12 @@ import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Mapping, OneOf, Text } from './schema-vocabulary.ts';
 
 const Score = Type.Union([Type.Integer({ minimum: 0, maximum: SCORE_INFINITY - 1 }), Type.Literal('must')], {
-  description: 'How strongly: it is weighed against stickiness. 50 by default.',
+  description: 'The strength of the preference, which is weighed against stickiness. Default: 50.',
 });
 
 const CollectiveScore = Type.Union([Type.Integer({ minimum: 1, maximum: SCORE_INFINITY - 1 }), Type.Literal('must')], {
-  description: 'How strongly: it is weighed against other scores. `must` by default: else it does not run.',
+  description:
+    'The strength of the constraint. Default: `must`, which stops the resource if the constraint cannot be met.',
 });
 
 /** The hint for a `role` key. In Nyx, the role is written before the resource name. */
@@ -19,54 +20,60 @@ const Subjects = Type.Union([
   Text('resource-reference', 'A resource, such as `web` or `promoted data`.'),
   Type.Array(Text('resource-reference', 'A resource.'), {
     minItems: 1,
-    description: 'Several resources; each is meant by itself.',
+    description: 'Several resources. The constraint applies to each one separately.',
   }),
 ]);
 
 const Location = Mapping(
   {
     locate: Subjects,
-    prefer: Type.Optional(Text('nodes', 'A node, or a condition such as `rack = a`, that it shall rather run on.')),
+    prefer: Type.Optional(
+      Text('nodes', 'The preferred node, or a condition such as `rack = a` that selects the preferred nodes.'),
+    ),
     avoid: Type.Optional(
       Text(
         'nodes',
-        'A node, or a condition such as `pingd < 1`, that it does not run on unless preferences outweigh this; with `must`: never.',
+        'A node to avoid, or a condition such as `pingd < 1`. The resource runs there only if preferences outweigh this score, and never with `must`.',
       ),
     ),
     score: Type.Optional(Score),
     'score-attribute': Type.Optional(
-      Text('attribute-name', 'The attribute of each node that has the score, in place of `score`.'),
+      Text('attribute-name', 'A node attribute that supplies the score, instead of `score`.'),
     ),
     discovery: Type.Optional(
       OneOf(
         ['always', 'never', 'exclusive'],
-        'Where it is looked whether it runs: everywhere (`always`, the default), not on these nodes, or on these alone.',
+        'Where to probe for the resource: on all nodes (`always`, the default), not on these nodes (`never`), or only on these nodes (`exclusive`).',
       ),
     ),
   },
-  { description: 'Where a resource runs.', nyx: { chosenBy: 'locate', keysInstead: { role: roleOf('locate') } } },
+  {
+    description: 'A location constraint: the nodes that a resource prefers or avoids.',
+    nyx: { chosenBy: 'locate', keysInstead: { role: roleOf('locate') } },
+  },
 );
 
 const SameAttribute = Type.Optional(
-  Text('attribute-name', 'Nodes that have the same value of this attribute count as one.'),
+  Text('attribute-name', 'Treat nodes with the same value of this attribute as one location.'),
 );
 
 const Influence = Type.Optional(
   Type.Boolean({
-    description: 'Whether the other moves for the failures of the first. By default where the first is `critical`.',
+    description:
+      'Whether failures of the dependent resource can move the other resource. Default: true if the dependent is `critical`.',
   }),
 );
 
 const Colocation = Mapping(
   {
     colocate: Subjects,
-    with: Text('resource-reference', 'The resource on whose node it runs. That one is placed first.'),
+    with: Text('resource-reference', 'The resource to run with. It is placed first.'),
     score: Type.Optional(CollectiveScore),
     by: SameAttribute,
     influence: Influence,
   },
   {
-    description: 'Two resources on one node.',
+    description: 'A colocation constraint: keeps two resources on the same node.',
     nyx: { chosenBy: 'colocate', keysInstead: { role: roleOf('colocate'), 'with-role': roleOf('with') } },
   },
 );
@@ -74,56 +81,67 @@ const Colocation = Mapping(
 const Separation = Mapping(
   {
     separate: Subjects,
-    from: Text('resource-reference', 'The resource on whose node it does not run. That one is placed first.'),
+    from: Text('resource-reference', 'The resource to stay away from. It is placed first.'),
     score: Type.Optional(CollectiveScore),
     by: SameAttribute,
     influence: Influence,
   },
   {
-    description: 'Two resources on different nodes.',
+    description: 'An anti-colocation constraint: keeps two resources on different nodes.',
     nyx: { chosenBy: 'separate', keysInstead: { role: roleOf('separate'), 'from-role': roleOf('from') } },
   },
 );
 
-const Step = Text('ordered-step', 'What is done to which resource, such as `start web` or `promote data`.');
+const Step = Text('ordered-step', 'An action and a resource, such as `start web` or `promote data`.');
 
 const Order = Mapping(
   {
     order: Type.Array(
       Type.Union([
         Step,
-        Type.Array(Step, { minItems: 1, description: 'Steps between which there is no order.' }),
+        Type.Array(Step, { minItems: 1, description: 'Steps that may run in any order.' }),
         Mapping({
-          any: Type.Array(Step, { minItems: 1, description: 'Steps of which one is enough for what comes after.' }),
+          any: Type.Array(Step, {
+            minItems: 1,
+            description: 'Alternative steps. The next stage needs only one of them.',
+          }),
         }),
       ]),
-      { minItems: 2, description: 'What comes after what.' },
+      { minItems: 2, description: 'The steps, in the order in which they run.' },
     ),
     kind: Type.Optional(
       OneOf(
         ['mandatory', 'optional', 'serialize'],
-        'Whether each step needs the one before it; or it only comes after it where both are done; or they never overlap. `mandatory` by default.',
+        '`mandatory` (the default): each step requires the previous one. `optional`: the order applies only if both steps are scheduled. `serialize`: the steps never overlap.',
       ),
     ),
     symmetrical: Type.Optional(
-      Type.Boolean({ description: 'Whether the reverse holds for the reverse steps. `true` unless `serialize`.' }),
+      Type.Boolean({
+        description: 'Whether the opposite actions run in reverse order. Default: true, except with `serialize`.',
+      }),
     ),
   },
-  { description: 'What starts or stops after what.', nyx: { chosenBy: 'order' } },
+  { description: 'An order constraint: the sequence in which resources start or stop.', nyx: { chosenBy: 'order' } },
 );
 
 const Ticket = Mapping(
   {
-    ticket: Text('attribute-name', 'The ticket: something that one of several sites has.'),
+    ticket: Text(
+      'attribute-name',
+      'The name of the ticket, which only one site of a multi-site cluster holds at a time.',
+    ),
     allows: Subjects,
     'on-loss': Type.Optional(
       OneOf(
         ['stop', 'demote', 'fence', 'freeze'],
-        'What follows when the ticket is gone: `stop` by default; `fence` isolates the nodes on which it runs; `freeze` leaves it.',
+        'What happens to the resources when the ticket is revoked: `stop` (the default), `demote`, `fence` their nodes, or `freeze` (keep them running).',
       ),
     ),
   },
-  { description: 'What runs only while a ticket is granted.', nyx: { chosenBy: 'ticket' } },
+  {
+    description: 'A ticket constraint: resources that run only while a ticket is granted.',
+    nyx: { chosenBy: 'ticket' },
+  },
 );
 
 export const Constraint = Type.Union([Location, Colocation, Separation, Order, Ticket]);

@@ -27,96 +27,112 @@ const Node = Mapping({
   id: Type.Integer({
     minimum: 1,
     maximum: NODE_ID_MAX,
-    description: 'The number of the node, the same for ever; never that of a node that was removed.',
+    description: 'The node ID. Never change it, and never reuse the ID of a removed node.',
   }),
-  links: Type.Array(Text('address', 'The IP address of the node on that link.'), {
+  links: Type.Array(Text('address', "The node's IP address on this link."), {
     minItems: 1,
     maxItems: LINKS_MAX,
-    description: 'One address a link, the first link first.',
+    description: 'One IP address per link, in link order.',
   }),
   votes: Type.Optional(
-    Type.Integer({ minimum: 0, maximum: VOTES_MAX, description: 'What the node counts in the quorum. 1 by default.' }),
+    Type.Integer({ minimum: 0, maximum: VOTES_MAX, description: "The node's quorum votes. Default: 1." }),
   ),
   attributes: Type.Optional(
-    Entries('attribute-name', VerbatimText, 'What conditions may ask of the node, by name: `{ rack: a }`.'),
+    Entries('attribute-name', VerbatimText, 'Node attributes that conditions can test, such as `{ rack: a }`.'),
   ),
   capacity: Type.Optional(
-    Entries('attribute-name', Quantity, 'What the node has for resources to use, by name: `{ memory: 16000 }`.'),
+    Entries('attribute-name', Quantity, "The node's capacity for resource utilization, such as `{ memory: 16000 }`."),
   ),
   maintenance: Type.Optional(
-    Type.Boolean({ description: 'True: what runs on it is left alone, neither started, stopped nor watched.' }),
+    Type.Boolean({ description: 'If true, resources on this node are not started, stopped or monitored.' }),
   ),
 });
 
 const Timing = Type.Union([
-  OneOf(['fast', 'default', 'wide-area'], 'A profile.'),
+  OneOf(['fast', 'default', 'wide-area'], 'A timing profile.'),
   Mapping(
     {
-      profile: Type.Optional(OneOf(['fast', 'default', 'wide-area'], 'Where the other values come from.')),
-      'heartbeat-interval': Type.Optional(Duration('The time between two heartbeats on a link.', 5, 10 * SECOND)),
-      'suspicion-timeout': Type.Optional(
-        Duration('A peer that is silent this long on every link is suspected.', 10, 60 * SECOND),
+      profile: Type.Optional(
+        OneOf(['fast', 'default', 'wide-area'], 'The profile that supplies the values that are not set here.'),
       ),
-      'token-timeout': Type.Optional(Duration('The token is lost when it is away this long.', 10, 300 * SECOND)),
-      'token-retransmit': Type.Optional(Duration('The token is sent again after this time.', 5, 60 * SECOND)),
-      'join-timeout': Type.Optional(Duration('The time between two join messages.', 5, 60 * SECOND)),
+      'heartbeat-interval': Type.Optional(Duration('The interval between heartbeats on each link.', 5, 10 * SECOND)),
+      'suspicion-timeout': Type.Optional(
+        Duration('A peer is suspected to have failed after this long without a packet on any link.', 10, 60 * SECOND),
+      ),
+      'token-timeout': Type.Optional(
+        Duration('The token is declared lost if it does not arrive within this time.', 10, 300 * SECOND),
+      ),
+      'token-retransmit': Type.Optional(Duration('The token is retransmitted after this time.', 5, 60 * SECOND)),
+      'join-timeout': Type.Optional(Duration('The interval between join messages.', 5, 60 * SECOND)),
       'consensus-timeout': Type.Optional(
-        Duration('Members that have not agreed by then form a ring without the others.', 10, 300 * SECOND),
+        Duration(
+          'How long to wait for agreement on the membership before forming a ring without the unresponsive nodes.',
+          10,
+          300 * SECOND,
+        ),
       ),
       'merge-interval': Type.Optional(
-        Duration('The time between two messages that look for other rings.', 10, 300 * SECOND),
+        Duration('The interval between messages that look for other rings to merge with.', 10, 300 * SECOND),
       ),
     },
-    { description: 'Single values, which replace those of the profile.' },
+    { description: 'Individual values that override the profile.' },
   ),
 ]);
 
 const Quorum = Mapping({
   'two-node': Type.Optional(
-    Type.Boolean({ description: 'One of two nodes may go on alone. By default true with exactly two nodes.' }),
+    Type.Boolean({ description: 'Lets one of two nodes keep quorum alone. Default: true with exactly two nodes.' }),
   ),
   'wait-for-all': Type.Optional(
-    Type.Boolean({ description: 'After a start, wait until every node was seen. Follows two-node.' }),
+    Type.Boolean({
+      description: 'After startup, wait until every node has been seen. Default: the value of `two-node`.',
+    }),
   ),
 });
 
-const PARAMETERS = 'The parameters of the agent, by the names that the agent gives them.';
+const PARAMETERS = "The agent's parameters, with the names from its metadata.";
 
 const FenceDevice = Mapping({
   agent: Text('fence-agent', 'The fence agent, such as fence_ipmilan.'),
   targets: Type.Optional(
-    Type.Array(Text('node-reference', 'A node.'), { description: 'The nodes that it can isolate.' }),
+    Type.Array(Text('node-reference', 'A node.'), { description: 'The nodes that this device can fence.' }),
   ),
   parameters: Type.Optional(Entries('attribute-name', ParameterText, PARAMETERS)),
-  timeout: Type.Optional(Duration('How long one run of the agent may take. 60s by default.', SECOND, HOUR)),
-  action: Type.Optional(OneOf(['off', 'reboot'], 'What isolates a node. `off` by default.')),
+  timeout: Type.Optional(Duration('The timeout for one run of the agent. Default: 60s.', SECOND, HOUR)),
+  action: Type.Optional(OneOf(['off', 'reboot'], 'The fencing action. Default: `off`.')),
   plugs: Type.Optional(
-    Entries('node-reference', VerbatimText, 'What the device calls its targets, where it does not use their names.'),
+    Entries(
+      'node-reference',
+      VerbatimText,
+      "The device's plug or port name for each target, if it differs from the node name.",
+    ),
   ),
   with: Type.Optional(
-    Type.Array(Text('identifier', 'Another fencing device.'), {
+    Type.Array(Text('identifier', 'Another fence device.'), {
       description:
-        'Devices that must switch the target off as well, as for two power supplies. They are not used alone.',
+        'Other devices that must also fence the target, as with two power supplies. They are never used alone.',
     }),
   ),
-  delay: Type.Optional(Duration('How long a lost node is left alone before. No time by default.', 0, HOUR)),
+  delay: Type.Optional(
+    Duration('How long to wait after a node is lost before using this device. Default: no delay.', 0, HOUR),
+  ),
   unfence: Type.Optional(
     Type.Boolean({
       description:
-        'True: it cuts nodes off from a disk or a network and leaves them running, as fence_scsi does. Each node is unfenced through it before it runs anything. False by default.',
+        'Set to true for fabric fencing that requires unfencing, such as fence_scsi. Each node is unfenced before it runs resources. Default: false.',
     }),
   ),
 });
 
 const Fencing = Type.Union([
   Type.Literal('unfenced', {
-    description: 'Take over from a lost node without isolating it. Both may then run the same resources.',
+    description: 'Disable fencing. After a network failure, two nodes may run the same resources (split brain).',
   }),
-  Entries('identifier', FenceDevice, 'The devices that can isolate nodes, by id.', LIMITS.fenceDevices),
+  Entries('identifier', FenceDevice, 'The fence devices, by ID.', LIMITS.fenceDevices),
 ]);
 
 const OperationTimeout = Duration(
-  'How long it may take. By default what the agent advises, else defaults.operation-timeout.',
+  "The operation's timeout. Default: the agent's recommendation, or else defaults.operation-timeout.",
   100,
   DAY,
 );
@@ -125,49 +141,63 @@ const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fen
 
 const Operation = Mapping({
   timeout: Type.Optional(OperationTimeout),
-  'on-fail': Type.Optional(OneOf(ON_FAIL, 'What follows a failure. `restart` by default.')),
+  'on-fail': Type.Optional(OneOf(ON_FAIL, 'The response to a failure. Default: `restart`.')),
 });
 
 const Stop = Mapping({
   timeout: Type.Optional(OperationTimeout),
   'on-fail': Type.Optional(
-    OneOf(['ignore', 'block', 'fence'], 'What follows a failure. By default `fence`, and `block` when unfenced.'),
+    OneOf(
+      ['ignore', 'block', 'fence'],
+      'The response to a failed stop. Default: `fence`, or `block` if fencing is disabled.',
+    ),
   ),
 });
 
 const Monitor = Mapping({
-  interval: Duration('The time between two runs.', 100, DAY),
+  interval: Duration('The monitor interval.', 100, DAY),
   timeout: Type.Optional(OperationTimeout),
   role: Type.Optional(
     OneOf(
       ['Started', 'Promoted', 'Unpromoted', 'Stopped'],
-      'The role in which it runs. In any by default; `Stopped`: where the resource does not run, to see that it stays so.',
+      'The role to monitor. Default: any active role. `Stopped` checks the nodes where the resource must not be running.',
     ),
   ),
-  'on-fail': Type.Optional(OneOf(ON_FAIL, 'What follows a failure. `restart` by default.')),
+  'on-fail': Type.Optional(OneOf(ON_FAIL, 'The response to a failure. Default: `restart`.')),
   'check-level': Type.Optional(
-    Type.Integer({ minimum: 0, maximum: 1000, description: 'How thoroughly it looks, as the agent defines it.' }),
+    Type.Integer({
+      minimum: 0,
+      maximum: 1000,
+      description: 'The monitor depth (OCF_CHECK_LEVEL), as defined by the agent.',
+    }),
   ),
 });
 
 const Operations = Mapping({
-  start: Type.Optional(Mapping(Operation.properties, { description: 'The start.' })),
-  stop: Type.Optional(Mapping(Stop.properties, { description: 'The stop.' })),
-  promote: Type.Optional(Mapping(Operation.properties, { description: 'The promotion of an instance.' })),
-  demote: Type.Optional(Mapping(Operation.properties, { description: 'The demotion of an instance.' })),
+  start: Type.Optional(Mapping(Operation.properties, { description: 'The start operation.' })),
+  stop: Type.Optional(Mapping(Stop.properties, { description: 'The stop operation.' })),
+  promote: Type.Optional(Mapping(Operation.properties, { description: 'The promote operation.' })),
+  demote: Type.Optional(Mapping(Operation.properties, { description: 'The demote operation.' })),
   notify: Type.Optional(
-    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Telling an instance what others do.' }),
+    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'The clone notification operation.' }),
   ),
   'migrate-to': Type.Optional(
-    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Sending it away in a live migration.' }),
+    Mapping(
+      { timeout: Type.Optional(OperationTimeout) },
+      { description: 'The live migration step on the source node.' },
+    ),
   ),
   'migrate-from': Type.Optional(
-    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'Receiving it in a live migration.' }),
+    Mapping(
+      { timeout: Type.Optional(OperationTimeout) },
+      { description: 'The live migration step on the target node.' },
+    ),
   ),
   monitor: Type.Optional(
     Type.Union([
       Type.Array(Monitor, {
-        description: 'The monitors. By default those that the agent advises; an empty list: none.',
+        description:
+          'The recurring monitors. Default: those that the agent recommends. An empty list disables monitoring.',
       }),
       Monitor,
     ]),
@@ -180,18 +210,22 @@ const settings = {
     Entries(
       'nodes',
       Entries('attribute-name', ParameterText, PARAMETERS),
-      'Parameters that are different on some nodes or at some times, by node or condition. The last that holds has the say.',
+      'Parameter overrides, by node name or condition. If several match, the last one wins.',
     ),
   ),
   utilization: Type.Optional(
-    Entries('attribute-name', Quantity, 'What it uses of the capacity of its node, by name: `{ memory: 4000 }`.'),
+    Entries(
+      'attribute-name',
+      Quantity,
+      "How much of its node's capacity the resource uses, such as `{ memory: 4000 }`.",
+    ),
   ),
   operations: Type.Optional(
-    Mapping(Operations.properties, { description: 'Timeouts, monitors, and what follows a failure.' }),
+    Mapping(Operations.properties, { description: 'Timeouts, monitors and failure handling.' }),
   ),
 };
 const agent = {
-  agent: Text('agent', 'The agent: ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME.'),
+  agent: Text('agent', 'The resource agent: ocf:PROVIDER:TYPE, systemd:UNIT, lsb:SCRIPT or service:NAME.'),
   ...settings,
 };
 const primitive = { ...agent, ...meta };
@@ -200,8 +234,11 @@ const primitive = { ...agent, ...meta };
 const fromTemplate = (others: Record<string, TSchema>) =>
   Type.Unsafe<never>(
     Mapping(
-      { template: Text('identifier', 'The template whose keys it has, where it does not write its own.'), ...others },
-      { description: 'A primitive made from a template.', nyx: { chosenBy: 'template' } },
+      {
+        template: Text('identifier', 'The template that supplies the keys that this resource does not set.'),
+        ...others,
+      },
+      { description: 'A primitive based on a template.', nyx: { chosenBy: 'template' } },
     ),
   );
 const FromTemplate = fromTemplate({ ...settings, ...meta });
@@ -211,7 +248,7 @@ const Primitive = Mapping(primitive, {
   nyx: {
     chosenBy: 'agent',
     keysInstead: {
-      'remote-node': 'Guest nodes cannot be run yet: install Nyx in the guest and add it under `nodes`.',
+      'remote-node': 'Guest nodes are not supported yet. Install Nyx in the guest and add it under `nodes`.',
     },
   },
 });
@@ -219,7 +256,7 @@ const Primitive = Mapping(primitive, {
 const Members = Entries(
   'identifier',
   Type.Union([Primitive, FromTemplate]),
-  'Members start in this order, on one node, and stop in reverse.',
+  'The members run on one node, start in this order and stop in reverse order.',
 );
 const Group = Mapping({ group: Members, ...meta }, { description: 'A group.', nyx: { chosenBy: 'group' } });
 
@@ -232,10 +269,10 @@ const copied = {
   primitive: Type.Optional(
     Type.Union([
       Mapping(agent, {
-        description: 'The primitive that runs in several instances.',
+        description: 'The primitive to clone.',
         nyx: {
           chosenBy: 'agent',
-          keysInstead: insteadOf(Object.keys(meta), (key) => `Write \`${key}\` beside \`primitive\`.`),
+          keysInstead: insteadOf(Object.keys(meta), (key) => `Write \`${key}\` at the same level as \`primitive\`.`),
         },
       }),
       fromTemplate(settings),
@@ -250,26 +287,34 @@ const Instances = (minimum: number, description: string) =>
   Type.Optional(Type.Integer({ minimum, maximum: INSTANCES_MAX, description }));
 
 const cloneSettings = {
-  instances: Instances(1, 'How many there are, at most. As many as nodes by default.'),
-  'per-node': Instances(1, 'How many of them run on one node, at most. 1 by default.'),
-  minimum: Instances(0, 'With so many running, what is ordered after them starts. By default all that can run.'),
+  instances: Instances(1, 'The maximum number of instances. Default: the number of nodes.'),
+  'per-node': Instances(1, 'The maximum number of instances per node. Default: 1.'),
+  minimum: Instances(
+    0,
+    'How many instances must run before resources ordered after the clone start. Default: all that can run.',
+  ),
   unique: Type.Optional(
-    Type.Boolean({ description: 'Each instance does something else. True by default where several run on one node.' }),
+    Type.Boolean({
+      description: 'Whether each instance is distinct (globally unique). Default: true if `per-node` is above 1.',
+    }),
   ),
   interleave: Type.Optional(
     Type.Boolean({
-      description: 'What is ordered after them waits for the instance on its own node alone. True by default.',
+      description:
+        'Whether a resource ordered after the clone waits only for the instance on its own node. Default: true.',
     }),
   ),
-  ordered: Type.Optional(Type.Boolean({ description: 'They start one after the other. False by default.' })),
+  ordered: Type.Optional(Type.Boolean({ description: 'Whether instances start one at a time. Default: false.' })),
   notify: Type.Optional(
-    Type.Boolean({ description: 'They are told of what others do. By default where their agent wants to know.' }),
+    Type.Boolean({
+      description: 'Whether instances receive clone notifications. Default: true if the agent supports `notify`.',
+    }),
   ),
 };
 
 const Clone = Mapping(
   {
-    clone: Mapping(cloneSettings, { description: 'How many instances there are, and how they relate.' }),
+    clone: Mapping(cloneSettings, { description: 'The number of instances and other clone options.' }),
     ...copied,
     ...meta,
   },
@@ -283,20 +328,20 @@ const Promotable = Mapping(
   {
     promotable: Mapping(
       {
-        promoted: Instances(1, 'How many instances are promoted, at most. 1 by default.'),
-        'promoted-per-node': Instances(1, 'How many of them on one node, at most. 1 by default.'),
+        promoted: Instances(1, 'The maximum number of promoted instances. Default: 1.'),
+        'promoted-per-node': Instances(1, 'The maximum number of promoted instances per node. Default: 1.'),
         ...cloneSettings,
       },
-      { description: 'How many instances there are and how many are promoted, and how they relate.' },
+      { description: 'The number of instances and promoted instances, and other clone options.' },
     ),
     ...copied,
     ...meta,
   },
   {
-    description: 'A clone some of whose instances are promoted.',
+    description: 'A promotable clone: some of its instances are promoted.',
     nyx: {
       chosenBy: 'promotable',
-      keysInstead: { ...COPIED_INSTEAD, clone: 'Write the settings of the clone under `promotable`.' },
+      keysInstead: { ...COPIED_INSTEAD, clone: 'Write the clone options under `promotable`.' },
     },
   },
 );
@@ -309,125 +354,130 @@ const Resource = Type.Union([Primitive, FromTemplate, Group, Clone, Promotable, 
 const Defaults = Mapping({
   ...meta,
   'operation-timeout': Type.Optional(
-    Duration('For operations with no timeout of their own or from the agent. 20s by default.', 100, DAY),
+    Duration('The timeout for operations that get none from the resource or its agent. Default: 20s.', 100, DAY),
   ),
   'without-quorum': Type.Optional(
     OneOf(
       ['stop', 'freeze', 'demote', 'ignore'],
-      'What nodes without quorum do with what they run: stop it (the default), keep it and recover nothing, demote and keep it, or keep and recover it.',
+      'What a partition without quorum does with its resources: `stop` them (the default), `freeze` (keep them, recover nothing), `demote` and keep them, or `ignore` the loss of quorum.',
     ),
   ),
   'start-failure-is-fatal': Type.Optional(
     Type.Boolean({
-      description:
-        'Whether a resource moves with its first failed start, whatever its `migration-threshold` is. True by default.',
+      description: 'Whether one failed start moves a resource, regardless of its `migration-threshold`. Default: true.',
     }),
   ),
   'fencing-grace-period': Type.Optional(
-    Duration('How long a node is silent before it is isolated, unless it has no power.', 0, 600 * SECOND),
+    Duration(
+      'How long a node must be unreachable before it is fenced, unless it is known to be powered off.',
+      0,
+      600 * SECOND,
+    ),
   ),
 });
 
 const Alert = Mapping({
   to: OneOf(
     ['mattermost', 'webhook', 'mail', 'ocf'],
-    'Who is told: a channel of Mattermost, whoever takes JSON by POST, people by mail, or an alert agent as Pacemaker has them.',
+    'The recipient type: a Mattermost channel, a webhook that accepts JSON, email, or a Pacemaker-style alert agent.',
   ),
   webhook: Type.Optional(ParameterText),
   recipients: Type.Optional(
     Type.Array(VerbatimText, {
       minItems: 1,
-      description: 'Addresses of mail; what an alert agent takes as recipients.',
+      description: 'Email addresses, or the recipients to pass to an alert agent.',
     }),
   ),
-  program: Type.Optional(Text('path', 'The alert agent, which is there on every node.')),
-  parameters: Type.Optional(
-    Entries('attribute-name', ParameterText, 'What the alert agent is given besides the event.'),
-  ),
+  program: Type.Optional(Text('path', 'The path of the alert agent, which must exist on every node.')),
+  parameters: Type.Optional(Entries('attribute-name', ParameterText, 'Additional parameters for the alert agent.')),
   user: Type.Optional(VerbatimText),
   events: Type.Optional(
     Type.Array(
-      OneOf(['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'], 'A kind of event.'),
+      OneOf(['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'], 'An event category.'),
       {
         description:
-          'What is told. By default `service` and `redundancy`; to an alert agent `fencing`, `node` and `operation`.',
+          'The events to send. Default: `service` and `redundancy`; for an alert agent, `fencing`, `node` and `operation`.',
       },
     ),
   ),
-  timeout: Type.Optional(Duration('How long one delivery may take. 10s by default.', 100, 5 * 60 * SECOND)),
+  timeout: Type.Optional(Duration('The timeout for one delivery. Default: 10s.', 100, 5 * 60 * SECOND)),
 });
 
 const Port = (description: string) => Type.Integer({ minimum: 1, maximum: 65_535 - LINKS_MAX, description });
 
 const Watchdog = Mapping({
-  device: Type.Optional(Text('path', 'The device of the watchdog. /dev/watchdog by default.')),
+  device: Type.Optional(Text('path', 'The watchdog device. Default: /dev/watchdog.')),
   timeout: Type.Optional(
-    Duration('Not fed for so long, it resets the host. 10s by default.', 2 * SECOND, 255 * SECOND),
+    Duration('The watchdog resets the host if it is not fed for this long. Default: 10s.', 2 * SECOND, 255 * SECOND),
   ),
   'self-fencing': Type.Optional(
     Type.Boolean({
-      description: 'A lost node counts as fenced once its watchdog has reset it. Not with two-node. False by default.',
+      description:
+        'Treat a lost node as fenced once its watchdog must have reset it. Not allowed with `two-node`. Default: false.',
     }),
   ),
 });
 
 /** The schema of the whole configuration file. */
 export const DocumentSchema = Mapping({
-  cluster: Text('cluster-name', 'The name of the cluster. Nodes with another one are strangers.'),
-  nodes: Entries('node-name', Node, 'The nodes, by their host names.', LIMITS.nodes),
-  key: Type.Optional(Text('path', 'The file with the cluster key. /etc/nyx/cluster.key by default.')),
+  cluster: Text('cluster-name', 'The cluster name. Nodes with a different cluster name cannot join.'),
+  nodes: Entries('node-name', Node, 'The nodes, by host name.', LIMITS.nodes),
+  key: Type.Optional(Text('path', 'The path of the cluster key file. Default: /etc/nyx/cluster.key.')),
   'link-policy': Type.Optional(
     OneOf(
       ['passive', 'active', 'round-robin'],
-      'On which of the links that are up a frame travels: the first, all, or each in turn. `passive` by default.',
+      'Which working links carry cluster traffic: the first (`passive`, the default), all (`active`), or each in turn (`round-robin`).',
     ),
   ),
   ports: Type.Optional(
     Mapping(
       {
         ring: Type.Optional(
-          Port('The UDP port of the first link; each further link has the next one. 5405 by default.'),
+          Port('The UDP port of the first link. Each further link uses the next port. Default: 5405.'),
         ),
-        api: Type.Optional(Port('The TCP port of the API and the console. 2224 by default.')),
+        api: Type.Optional(Port('The TCP port of the API and the web console. Default: 2224.')),
       },
-      { description: 'The ports of the ring and of the API.' },
+      { description: 'The ports for cluster communication and for the API.' },
     ),
   ),
   timing: Type.Optional(Timing),
-  quorum: Type.Optional(
-    Mapping(Quorum.properties, { description: 'When the nodes that are there may decide for the cluster.' }),
-  ),
+  quorum: Type.Optional(Mapping(Quorum.properties, { description: 'The rules for when a partition has quorum.' })),
   watchdog: Type.Optional(
-    Mapping(Watchdog.properties, { description: 'The device that resets a host whose ring process hangs.' }),
+    Mapping(Watchdog.properties, { description: 'The watchdog, which resets a host whose ring process hangs.' }),
   ),
   fencing: Type.Optional(Fencing),
   templates: Type.Optional(
     Entries(
       'identifier',
       Mapping({ agent: Type.Optional(agent.agent), ...settings, ...meta }),
-      'What several primitives have in common, by the name that they give under `template`.',
+      'Settings shared by several primitives, by template name. A primitive selects one with `template`.',
       LIMITS.templates,
     ),
   ),
-  resources: Type.Optional(Entries('identifier', Resource, 'What the cluster runs, by id.', LIMITS.resources)),
+  resources: Type.Optional(
+    Entries('identifier', Resource, 'The resources that the cluster manages, by ID.', LIMITS.resources),
+  ),
   constraints: Type.Optional(
-    Type.Array(Constraint, { description: 'Where resources run, and in which order.', maxItems: LIMITS.constraints }),
+    Type.Array(Constraint, {
+      description: 'Location, colocation, order and ticket constraints.',
+      maxItems: LIMITS.constraints,
+    }),
   ),
-  placement: Type.Optional(
-    Mapping(Placement.properties, { description: 'How nodes are chosen where no constraint decides.' }),
-  ),
+  placement: Type.Optional(Mapping(Placement.properties, { description: 'Cluster-wide settings for choosing nodes.' })),
   maintenance: Type.Optional(
-    Type.Boolean({ description: 'True: everything is left alone, neither started, stopped nor watched.' }),
+    Type.Boolean({
+      description: 'Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.',
+    }),
   ),
   defaults: Type.Optional(
-    Mapping(Defaults.properties, { description: 'What holds for all resources that do not say otherwise.' }),
+    Mapping(Defaults.properties, { description: 'Defaults for all resources, and cluster-wide options.' }),
   ),
-  alerts: Type.Optional(Entries('identifier', Alert, 'Who is told of events, by id.', LIMITS.alerts)),
+  alerts: Type.Optional(Entries('identifier', Alert, 'Alert recipients, by ID.', LIMITS.alerts)),
   clients: Type.Optional(
     Entries(
       'identifier',
-      Text('service-address', 'What its clients ask.'),
-      'Where clients reach a service, by its resource: `{ site: http://192.168.2.235/ }`. People are told for how long they got no answer.',
+      Text('service-address', 'The address that clients connect to.'),
+      'The client-facing address of each service, by resource, such as `{ site: http://192.168.2.235/ }`. Nyx probes it to report downtime.',
       LIMITS.clients,
     ),
   ),

@@ -41,53 +41,53 @@ function difference(edit: DocumentEdit, document = DOCUMENT): readonly string[] 
 describe('an edit', () => {
   it.each<[string, DocumentEdit, readonly string[]]>([
     [
-      'a value in a line',
+      'replacing a value',
       set('resources.web.parameters.port', '8080'),
       ['-    parameters: { port: 80 }   # behind the proxy', '+    parameters: { port: 8080 }   # behind the proxy'],
     ],
     [
-      'another entry in brackets',
+      'adding an entry to a flow mapping',
       set('resources.vip.parameters.nic', 'eth0'),
       [
         '-  vip: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 10.0.0.9 } }',
         '+  vip: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 10.0.0.9, nic: eth0 } }',
       ],
     ],
-    ['another entry on a line', set('resources.web.stickiness', '7'), ['+    stickiness: 7']],
-    ['another resource', set('resources.mail', '{ agent: a }'), ['+  mail: { agent: a }']],
-    ['a section that is missing', set('defaults.stickiness', '7'), ['+defaults:', '+  stickiness: 7']],
+    ['adding an entry to a block mapping', set('resources.web.stickiness', '7'), ['+    stickiness: 7']],
+    ['adding a resource', set('resources.mail', '{ agent: a }'), ['+  mail: { agent: a }']],
+    ['creating a missing section', set('defaults.stickiness', '7'), ['+defaults:', '+  stickiness: 7']],
     [
-      'a mapping instead of lines',
+      'replacing a block with a flow mapping',
       set('resources.web.operations', '{}'),
       ['-    operations:', '-      monitor: { interval: 10s }', '+    operations: {}'],
     ],
     [
-      'another item',
+      'appending a list item',
       { type: 'add', path: ['constraints'], text: '{ order: [web, vip] }' },
       ['+  - { order: [web, vip] }'],
     ],
     [
-      'no more entry',
+      'removing an entry',
       remove('resources.vip'),
       ['-  vip: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 10.0.0.9 } }'],
     ],
-    ['no more item', remove('constraints.0'), ['-  - { locate: web, prefer: alpha }   # the faster one']],
-    ['no more item of several lines', remove('constraints.1'), ['-  - colocate: vip', '-    with: web']],
+    ['removing a list item', remove('constraints.0'), ['-  - { locate: web, prefer: alpha }   # the faster one']],
+    ['removing a multi-line list item', remove('constraints.1'), ['-  - colocate: vip', '-    with: web']],
     [
-      'the last entry of a mapping',
+      'removing the last entry of a mapping',
       remove('resources.web.operations.monitor'),
       ['-    operations:', '-      monitor: { interval: 10s }', '+    operations: {}'],
     ],
-  ])('changes the lines that it concerns: %s', (_, edit, expected) => {
+  ])('changes only the affected lines: %s', (_, edit, expected) => {
     expect(difference(edit)).toEqual(expected);
   });
 
-  it('of what is written in a way that it cannot change is refused', () => {
-    expect(() => editDocument(DOCUMENT, [set('cluster.name', 'x')])).toThrow('only a person can change');
-    expect(() => editDocument(DOCUMENT, [remove('resources.mail')])).toThrow('only a person can change');
+  it('is rejected if the path cannot be edited', () => {
+    expect(() => editDocument(DOCUMENT, [set('cluster.name', 'x')])).toThrow('cannot be edited automatically');
+    expect(() => editDocument(DOCUMENT, [remove('resources.mail')])).toThrow('cannot be edited automatically');
   });
 
-  it('is made wherever there is a place for it, and keeps every comment, however the document is laid out', () => {
+  it('succeeds on every valid path and keeps all comments, in any layout', () => {
     const key = fc.constantFrom('a', 'b', 'c');
     const parts = <Part>(part: fc.Arbitrary<Part>) => fc.dictionary(key, part, { minKeys: 1 });
     const content = parts(parts(fc.oneof(fc.nat(9), parts(fc.nat(9)))));
@@ -100,7 +100,7 @@ describe('an edit', () => {
           : { type: 'set', path: [...keys, 'new'], text: '{ x: 1 }' };
         const isScalarOnTheWay = keys.some((_, index) => typeof at(value, keys.slice(0, index + 1)) === 'number');
         if (removes ? at(value, keys) === undefined : isScalarOnTheWay) {
-          expect(() => editDocument(document, [edit])).toThrow('only a person can change');
+          expect(() => editDocument(document, [edit])).toThrow('cannot be edited automatically');
           return;
         }
         const after = editDocument(document, [edit]);

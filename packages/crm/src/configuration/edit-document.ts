@@ -45,7 +45,7 @@ function edited(document: string, edit: DocumentEdit): string {
   const after = apply(document, edit);
   if (after !== null && JSON.stringify(readValue(after)) === JSON.stringify(change(parse(document), edit)))
     return after;
-  throw new NyxError('NYX_CLI_NOT_EDITED', `${edit.path.join('.')} is written in a way that only a person can change.`);
+  throw new NyxError('NYX_CLI_NOT_EDITED', `${edit.path.join('.')} cannot be edited automatically.`);
 }
 
 /** Applies the edit to plain data, to get the expected result. */

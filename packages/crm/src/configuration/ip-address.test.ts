@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseAddress } from './ip-address.ts';
 
-describe('addresses', () => {
-  test('are those that the system takes for addresses', () => {
+describe('parseAddress', () => {
+  test('accepts the same addresses as Node.js', () => {
     const lookalike = fc.stringMatching(/^[0-9a-f:.]{1,24}$/);
     fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6(), lookalike), (text) => {
@@ -20,19 +20,19 @@ describe('addresses', () => {
     ['FD00:0::0:1', 'fd00:0:0:0:0:0:0:1'],
     ['::ffff:10.0.0.1', '0:0:0:0:0:ffff:a00:1'],
     ['10.0.0.1', '10.0.0.1'],
-  ])('%s is the same as %s however it is written', (text, canonical) => {
+  ])('normalizes %s to %s', (text, canonical) => {
     expect(parseAddress(text)?.canonical).toBe(canonical);
   });
 
-  test.each(['0.0.0.0', '224.0.0.1', '255.255.255.255', '::', 'ff02::1'])('%s belongs to no host', (text) => {
+  test.each(['0.0.0.0', '224.0.0.1', '255.255.255.255', '::', 'ff02::1'])('%s is not a usable host address', (text) => {
     expect(parseAddress(text)?.usable).toBe(false);
   });
 
-  test.each(['127.0.0.1', '12.0.1.1', '223.255.255.255', '::1', 'fe80::1'])('%s can belong to a host', (text) => {
+  test.each(['127.0.0.1', '12.0.1.1', '223.255.255.255', '::1', 'fe80::1'])('%s is a usable host address', (text) => {
     expect(parseAddress(text)?.usable).toBe(true);
   });
 
-  test.each(['fe80::1%eth0', '10.0.0.1/24', '010.0.0.1', '10.0.0', ''])('%j is no address', (text) => {
+  test.each(['fe80::1%eth0', '10.0.0.1/24', '010.0.0.1', '10.0.0', ''])('rejects %j', (text) => {
     expect(parseAddress(text)).toBeNull();
   });
 });

@@ -12,11 +12,11 @@ function read(text: string): ClusterConfiguration {
   return result.configuration;
 }
 
-describe('the differences of local parts', () => {
+describe('localDifferences classifies a change of', () => {
   test.each([
     ['nothing', document(), false, []],
     [
-      'nodes in another order',
+      'the node order',
       document('', 'nodes: { two: { id: 2, links: [10.0.0.2] }, one: { id: 1, links: [10.0.0.1] } }'),
       false,
       [],
@@ -24,7 +24,7 @@ describe('the differences of local parts', () => {
     ['a resource', document('resources: { r: { agent: ocf:heartbeat:nginx } }\n'), false, []],
     ['an address', document('', NODES.replace('10.0.0.2', '10.0.0.9')), true, []],
     [
-      'one more link',
+      'the number of links',
       document('', NODES.replace('0.1]', '0.1, 10.1.0.1]').replace('0.2]', '0.2, 10.1.0.2]')),
       true,
       [],
@@ -32,7 +32,7 @@ describe('the differences of local parts', () => {
     ['a name', document('', NODES.replace('two', 'three')), true, []],
     ['timing and quorum', document('timing: fast\nquorum: { wait-for-all: false }\n'), true, ['timing']],
     ['votes', document('', NODES.replace('0.1]', '0.1], votes: 2')), true, []],
-    ['the policy of links', document('link-policy: active\n'), false, ['link-policy']],
+    ['the link policy', document('link-policy: active\n'), false, ['link-policy']],
     ['the ports', document('ports: { api: 2225 }\n'), false, ['ports']],
     ['the key', document('key: /etc/other.key\n'), false, ['key']],
   ])('%s', (_, text, ring, restart) => {
@@ -40,16 +40,20 @@ describe('the differences of local parts', () => {
   });
 });
 
-describe('members may take other nodes all at once', () => {
+describe('all nodes can apply a node list change at once', () => {
   const two = (...links: readonly string[]): string =>
     `nodes: { one: { id: 1, links: [${links.map((net) => `${net}.1`)}] }, two: { id: 2, links: [${links.map((net) => `${net}.2`)}] } }`;
   const before = read(document('', two('10.0.0', '10.1.0')));
   test.each([
-    ['where a link stays', two('10.0.0', '10.2.0'), true],
-    ['where a link is added', two('10.0.0', '10.1.0', '10.2.0'), true],
-    ['not where every link is another', two('10.2.0', '10.3.0'), false],
-    ['not where the links change places', two('10.1.0', '10.0.0'), false],
-    ['where one node stays', 'nodes: { one: { id: 1, links: [10.9.0.1] }, new: { id: 3, links: [10.9.0.3] } }', true],
+    ['if one link is unchanged', two('10.0.0', '10.2.0'), true],
+    ['if a link is added', two('10.0.0', '10.1.0', '10.2.0'), true],
+    ['but not if every link changes', two('10.2.0', '10.3.0'), false],
+    ['but not if the links are swapped', two('10.1.0', '10.0.0'), false],
+    [
+      'if only one node remains',
+      'nodes: { one: { id: 1, links: [10.9.0.1] }, new: { id: 3, links: [10.9.0.3] } }',
+      true,
+    ],
   ])('%s', (_, nodes, may) => {
     expect(keepsLinks(before, read(document('', nodes)))).toBe(may);
   });

@@ -9,8 +9,8 @@ nodes:
 key: /etc/nyx/cluster.key
 `;
 
-describe('the local part of a document', () => {
-  test('can be read although the rest has mistakes, and keeps the places of the local keys', () => {
+describe('the node-local part of a configuration', () => {
+  test('is valid despite errors in other sections, and keeps its line numbers', () => {
     const document = `resources:\n  web: { agnt: ocf:heartbeat:nginx }\n${LOCAL}fencing: nonsense\ntiming: fast\n`;
     expect(readConfiguration(document, 'file').ok).toBe(false);
     const part = localPartOf(document) ?? '';
@@ -19,12 +19,12 @@ describe('the local part of a document', () => {
     expect(part.split('\n').indexOf('cluster: nyx')).toBe(document.split('\n').indexOf('cluster: nyx'));
   });
 
-  test('still has the mistakes of the local keys', () => {
+  test('keeps the errors in node-local keys', () => {
     const read = readConfiguration(localPartOf(`${LOCAL}timing: fsat\nfencing: unfenced\n`) ?? '', 'file');
     expect(read.ok).toBe(false);
   });
 
-  test('does not exist where the document is no mapping', () => {
+  test('is null if the file is not a YAML mapping', () => {
     expect(localPartOf('- a\n- b\n')).toBeNull();
     expect(localPartOf('cluster: [')).toBeNull();
   });

@@ -11,59 +11,62 @@ const lasting = {
     Type.Integer({
       minimum: -SCORE_INFINITY,
       maximum: SCORE_INFINITY,
-      description: 'Who goes first where not all can run. 0 by default.',
+      description: 'If not all resources can run, those with a higher priority are placed first. Default: 0.',
     }),
   ),
   stickiness: Type.Optional(
     Type.Union([Type.Integer({ minimum: 0, maximum: SCORE_INFINITY }), Type.Literal('must')], {
-      description: 'How strongly it stays where it is. 100 by default.',
+      description: 'How strongly the resource prefers to stay on its current node. Default: 100.',
     }),
   ),
   'migration-threshold': Type.Optional(
     Type.Union([Type.Integer({ minimum: 1, maximum: SCORE_INFINITY - 1 }), Type.Literal('never')], {
-      description: 'The number of failures on a node after which it moves. 3 by default.',
+      description: 'The number of failures on a node after which the resource moves away. Default: 3.',
     }),
   ),
   'failure-timeout': Type.Optional(
     Type.Union([Duration('', SECOND, 49 * DAY), Type.Literal('never')], {
-      description: 'How long after the last failure the failures are forgotten. 1h by default.',
+      description: 'How long after the last failure the fail count expires. Default: 1h.',
     }),
   ),
   'target-role': Type.Optional(
     OneOf(
       ['Started', 'Unpromoted', 'Stopped'],
-      'Whether it shall run, and whether it may be promoted. `Started` by default.',
+      'Whether the resource should run, and whether it may be promoted. Default: `Started`.',
     ),
   ),
   'is-managed': Type.Optional(
-    Type.Boolean({ description: 'False: it is watched, and never started or stopped. True by default.' }),
+    Type.Boolean({ description: 'If false, the resource is monitored but never started or stopped. Default: true.' }),
   ),
   maintenance: Type.Optional(
-    Type.Boolean({ description: 'True: it is left alone, neither started, stopped nor watched. False by default.' }),
+    Type.Boolean({ description: 'If true, the resource is not started, stopped or monitored. Default: false.' }),
   ),
   critical: Type.Optional(
     Type.Boolean({
-      description: 'False: it stops rather than have what it runs with move for its failures. True by default.',
+      description:
+        'If false, a failing resource stops instead of making the resources that it is colocated with move. Default: true.',
     }),
   ),
   requires: Type.Optional(
     OneOf(
       ['nothing', 'quorum', 'fencing', 'unfencing'],
-      'What has to be so before it starts: the partition has quorum, lost nodes are isolated, its own node is not cut off. `fencing` by default, and `unfencing` where a device has `unfence`.',
+      'The precondition for a start: `nothing`, `quorum`, `fencing` of lost nodes, or `unfencing` of its own node. Default: `fencing`, or `unfencing` if a device has `unfence`.',
     ),
   ),
   'multiple-active': Type.Optional(
     OneOf(
       ['stop-start', 'stop-unexpected', 'stop-only', 'block'],
-      'What is done where it is found running more often than it may. `stop-start` by default: everywhere stopped, then started once.',
+      'What to do if the resource is active on too many nodes. Default: `stop-start` (stop it everywhere, then start it once).',
     ),
   ),
   'live-migration': Type.Optional(
-    Type.Boolean({ description: 'True: it moves without a stop, where its agent can do that. False by default.' }),
+    Type.Boolean({
+      description: 'If true, the resource moves without stopping, if its agent supports that. Default: false.',
+    }),
   ),
   'built-in': Type.Optional(
     Type.Boolean({
-      description: 'False: the script of its agent runs, also where Nyx has the agent built in. True by default.',
+      description: "If false, the agent's script runs even if Nyx has a built-in implementation. Default: true.",
     }),
   ),
 };
@@ -74,7 +77,7 @@ const {
   'built-in': _builtIn,
   ...timed
 } = lasting;
-const MAINTENANCE_INSTEAD = 'Say it when it is to be so: `nyxctl maintenance on`.';
+const MAINTENANCE_INSTEAD = 'This cannot be scheduled. Run `nyxctl maintenance on` when you need it.';
 
 /** The meta attributes, which can be set on resources and under `defaults`. */
 export const meta = {
@@ -88,12 +91,12 @@ export const meta = {
             'target-role': 'Write a constraint: `{ locate: NAME, avoid: hours 8-17, score: must }`.',
             'is-managed': MAINTENANCE_INSTEAD,
             maintenance: MAINTENANCE_INSTEAD,
-            'built-in': 'Write it outside of `when`: it holds at all times.',
-            parameters: 'Write them under `parameters-on`, by the same condition.',
+            'built-in': 'Move it out of `when`. It cannot vary with time.',
+            parameters: 'Write the parameters under `parameters-on`, with the same condition.',
           },
         },
       }),
-      'What is otherwise at some times, by condition: `{ weekdays 6: { stickiness: 0 } }`. The last that holds has the say.',
+      'Time-dependent overrides, by condition, such as `{ weekdays 6: { stickiness: 0 } }`. If several match, the last one wins.',
     ),
   ),
 };

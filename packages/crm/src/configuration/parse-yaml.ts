@@ -72,30 +72,30 @@ function documentsOf(text: string): { readonly documents: readonly Document.Pars
 
 const EMPTY: DocumentProblem = {
   code: 'NYX_CONFIG_EMPTY',
-  message: 'the document has no content',
+  message: 'the configuration is empty',
   allowed: 'a mapping with at least the keys cluster and nodes',
-  remedy: 'Write the configuration of the cluster; `docs/reference/configuration.md` shows one.',
+  remedy: 'Write a cluster configuration. See `docs/reference/configuration.md` for an example.',
 };
 
 const MULTIPLE: DocumentProblem = {
   code: 'NYX_CONFIG_MULTIPLE_DOCUMENTS',
-  message: 'here a second YAML document begins',
-  allowed: 'one document a file',
+  message: 'a second YAML document starts here',
+  allowed: 'one YAML document per file',
   remedy: 'Keep one of them and remove the line with ---.',
 };
 
 const TOO_DEEP: DocumentProblem = {
   code: 'NYX_CONFIG_TOO_LARGE',
-  message: 'the document is nested too deeply here',
+  message: 'the configuration is nested too deeply here',
   allowed: `at most ${LIMITS.nesting} levels`,
-  remedy: 'Remove the brackets that are too many.',
+  remedy: 'Remove the extra brackets.',
 };
 
 const TOO_MUCH: DocumentProblem = {
   code: 'NYX_CONFIG_TOO_LARGE',
-  message: 'the document is too long: it was read up to here',
-  allowed: `at most ${LIMITS.tokens} words, signs and spaces between them`,
-  remedy: 'See whether this is the right file.',
+  message: 'the configuration is too long; parsing stopped here',
+  allowed: `at most ${LIMITS.tokens} YAML tokens`,
+  remedy: 'Check that this is the right file.',
 };
 
 interface Complaint {
@@ -140,7 +140,7 @@ const TAB: DocumentProblem = {
   code: 'NYX_CONFIG_TAB',
   message: 'the line is indented with a tab, which YAML does not allow',
   allowed: 'spaces',
-  remedy: 'Replace the tab by spaces.',
+  remedy: 'Replace the tab with spaces.',
 };
 
 function tabInIndentation(text: string, start: number): Place | null {
@@ -151,34 +151,36 @@ function tabInIndentation(text: string, start: number): Place | null {
 
 /** The message and the fix for each error code of the YAML parser. */
 const SYNTAX: Readonly<Partial<Record<string, readonly [message: string, remedy: string]>>> = {
-  BAD_INDENT: ['the indentation does not fit the lines above', 'Indent keys of the same mapping equally.'],
-  BAD_ALIAS: ['the name of an alias is wrong', 'Put the text in quotes if it shall begin with * or &.'],
+  BAD_INDENT: ['the indentation does not match the lines above', 'Indent keys of the same mapping equally.'],
+  BAD_ALIAS: ['the alias name is invalid', 'Quote the value if it should begin with * or &.'],
   MISSING_CHAR: [
     'a character is missing here, such as a closing bracket or quote, a colon or a comma',
-    'Close what was opened, and separate entries with a comma.',
+    'Close all brackets and quotes, and separate entries with commas.',
   ],
   UNEXPECTED_TOKEN: [
-    'this does not fit here',
-    'See whether a bracket, a quote or a comma before it is missing or too many.',
+    'unexpected text at this position',
+    'Check for a missing or extra bracket, quote or comma before it.',
   ],
   BLOCK_AS_IMPLICIT_KEY: [
-    'a nested mapping cannot stand on the same line as its key',
+    'a nested mapping cannot be on the same line as its key',
     'Begin a new line after the colon, or use braces: { key: value }.',
   ],
-  BLOCK_IN_FLOW: ['a block cannot stand within brackets or braces', 'Write it with brackets or braces as well.'],
-  MULTILINE_IMPLICIT_KEY: ['a key cannot run over several lines', 'See whether a colon is missing.'],
-  IMPOSSIBLE: ['this cannot be read', 'Correct the line.'],
-  TAG_RESOLVE_FAILED: [
-    'tags (words that begin with !) are not used here',
-    'Put the text in quotes if it shall begin with !.',
+  BLOCK_IN_FLOW: [
+    'block-style YAML is not allowed inside brackets or braces',
+    'Use brackets or braces for the nested value too.',
   ],
-  BAD_SCALAR_START: ['a text cannot begin with this character', 'Put the text in quotes.'],
-  RESOURCE_EXHAUSTION: ['the document is nested too deeply to be read', 'Remove the brackets that are too many.'],
+  MULTILINE_IMPLICIT_KEY: ['a key cannot span several lines', 'Check for a missing colon.'],
+  IMPOSSIBLE: ['this line cannot be parsed', 'Correct the line.'],
+  TAG_RESOLVE_FAILED: [
+    'YAML tags (words that begin with !) are not supported',
+    'Quote the value if it should begin with !.',
+  ],
+  BAD_SCALAR_START: ['an unquoted value cannot begin with this character', 'Quote the value.'],
+  RESOURCE_EXHAUSTION: ['the configuration is nested too deeply to be parsed', 'Remove the extra brackets.'],
 };
 
 function syntaxProblem({ code, message }: Complaint): DocumentProblem {
-  const [what, remedy] = unclosed(message) ??
-    SYNTAX[code] ?? [`this is not correct YAML: ${message}`, 'Correct the line.'];
+  const [what, remedy] = unclosed(message) ?? SYNTAX[code] ?? [`invalid YAML: ${message}`, 'Correct the line.'];
   return { code: 'NYX_CONFIG_SYNTAX', message: what, remedy };
 }
 
@@ -187,10 +189,12 @@ function unclosed(message: string): readonly [string, string] | null {
   const bracket = /end with a ([\]}])$/.exec(message)?.[1];
   if (bracket !== undefined) {
     return [
-      `a bracket is still open here: \`${bracket}\` is missing`,
-      `Write the \`${bracket}\` where the ${bracket === ']' ? 'list' : 'mapping'} ends.`,
+      `the closing \`${bracket}\` is missing`,
+      `Add \`${bracket}\` at the end of the ${bracket === ']' ? 'list' : 'mapping'}.`,
     ];
   }
   const quote = /^Missing closing (.)/.exec(message)?.[1];
-  return quote === undefined ? null : ['this quote is never closed', `Write another \`${quote}\` where the text ends.`];
+  return quote === undefined
+    ? null
+    : ['this quote is never closed', `Add a closing \`${quote}\` at the end of the value.`];
 }

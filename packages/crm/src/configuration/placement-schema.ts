@@ -12,12 +12,14 @@ const HealthScore = (description: string) =>
 
 export const Placement = Mapping({
   'opt-in': Type.Optional(
-    Type.Boolean({ description: 'True: resources run only where a constraint prefers them. False by default.' }),
+    Type.Boolean({
+      description: 'If true, a resource runs only on nodes that a location constraint prefers. Default: false.',
+    }),
   ),
   strategy: Type.Optional(
     OneOf(
       ['default', 'utilization', 'minimal', 'balanced'],
-      'How capacity counts: not at all (`default`); it must suffice (`utilization`); and on few nodes (`minimal`) or spread (`balanced`).',
+      'How node capacity is used: ignored (`default`), enforced (`utilization`), enforced while using few nodes (`minimal`), or enforced while spreading the load (`balanced`).',
     ),
   ),
   health: Type.Optional(
@@ -25,14 +27,14 @@ export const Placement = Mapping({
       {
         strategy: OneOf(
           ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
-          'What attributes that begin with `#health` do, whose values are `red`, `yellow`, `green` or a score.',
+          'How `#health*` node attributes affect placement. Their values are `red`, `yellow`, `green` or a score.',
         ),
-        base: HealthScore('What is added for each node, with `progressive`. 0 by default.'),
-        green: HealthScore('The score of `green`. 0 by default.'),
-        yellow: HealthScore('The score of `yellow`. 0 by default.'),
-        red: HealthScore('The score of `red`. `never` by default.'),
+        base: HealthScore('The base score of every node with the `progressive` strategy. Default: 0.'),
+        green: HealthScore('The score of `green`. Default: 0.'),
+        yellow: HealthScore('The score of `yellow`. Default: 0.'),
+        red: HealthScore('The score of `red`. Default: `never`.'),
       },
-      { description: 'What attributes that begin with #health do.' },
+      { description: 'Node health settings, which apply to attributes whose names begin with #health.' },
     ),
   ),
 });

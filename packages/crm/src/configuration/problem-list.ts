@@ -40,7 +40,7 @@ export function problemList(origin: string, text: string): ProblemList {
       if (counts[severity] === MISTAKES_MAX) return;
       found.push({ place, problem });
       counts[severity] += 1;
-      if (counts.error === MISTAKES_MAX) throw new EnoughMistakes('the document has more mistakes than are told');
+      if (counts.error === MISTAKES_MAX) throw new EnoughMistakes('the configuration has too many errors to report');
     },
     hasErrors: () => counts.error > 0,
     inOrder: () =>

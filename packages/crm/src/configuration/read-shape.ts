@@ -23,9 +23,9 @@ export function readShape(node: ParsedNode | null, schema: SchemaNode, path: Pat
   if (isAlias(node)) {
     reading.problems.report(placeOf(node, path, reading), {
       code: 'NYX_CONFIG_ALIAS',
-      message: `${nameOf(path)} is an alias, ${quoted(`*${node.source}`)}`,
-      allowed: 'values that stand where they are used',
-      remedy: 'Write the value out at this place; what holds for all resources belongs into `defaults`.',
+      message: `${nameOf(path)} is a YAML alias (${quoted(`*${node.source}`)}), which is not supported`,
+      allowed: 'literal values',
+      remedy: 'Write the value here. Put settings that apply to all resources under `defaults`.',
     });
     return undefined;
   }
@@ -48,7 +48,7 @@ const isNothing = (node: ParsedNode | null): boolean => node === null || (isScal
 const onlyOfType = (variants: readonly SchemaNode[], type: string): boolean =>
   variants.every((variant) => variant.const !== undefined || variant.type === type);
 
-const nameOf = (path: Path): string => (path.length === 0 ? 'the document' : `\`${showPath(path)}\``);
+const nameOf = (path: Path): string => (path.length === 0 ? 'the configuration' : `\`${showPath(path)}\``);
 
 function placeOf(node: ParsedNode | null, path: Path, reading: ShapeReading): Place {
   if (node === null || isNothing(node)) return reading.places.key(path);
@@ -68,16 +68,16 @@ function wrongType(node: ParsedNode | null, schema: SchemaNode, path: Path, read
 }
 
 function remedyForType(node: ParsedNode | null, schema: SchemaNode): string {
-  if (isNothing(node)) return 'Write a value after the colon (`""` for an empty text), or remove the key.';
+  if (isNothing(node)) return 'Write a value after the colon (`""` for an empty string), or remove the key.';
   const variants = variantsOf(schema);
-  if (!isScalar(node)) return 'Write a value of that kind.';
+  if (!isScalar(node)) return 'Use an allowed value.';
   if (typeof node.value !== 'string' && variants.some((variant) => variant.type === 'string')) {
-    return `Put it in quotes if that is the text: ${quoted(JSON.stringify(node.source ?? String(node.value)))}.`;
+    return `Quote the value if it is meant as a string: ${quoted(JSON.stringify(node.source ?? String(node.value)))}.`;
   }
   if (typeof node.value === 'string' && variants.some((variant) => variant.type === 'boolean')) {
     return `Write ${quoted(String(/^(y|yes|on|t)/i.test(node.value)))}.`;
   }
-  return 'Write a value of that kind.';
+  return 'Use an allowed value.';
 }
 
 /** Reads a mapping. If the schema has several variants, a distinguishing key selects one. */
@@ -117,7 +117,7 @@ function reportNoVariant(schemas: readonly SchemaNode[], path: Path, reading: Sh
   const keys = usable(schemas);
   reading.problems.report(reading.places.key(path), {
     code: 'NYX_CONFIG_MISSING_KEY',
-    message: `${nameOf(path)} has ${keys.length > 1 ? 'none of the keys' : 'no key'} ${keys.join(', ')}, which tell what it is`,
+    message: `${nameOf(path)} needs ${keys.length > 1 ? 'one of the keys' : 'the key'} ${keys.join(', ')} to define its type`,
     allowed: keys.join(' or '),
     remedy: `Add ${keys.join(' or ')}.`,
   });
@@ -128,8 +128,8 @@ function reportNotYet(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path
   const key = map?.items.find((pair) => keyText(pair.key) === schema.nyx?.chosenBy)?.key;
   reading.problems.report(key ? placeOf(key, path, reading) : reading.places.key(path), {
     code: 'NYX_CONFIG_NOT_YET',
-    message: `${nameOf(path)} is ${schema.nyx?.notYet}, which this version of Nyx cannot run yet`,
-    remedy: `Remove ${nameOf(path)}, or comment all of its lines out with \`#\`.`,
+    message: `${nameOf(path)} is ${schema.nyx?.notYet}, which this version of Nyx does not support`,
+    remedy: `Remove ${nameOf(path)}, or comment out its lines with \`#\`.`,
   });
   return undefined;
 }
@@ -152,13 +152,13 @@ function forEachEntry(
       reading.problems.report(place, {
         code: 'NYX_CONFIG_WRONG_TYPE',
         message: `a key of ${nameOf(path)} is ${foundWords(pair.key)}`,
-        allowed: 'a text',
+        allowed: 'a string',
         remedy: 'Write a plain word before the colon.',
       });
     } else if (seen.has(key)) {
       reading.problems.report(place, {
         code: 'NYX_CONFIG_DUPLICATE_KEY',
-        message: `the key ${quoted(key)} is written twice in ${nameOf(path)}`,
+        message: `the key ${quoted(key)} appears twice in ${nameOf(path)}`,
         remedy: 'Remove one of the two.',
       });
     } else {
@@ -227,7 +227,7 @@ function reportUnknownKey(
   const near = instead === undefined ? nearestWord(key, known) : null;
   reading.problems.report(place, {
     code: 'NYX_CONFIG_UNKNOWN_KEY',
-    message: `${nameOf(path)} has no key ${quoted(key)}`,
+    message: `unknown key ${quoted(key)} in ${nameOf(path)}`,
     allowed: known.join(', '),
     remedy: instead ?? (near === null ? 'Remove the key.' : `Did you mean ${quoted(near)}?`),
   });
@@ -237,7 +237,7 @@ function reportUnknownKey(
 function reportMissingKey(key: string, schema: SchemaNode, path: Path, reading: ShapeReading): void {
   reading.problems.report(reading.places.key(path), {
     code: 'NYX_CONFIG_MISSING_KEY',
-    message: `${nameOf(path)} lacks the key ${quoted(key)}`,
+    message: `${nameOf(path)} is missing the key ${quoted(key)}`,
     allowed: `${key}: ${allowedWords(schema)}`,
     remedy: `Add the key ${quoted(key)}.`,
   });

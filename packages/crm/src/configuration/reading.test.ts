@@ -18,25 +18,25 @@ function configurationOf(text: string | Uint8Array): ClusterConfiguration {
   return result.configuration;
 }
 
-describe('votes and the policy of links', () => {
+describe('votes and link policy', () => {
   const three = (first: string): string =>
     `cluster: a\nnodes: { one: { id: 1, links: [10.0.0.1]${first} }, two: { id: 2, links: [10.0.0.2] }, three: { id: 3, links: [10.0.0.3] } }\nfencing: unfenced\n`;
 
-  test('are one each and passive unless written', () => {
+  test('default to one vote per node and passive', () => {
     const read = configurationOf(three(''));
     expect([read.nodes.map(({ votes }) => votes), read.linkPolicy]).toEqual([[1, 1, 1], 'passive']);
     const written = configurationOf(`${three(', votes: 3')}link-policy: round-robin\n`);
     expect([written.nodes.map(({ votes }) => votes), written.linkPolicy]).toEqual([[3, 1, 1], 'round-robin']);
   });
 
-  test('two nodes of unequal votes are a majority and a minority, not two equals', () => {
+  test('two nodes with unequal votes use majority quorum and cannot set two-node', () => {
     const unequal = document().replace('10.0.0.1]', '10.0.0.1], votes: 2');
     expect(configurationOf(unequal).quorum).toEqual({ twoNode: false, waitForAll: false });
     const refused = readConfiguration(`${unequal}quorum: { two-node: true }\n`, 'nyx.yaml');
     expect(refused.ok ? [] : refused.errors.map(({ code }) => code)).toEqual(['NYX_CONFIG_TWO_NODE']);
   });
 
-  test('that nobody has are refused', () => {
+  test('a configuration in which no node has a vote is rejected', () => {
     const none = three(', votes: 0').replaceAll(/(10\.0\.0\.[23])\]/g, '$1], votes: 0');
     const refused = readConfiguration(none, 'nyx.yaml');
     expect(refused.ok ? [] : refused.errors.map(({ code }) => code)).toEqual(['NYX_CONFIG_NO_VOTES']);
@@ -47,7 +47,7 @@ describe('a watchdog', () => {
   const three =
     'cluster: a\nnodes: { a: { id: 1, links: [10.0.0.1] }, b: { id: 2, links: [10.0.0.2] }, c: { id: 3, links: [10.0.0.3] } }\n';
 
-  test('has a device and a timeout by default, and none is there unless it is written', () => {
+  test('is disabled unless configured, and has a default device and timeout', () => {
     expect(configurationOf(document()).watchdog).toBeNull();
     expect(configurationOf(document('watchdog: {}')).watchdog).toEqual({
       device: '/dev/watchdog',
@@ -56,12 +56,12 @@ describe('a watchdog', () => {
     });
   });
 
-  test('is a fencing method of its own where a majority decides', () => {
+  test('can be the only fencing method with majority quorum', () => {
     const result = readConfiguration(`${three}watchdog: { self-fencing: true }\n`, 'nyx.yaml');
     expect(result).toMatchObject({ ok: true, warnings: [] });
   });
 
-  test('is none with two nodes, and the message says why', () => {
+  test('cannot be used for self-fencing in two-node mode', () => {
     const result = readConfiguration(document('watchdog: { self-fencing: true }'), 'nyx.yaml');
     expect(result).toMatchObject({ ok: false, errors: [{ code: 'NYX_CONFIG_SELF_FENCING' }] });
     const majority = document('quorum: { two-node: false }\nwatchdog: { self-fencing: true }');
@@ -69,7 +69,7 @@ describe('a watchdog', () => {
   });
 });
 
-describe('a document that says little', () => {
+describe('a minimal configuration', () => {
   test('gets the defaults', () => {
     expect(configurationOf(document())).toMatchObject({
       keyFile: '/etc/nyx/cluster.key',
@@ -89,17 +89,17 @@ describe('a document that says little', () => {
       false,
     ],
     ['two nodes', document(), true],
-    ['two nodes that want a majority', document('quorum: { two-node: false }'), false],
-  ])('has the rule for two nodes with two nodes alone: %s', (_, text, twoNode) => {
+    ['two nodes with majority quorum', document('quorum: { two-node: false }'), false],
+  ])('enables two-node mode by default only with two nodes: %s', (_, text, twoNode) => {
     expect(configurationOf(text).quorum.twoNode).toBe(twoNode);
   });
 
-  test('may have a byte order mark and the line ends of other systems', () => {
+  test('may have a byte order mark and CRLF line endings', () => {
     const bytes = new TextEncoder().encode(`\uFEFF${document().replaceAll('\n', '\r\n')}`);
     expect(configurationOf(bytes)).toEqual(configurationOf(document()));
   });
 
-  test('may have keys with nothing behind them', () => {
+  test('may have empty sections', () => {
     expect(configurationOf(document('resources:\nconstraints:\nalerts:\ndefaults:\n')).resources).toEqual([]);
   });
 });
@@ -115,14 +115,14 @@ describe('parameters', () => {
     ['""', ''],
     ['a b', 'a b'],
     ['|\n    two\n    lines\n', 'two\nlines\n'],
-  ])('%s is passed on as it is written', (written, passedOn) => {
+  ])('%s is passed to the agent verbatim', (written, passedOn) => {
     const text = document(`resources:\n r:\n  agent: ocf:heartbeat:nginx\n  parameters:\n   p: ${written}`);
     const [placed] = placedPrimitives(configurationOf(text));
     expect(placed?.primitive.parameters).toEqual({ p: passedOn });
   });
 });
 
-describe('the part of a host', () => {
+describe('node-local settings', () => {
   const configuration = configurationOf(document());
 
   test.each([
@@ -130,15 +130,15 @@ describe('the part of a host', () => {
     ['two.example.org', 'two'],
     ['one.example.org', 'one.example.org'],
     ['one', 'one.example.org'],
-  ])('the host %s is the node %s', (hostName, node) => {
+  ])('the host name %s matches the node %s', (hostName, node) => {
     expect(settingsOfHost(configuration, hostName)?.self).toBe(node);
   });
 
-  test('a host of another name has none', () => {
+  test('are null for a host that is not a configured node', () => {
     expect(settingsOfHost(configuration, 'three')).toBeNull();
   });
 
-  test('two short names that are alike are told apart by the whole name alone', () => {
+  test('nodes with the same short name match only by their full name', () => {
     const text =
       'cluster: a\nnodes: { n.a: { id: 1, links: [10.0.0.1] }, n.b: { id: 2, links: [10.0.0.2] } }\nfencing: unfenced\n';
     expect(settingsOfHost(configurationOf(text), 'n.b')?.self).toBe('n.b');
@@ -146,18 +146,18 @@ describe('the part of a host', () => {
   });
 
   test.each([
-    ['another node, which the ring looks after', document().replace('id: 2', 'id: 3'), []],
-    ['another cluster', document().replace('cluster: ', 'cluster: other-'), ['cluster']],
-    ['another timing', document('timing: fast\n'), ['timing']],
-    ['another resource', document('resources: { r: { agent: ocf:heartbeat:nginx } }\n'), []],
-  ])('%s shows where nodes differ', (_, text, differing) => {
+    ['a node ID, which the ring checks itself', document().replace('id: 2', 'id: 3'), []],
+    ['the cluster name', document().replace('cluster: ', 'cluster: other-'), ['cluster']],
+    ['the timing', document('timing: fast\n'), ['timing']],
+    ['a resource', document('resources: { r: { agent: ocf:heartbeat:nginx } }\n'), []],
+  ])('shared settings reflect only restart-only changes: %s', (_, text, differing) => {
     const ours = settingsOfHost(configuration, 'two')?.shared ?? {};
     const theirs = settingsOfHost(configurationOf(text), 'two')?.shared ?? {};
     expect(Object.keys(ours).filter((name) => ours[name] !== theirs[name])).toEqual(differing);
   });
 });
 
-test('agents are found in documents with mistakes too, each once', () => {
+test('lists each agent once, even in a configuration with errors', () => {
   const text = `${SMALL}fencing: { f: { agent: fence_x } }\nresources: { a: { agent: ocf:x:A, colour: 1 }, g: { group: { b: { agent: ocf:x:A } } } }\n`;
   expect(agentsNamed(text)).toEqual(['fence_x', 'ocf:x:A']);
   expect(agentsNamed('{')).toEqual([]);

@@ -101,7 +101,7 @@ export const Mapping = <Properties extends Record<string, TSchema>>(
 /** An agent parameter's value. Editors accept numbers and booleans too, but Nyx uses the text as written. */
 export const VerbatimText = Type.Unsafe<string>({
   type: ['string', 'number', 'boolean'],
-  description: 'Passed on exactly as it is written.',
+  description: 'Passed to the agent exactly as written.',
   nyx: { form: 'verbatim' },
 });
 
@@ -109,7 +109,7 @@ export const ParameterText = Type.Union([
   VerbatimText,
   Mapping(
     { secret: Text('secret-name', 'The name of a file in /etc/nyx/secrets on every node.') },
-    { description: 'A secret, which is not written here.' },
+    { description: 'A reference to a secret that is stored outside the configuration.' },
   ),
 ]);
 export type ParameterText = Static<typeof ParameterText>;

@@ -36,7 +36,7 @@ function wordsOf(schema: SchemaNode): string {
     case 'object':
       return schema.properties ? `a mapping with ${Object.keys(schema.properties).join(', ')}` : 'a mapping';
     default:
-      return 'a text';
+      return 'a string';
   }
 }
 
@@ -47,5 +47,5 @@ export function foundWords(node: ParsedNode | null): string {
   if (!isScalar(node) || isAlias(node) || node.value === null) return 'nothing';
   if (typeof node.value === 'number') return `the number ${quoted(node.source ?? String(node.value))}`;
   if (typeof node.value === 'boolean') return quoted(String(node.value));
-  return `the text ${quoted(String(node.value))}`;
+  return `the string ${quoted(String(node.value))}`;
 }

@@ -6,7 +6,7 @@
 const LINE = /^# Taken from version (\d+) of the configuration\b[^\n]*\n/;
 
 const lineOf = (version: number): string =>
-  `# Taken from version ${version} of the configuration. Keep this line: it protects what others change meanwhile.\n`;
+  `# Taken from version ${version} of the configuration. Keep this line to avoid overwriting concurrent changes.\n`;
 
 export interface TakenDocument {
   readonly document: string;

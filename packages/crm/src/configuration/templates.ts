@@ -82,8 +82,8 @@ class TemplateWriter {
     const near = nearestWord(name, known);
     return {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-      message: `\`template\` is ${quoted(name)}, and there is no such template`,
-      allowed: known.length === 0 ? 'the name of a template; there is none' : listedNames(known),
+      message: `\`template\` refers to the unknown template ${quoted(name)}`,
+      allowed: known.length === 0 ? 'a template name (no templates are defined)' : listedNames(known),
       remedy: near === null ? 'Correct the name, or add it under `templates`.' : `Did you mean ${quoted(near)}?`,
     } as const;
   }
@@ -91,9 +91,9 @@ class TemplateWriter {
 
 const TOO_MUCH = {
   code: 'NYX_CONFIG_TOO_LARGE',
-  message: 'the templates written out are too large',
-  allowed: `at most ${LIMITS.templateEntries} entries with those of all resources that use them`,
-  remedy: 'Make the templates smaller, or use them less.',
+  message: 'the expanded templates are too large',
+  allowed: `at most ${LIMITS.templateEntries} template entries, counted once per resource that uses them`,
+  remedy: 'Make the templates smaller, or use them in fewer resources.',
 } as const;
 
 const textOf = (node: unknown): string | null =>

@@ -29,18 +29,18 @@ export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   identifier: 'a name of letters, digits, `_`, `.` and `-` that begins with a letter or `_`',
   'node-reference': 'the name of a node',
   nodes: 'the name of a node, or a condition such as `rack = a`, `pingd < 1 or not defined pingd`, `hours 9-17`',
-  'time-condition': 'a condition about the time, such as `weekdays 6 and hours 22-23`',
+  'time-condition': 'a time condition, such as `weekdays 6 and hours 22-23`',
   'attribute-name': 'a name of letters, digits, `_`, `.`, `:`, `#` and `-`',
-  'resource-reference': 'the id of a resource, with `promoted` or `unpromoted` before it for instances in that role',
-  'ordered-step': 'the id of a resource, with `start`, `stop`, `promote` or `demote` before it or nothing for `start`',
+  'resource-reference': 'a resource ID, optionally preceded by the role `promoted` or `unpromoted`',
+  'ordered-step': 'a resource ID, optionally preceded by `start` (the default), `stop`, `promote` or `demote`',
   'secret-name': 'the name of a file in /etc/nyx/secrets: letters, digits, `_`, `.` and `-`',
   duration: 'a duration: a number and one of the units ms, s, min, h, d, such as `10s`',
   address: 'an IPv4 or IPv6 address, such as `12.0.1.1`',
-  path: 'an absolute path of a file',
+  path: 'an absolute file path',
   'service-address': SERVICE_ADDRESS_WORDS,
   agent: '`ocf:PROVIDER:TYPE`, such as `ocf:heartbeat:IPaddr2`; `systemd:UNIT`, `lsb:SCRIPT` or `service:NAME`',
   'fence-agent': 'the name of a fence agent, such as `fence_ipmilan`',
-  verbatim: 'a text',
+  verbatim: 'a string',
 };
 
 /** Returns an error if `text` does not have the format that `rule` requires, or `null`. `name` labels the value. */
@@ -108,7 +108,7 @@ function conditionProblem(text: string, form: TextForm, name: string): DocumentP
   const { expected, found } = read;
   return {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${name} cannot be ${quoted(text)}: there must be ${expected}${found === '' ? ' at its end' : `, not ${quoted(found)}`}`,
+    message: `${name} cannot be ${quoted(text)}: expected ${expected}${found === '' ? ' at the end' : `, found ${quoted(found)}`}`,
     allowed: FORM_WORDS[form],
     remedy: text.includes('"') || found !== '' ? 'Correct the condition.' : 'Complete the condition.',
   };
@@ -121,9 +121,9 @@ function timeConditionProblem(text: string, name: string): DocumentProblem | nul
   if (isAboutTime(read.condition)) return null;
   return {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${name} cannot be ${quoted(text)}: a setting holds for a resource on whichever node it is`,
+    message: `${name} cannot be ${quoted(text)}: meta attributes cannot depend on the node`,
     allowed: FORM_WORDS['time-condition'],
-    remedy: 'Leave out what is about nodes. Only placement and parameters can depend on them.',
+    remedy: 'Remove the node tests from the condition. Only placement and parameters can depend on the node.',
   };
 }
 
@@ -200,7 +200,7 @@ const pathProblem = (text: string, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_WRONG_VALUE',
   message: `${name} cannot be ${quoted(text)}`,
   allowed: `${FORM_WORDS.path}, without \`..\``,
-  remedy: 'Write the whole path, beginning with `/`.',
+  remedy: 'Write the full path, beginning with `/`.',
 });
 
 /** Common unsupported spellings of duration units, and the units to suggest instead. */
@@ -232,7 +232,7 @@ function durationProblem(text: string, rule: SchemaRule, name: string): Document
     code: 'NYX_CONFIG_OUT_OF_RANGE',
     message: `${name} is ${quoted(text)}, which is too ${milliseconds < minMs ? 'short' : 'long'}`,
     allowed: `from ${formatDuration(minMs)} to ${formatDuration(maxMs)}`,
-    remedy: `Write ${quoted(formatDuration(bound))} if you want the ${milliseconds < minMs ? 'shortest' : 'longest'}.`,
+    remedy: `Write ${quoted(formatDuration(bound))} for the ${milliseconds < minMs ? 'minimum' : 'maximum'}.`,
   };
 }
 
@@ -242,7 +242,7 @@ function malformedDuration(text: string, name: string): DocumentProblem {
       code: 'NYX_CONFIG_DURATION_WITHOUT_UNIT',
       message: `${name} is ${quoted(text)}, which has no unit`,
       allowed: FORM_WORDS.duration,
-      remedy: `Write ${quoted(`${text}s`)} if seconds are meant, ${quoted(`${text}ms`)} if milliseconds are.`,
+      remedy: `Write ${quoted(`${text}s`)} for seconds or ${quoted(`${text}ms`)} for milliseconds.`,
     };
   }
   const [, number = '', unit = ''] = /^(\d+(?:\.\d+)?)\s*([A-Za-z]+)$/.exec(text) ?? [];
@@ -261,16 +261,17 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
   if (address?.usable) return null;
   const looksLikeName = /^[A-Za-z][A-Za-z0-9.-]*$/.test(text) && !text.includes(':');
   const withoutPrefix = text.replace(/\/\d+$/, '');
-  const reason = address === null ? `cannot be ${quoted(text)}` : `is ${quoted(text)}, which no host can have`;
+  const reason =
+    address === null ? `cannot be ${quoted(text)}` : `is ${quoted(text)}, which is not a valid host address`;
   return {
     code: 'NYX_CONFIG_ADDRESS',
     message: `${name} ${reason}`,
     allowed: FORM_WORDS.address,
     remedy: parseAddress(withoutPrefix)?.usable
-      ? `Write ${quoted(withoutPrefix)}: the length of the prefix does not belong to the address.`
+      ? `Write ${quoted(withoutPrefix)} without the prefix length.`
       : looksLikeName
-        ? 'Write the address itself: names are not looked up, because nodes must find each other when the name service is away.'
-        : 'Write the address that the node has on that network.',
+        ? 'Write the IP address. Host names are not resolved, because the cluster must work while DNS is down.'
+        : "Write the node's IP address on that network.",
   };
 }
 
@@ -293,18 +294,19 @@ function agentProblem(text: string, name: string): DocumentProblem | null {
 const REMOTE_NODE = 'ocf:pacemaker:remote';
 const REMOTE_NODE_PROBLEM: DocumentProblem = {
   code: 'NYX_CONFIG_NOT_YET',
-  message: 'this is a remote node, which this version of Nyx cannot run yet',
-  remedy: 'Install Nyx there and add it under `nodes`, or leave its resources to Pacemaker for now.',
+  message: 'this version of Nyx does not support Pacemaker Remote nodes',
+  remedy: 'Install Nyx on that host and add it under `nodes`, or keep its resources under Pacemaker for now.',
 };
 
 function agentRemedy(text: string, agentClass: string, parts: readonly string[]): string {
-  if (agentClass === 'stonith' || text.startsWith('fence_')) return 'Fence agents stand under `fencing`, as devices.';
+  if (agentClass === 'stonith' || text.startsWith('fence_'))
+    return 'Configure fence agents as devices under `fencing`.';
   if (agentClass === 'ocf' && parts.length === 1)
-    return `Name the provider too, such as ${quoted(`ocf:heartbeat:${parts[0]}`)}.`;
+    return `Include the provider, as in ${quoted(`ocf:heartbeat:${parts[0]}`)}.`;
   const near = nearestWord(agentClass, AGENT_CLASSES);
   if (near !== null && near !== agentClass && parts.length > 0)
     return `Did you mean ${quoted([near, ...parts].join(':'))}?`;
-  return 'Begin with the class of the agent, such as `ocf:heartbeat:IPaddr2`.';
+  return 'Begin with the agent class, as in `ocf:heartbeat:IPaddr2`.';
 }
 
 const fenceAgentProblem = (text: string, name: string): DocumentProblem => ({
@@ -313,7 +315,7 @@ const fenceAgentProblem = (text: string, name: string): DocumentProblem => ({
   allowed: FORM_WORDS['fence-agent'],
   remedy: text.startsWith('stonith:fence_')
     ? `Write ${quoted(text.slice('stonith:'.length))}.`
-    : 'Name a program whose name begins with `fence_`.',
+    : 'Use a fence agent. Its name begins with `fence_`.',
 });
 
 /** Truncates text to 60 characters for a message. */

@@ -75,7 +75,7 @@ export function convertAlerts(
   });
 }
 
-export const NO_ATTRIBUTES = 'Nyx tells alert agents nothing of changed node attributes';
+export const NO_ATTRIBUTES = 'Nyx does not send node attribute changes to alert agents';
 
 const idOf = ({ attributes }: XmlElement): string => attributes.id ?? '';
 
@@ -90,7 +90,7 @@ function eventsOf(alert: XmlElement): readonly AlertEvent[] {
 
 function isEnabled({ decisions }: AlertConversion, element: XmlElement, { meta }: Settings): boolean {
   if (flagOf(meta.enabled, true)) return true;
-  decisions.set(idOf(element), changed('it is switched off'));
+  decisions.set(idOf(element), changed('omitted because it is disabled'));
   return false;
 }
 
@@ -111,7 +111,7 @@ function pairsIn(
   const sets = childrenOf(element, kind).map((set) => (root && withId(root, set.attributes['id-ref'])) ?? set);
   const pairs = sets.flatMap((set) => {
     if (childrenOf(set, 'rule').length === 0) return childrenOf(set, 'nvpair');
-    decisions.set(idOf(set), blocking('Nyx has no settings of alerts that change with the time'));
+    decisions.set(idOf(set), blocking('Nyx does not support time-based rules in alert settings'));
     return [];
   });
   return Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]));

@@ -92,7 +92,7 @@ function namesIn(
   );
   const resources = usableNames([...new Set(model.resources.flatMap(idsWithin))], 'resource');
   for (const [id, name] of [...nodes.renamed, ...resources.renamed])
-    decisions.set(id, changed(`it is called ${name}: Nyx has no such names as ${id}`));
+    decisions.set(id, changed(`renamed to ${name}, because ${id} is not a valid name in Nyx`));
   return {
     nodeNameOf: nodes.nameOf,
     // A clone takes the name of the resource that it wraps, because history and promotion scores use that name.

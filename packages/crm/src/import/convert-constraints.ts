@@ -34,8 +34,8 @@ export interface ConstraintConversion {
   readonly decisions: Decisions;
 }
 
-const GONE = changed('it is about something that is not there');
-const WITHIN = changed('a group keeps its members together and in order by itself');
+const GONE = changed('omitted because it refers to a resource or node that was not imported');
+const WITHIN = changed('omitted because a group already colocates and orders its members');
 
 export function convertConstraints(
   conversion: ConstraintConversion,
@@ -97,7 +97,8 @@ function convertLocation(
     scoreAttribute: string | null = null,
   ): readonly ConfiguredLocation[] => {
     const limited = roleOf(role, subject.hasRoles);
-    if (limited === undefined) return decide(conversion, id, changed('the resource never has that role'));
+    if (limited === undefined)
+      return decide(conversion, id, changed('omitted because the resource never has that role'));
     const located = { kind: 'location', id, resource: resourceId(subject.name), role: limited, nodes } as const;
     return [{ ...located, score, scoreAttribute, discovery }];
   };
@@ -109,7 +110,8 @@ function convertLocation(
   }
   return rules.flatMap((rule) => {
     // In a rule, `role=Started` matches only that exact role, which no resource has while it is being placed.
-    if (rule.role === 'Started') return decide(conversion, id, changed('the rule never holds, because of its role'));
+    if (rule.role === 'Started')
+      return decide(conversion, id, changed('omitted because the rule can never match its role'));
     const condition = writable(rule.condition, conversion.nodeNameOf);
     // With `score-attribute`, the numeric score is ignored.
     const score = rule.scoreAttribute === undefined ? rule.score : PREFERENCE_SCORE;
@@ -120,7 +122,7 @@ function convertLocation(
         ? decide(conversion, id, GONE)
         : located(rule.role ?? constraint.role, nodeName(node), score, rule.scoreAttribute);
     }
-    if (condition === null) return decide(conversion, id, blocking('Nyx has no words for its rule'));
+    if (condition === null) return decide(conversion, id, blocking('its rule cannot be expressed as a Nyx condition'));
     return located(rule.role ?? constraint.role, condition, score, rule.scoreAttribute);
   });
 }
@@ -171,12 +173,12 @@ function convertColocation(
   return pairs.flatMap((pair): readonly ConfiguredColocation[] => {
     const [dependent, primary] = [conversion.subject(pair.dependent), conversion.subject(pair.primary)];
     if (!dependent || !primary) return decide(conversion, id, GONE);
-    if (pair.score === 0) return decide(conversion, id, changed('a score of 0 binds nothing'));
+    if (pair.score === 0) return decide(conversion, id, changed('omitted because a score of 0 has no effect'));
     if (conversion.isWithin(dependent.name, primary.name)) return decide(conversion, id, WITHIN);
     const dependentRole = boundRole(pair.dependentRole, dependent.hasRoles);
     const primaryRole = boundRole(pair.primaryRole, primary.hasRoles);
     if (dependentRole === undefined || primaryRole === undefined)
-      return decide(conversion, id, changed('the resource never has that role'));
+      return decide(conversion, id, changed('omitted because the resource never has that role'));
     return [
       {
         kind: 'colocation',

@@ -78,7 +78,7 @@ function convertTiming({
   const unchanged = { timing: { profile: 'default', values: {} }, fencingGracePeriodMs: null } as const;
   if (token === undefined && coefficient === undefined && consensus === undefined) {
     const patience = formatDuration(FENCING_GRACE_PERIOD_MS.default);
-    const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences a silent node after ${patience}, sooner than Corosync`;
+    const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences an unreachable node after ${patience}, sooner than Corosync`;
     decisions.set('corosync totem', changed(reason));
     return unchanged;
   }
@@ -89,7 +89,7 @@ function convertTiming({
   const fits = patienceMs <= PATIENCE_MAX_MS;
   const judgement = fits
     ? changed(
-        `Nyx suspects a silent node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(patienceMs)} (\`fencing-grace-period\`)`,
+        `Nyx suspects an unreachable node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(patienceMs)} (\`fencing-grace-period\`)`,
       )
     : blocking(`token and consensus exceed Nyx's limit of ${formatDuration(PATIENCE_MAX_MS)} together. Lower them`);
   for (const path of TIMING_PATHS) decisions.set(`corosync ${path}`, judgement);

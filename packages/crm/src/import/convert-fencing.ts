@@ -121,7 +121,7 @@ function checkLevels(
     return required.length > 0 && !used.every(isEnough);
   });
   if (differing.length === 0) return;
-  const reason = `the fencing levels of ${listed(differing.map(({ name }) => name))} cannot be converted. Put each of their devices into exactly one level, with the same companions for every target`;
+  const reason = `the fencing levels of ${listed(differing.map(({ name }) => name))} cannot be converted. Put each of their devices into exactly one level, together with the same other devices for every target`;
   decisions.set('fencing-topology', blocking(reason));
 }
 
@@ -169,7 +169,7 @@ function convertDevice(conversion: FencingConversion, device: PrimitiveModel): F
   const targets = targetsOf(conversion, device, converted).map(({ name }) => nodeName(conversion.nodeNameOf(name)));
   if (targets.length === 0) return null;
   const reason = model.options.fencingEnabled
-    ? 'a fencing device stands under `fencing`, belongs to no node and is checked by Nyx itself'
+    ? 'moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
     : 'fencing is disabled, so the fence device is left out';
   decisions.set(id, changed(reason));
   const plugs = Object.entries(converted.plugs).filter(([name]) => targets.includes(nodeName(name)));
@@ -177,7 +177,7 @@ function convertDevice(conversion: FencingConversion, device: PrimitiveModel): F
 }
 
 function obstacleOf({ agent, parameters, conditionalParameters = [] }: PrimitiveModel): string | null {
-  if (!agent.type.startsWith('fence_')) return `Nyx runs fence agents of the kind fence_*, not ${agent.type}`;
+  if (!agent.type.startsWith('fence_')) return `Nyx supports only fence_* agents, not ${agent.type}`;
   if (conditionalParameters.length > 0)
     return 'the parameters of a fence device cannot depend on a rule in Nyx. Configure one device for each target';
   const argument = parameters.pcmk_host_argument ?? 'plug';

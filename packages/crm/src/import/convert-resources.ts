@@ -63,7 +63,7 @@ export function convertResource(conversion: ResourceConversion, model: ResourceM
     case 'clone':
       return convertClone(conversion, model);
     case 'bundle':
-      conversion.decisions.set(model.id, blocking('Nyx cannot run bundles yet'));
+      conversion.decisions.set(model.id, blocking('Nyx does not support bundles yet'));
       return null;
   }
 }
@@ -121,7 +121,7 @@ function convertGroup(
     if (flagOf(model.meta[name], true)) continue;
     conversion.decisions.set(
       model.id,
-      changed(`members of a group of Nyx run together and in order; "${name}" is false here`),
+      changed(`Nyx always colocates and orders group members, so "${name}=false" is ignored`),
     );
   }
   return {
@@ -154,7 +154,7 @@ function convertPrimitive(
   for (const block of (model.conditionalParameters ?? []).toReversed()) {
     const condition = writable(block.condition, conversion.nodeNameOf);
     if (condition === null) {
-      conversion.decisions.set(model.id, blocking('Nyx has no words for the rule of its parameters'));
+      conversion.decisions.set(model.id, blocking('the rule on its parameters cannot be expressed as a Nyx condition'));
       continue;
     }
     const name = nodeIn(condition) ?? conditionText(condition);
@@ -189,7 +189,7 @@ export const inItsPlace = (agent: ResourceAgent): ResourceAgent =>
   agent.type.startsWith('/') ? { ...agent, type: basename(agent.type) } : agent;
 
 const elsewhere = ({ class: agentClass, provider = '', type }: ResourceAgent): string =>
-  `Nyx looks for agents in one place: link ${type} into ${agentClass === 'ocf' ? `/usr/lib/ocf/resource.d/${provider}` : '/etc/init.d'}`;
+  `Nyx loads agents only from the standard directory. Create a link to ${type} in ${agentClass === 'ocf' ? `/usr/lib/ocf/resource.d/${provider}` : '/etc/init.d'}`;
 
 /** For a resource that is not promotable, the target role `Unpromoted` is the same as `Started`. */
 const withoutRoles = (meta: WrittenMeta): WrittenMeta =>
@@ -198,15 +198,15 @@ const withoutRoles = (meta: WrittenMeta): WrittenMeta =>
 function obstacleOf(model: PrimitiveModel): string | null {
   const { agent, meta } = model;
   if (agent.class === 'ocf' && agent.provider === 'pacemaker' && agent.type === 'remote')
-    return 'Nyx cannot run remote nodes yet; install Nyx there and add it as a node';
+    return 'Nyx does not support remote nodes yet. Install Nyx on that host and add it as a node';
   if (meta['remote-node'] !== undefined)
-    return 'Nyx cannot run guest nodes yet; install Nyx there and add it as a node';
-  if (meta.container !== undefined) return 'Nyx cannot run resources within the container of another one yet';
+    return 'Nyx does not support guest nodes yet. Install Nyx in the guest and add it as a node';
+  if (meta.container !== undefined) return 'Nyx does not support the `container` meta attribute yet';
   return corosyncDependency(model);
 }
 
 const ONE_INTERVAL =
-  'Pacemaker runs none of several monitors that have one interval; write them with different ones to have them run';
+  'omitted because Pacemaker does not run monitors that share an interval. Use different intervals to enable them';
 
 function convertOperations(
   decisions: Decisions,
@@ -220,7 +220,8 @@ function convertOperations(
   const migration = (name: string): OperationSettings => {
     const { timeoutMs, onFail } = single(name);
     const id = operations.find((each) => each.name === name)?.id ?? '';
-    if (onFail !== null && onFail !== 'restart') decisions.set(id, changed('a restart follows a failed migration'));
+    if (onFail !== null && onFail !== 'restart')
+      decisions.set(id, changed('Nyx always restarts a resource after a failed migration'));
     return { timeoutMs, onFail: null };
   };
   const stop = single('stop');
@@ -286,7 +287,13 @@ export function convertWhen(
   const when = conditional.toReversed().flatMap(({ meta, condition }) => {
     const settings = convertMeta(meta);
     const written = writable(condition, nodeNameOf);
-    if (written === null) decisions.set(id, changed('Nyx has no words for the rule of its settings'));
+    if (written === null)
+      decisions.set(
+        id,
+        changed(
+          'the rule on its meta attributes cannot be expressed as a Nyx condition, so those attributes are omitted',
+        ),
+      );
     return written === null || Object.keys(settings).length === 0 ? [] : [{ condition: written, settings }];
   });
   return when.length === 0 ? {} : { when };

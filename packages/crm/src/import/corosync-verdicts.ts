@@ -34,7 +34,7 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ...keys('totem', 'link_mode rrp_mode', oneOf(/^(passive|active|rr|none)$/)),
   ...keys('totem', 'config_version', changed('Nyx keeps its own configuration revisions')),
   ...keys('totem', 'cluster_uuid', changed('only management tools such as pcs use this identifier, so it is left out')),
-  ...keys('totem', 'nodeid clear_node_high_bit', changed('node ids are written under `nodes`')),
+  ...keys('totem', 'nodeid clear_node_high_bit', changed('node IDs are set under `nodes`')),
   ...keys('totem', 'crypto_model crypto_hash crypto_cipher secauth keyfile key', OWN_KEY),
   ...keys('totem', 'transport ip_version netmtu knet_mtu knet_pmtud_interval block_unlisted_ips', OWN_TRANSPORT),
   ...keys('totem', 'knet_compression_model knet_compression_threshold knet_compression_level', OWN_TRANSPORT),
@@ -51,7 +51,7 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ...keys('totem.interface', 'bindnetaddr broadcast mcastaddr mcastport ttl knet_transport', OWN_TRANSPORT),
   ...keys('totem.interface', 'member.memberaddr', OWN_TRANSPORT),
   ...keys('totem.interface', 'knet_ping_interval knet_ping_timeout knet_ping_precision knet_pong_count', OWN_TUNING),
-  ...keys('totem.interface', 'knet_link_priority', changed('Nyx prefers links in the order of `links` of each node')),
+  ...keys('totem.interface', 'knet_link_priority', changed("Nyx prefers links in the order of each node's `links`")),
   ...keys('nodelist.node', 'name nodeid', TAKEN),
   ...keys('nodelist.node', Array.from({ length: 8 }, (_, link) => `ring${link}_addr`).join(' '), TAKEN),
   ...keys('nodelist.node', 'quorum_votes', NUMBER),
@@ -76,7 +76,7 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ...keys('system', 'state_dir', OWN_PROCESS),
   ...keys('qb', 'ipc_type', OWN_PROCESS),
   ...keys('resources', 'watchdog_device', TAKEN),
-  ...keys('resources', 'watchdog_timeout', changed('the timeout of the watchdog is `watchdog.timeout`')),
+  ...keys('resources', 'watchdog_timeout', changed('set the watchdog timeout with `watchdog.timeout`')),
   ['compatibility', OWN_PROCESS],
 ]);
 

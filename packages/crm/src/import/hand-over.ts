@@ -25,9 +25,9 @@ export interface HandOverInput {
 /** Returns one sentence per obstacle, or none if the handover is safe. Throws `NYX_SCHEDULER_INVALID_CIB`. */
 export function handOverObstacles({ to, cib, document, status, nowMs }: HandOverInput): readonly string[] {
   const written = readCib(cib, { nowMs });
-  const read = readConfiguration(document, 'the configuration in force');
+  const read = readConfiguration(document, 'the current configuration');
   if (!read.ok) return read.errors.map(({ message }) => message);
-  if (!managesSomething(read.configuration)) return ['The configuration has Nyx leave everything alone'];
+  if (!managesSomething(read.configuration)) return ['The Nyx configuration leaves all resources unmanaged'];
   const converted = convertCluster(written, readCorosyncConf(''));
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
   const differences = [
@@ -68,13 +68,13 @@ function nodeDifferences(
   return [
     ...members.flatMap(({ name, presence, standby }) => {
       const seen = status.nodes.find((node) => node.name === nameOf(name));
-      if (!seen) return [`${name} is a node of Pacemaker and none of Nyx`];
-      if (presence !== 'member') return [`Pacemaker does not run on ${name}`];
+      if (!seen) return [`${name} is a Pacemaker node but not a Nyx node`];
+      if (presence !== 'member') return [`Pacemaker is not running on ${name}`];
       if (seen.state !== 'online' && seen.state !== 'standby') return [`Nyx is not ready on ${seen.name}`];
       if (standby === seen.standby) return [];
-      return [`${name} is in standby for ${standby ? 'Pacemaker, and not for Nyx' : 'Nyx, and not for Pacemaker'}`];
+      return [`${name} is in standby in ${standby ? 'Pacemaker but not in Nyx' : 'Nyx but not in Pacemaker'}`];
     }),
-    ...status.nodes.flatMap(({ name }) => (names.has(name) ? [] : [`${name} is a node of Nyx and none of Pacemaker`])),
+    ...status.nodes.flatMap(({ name }) => (names.has(name) ? [] : [`${name} is a Nyx node but not a Pacemaker node`])),
   ];
 }
 
@@ -91,10 +91,12 @@ function placeDifferences(
     const running = listed(all.flatMap(({ currentNodes }) => currentNodes).sort());
     const seen = resources.filter((resource) => withoutInstance(resource.id) === nameOf(id));
     if (seen.length === 0) {
-      return running === 'nowhere' ? [] : [`Pacemaker runs ${id} on ${running}, and Nyx has no such resource`];
+      return running === 'nowhere' ? [] : [`Pacemaker runs ${id} on ${running}, but Nyx has no such resource`];
     }
     const other = listed(seen.flatMap(({ activeOn }) => activeOn).sort());
-    return running === other ? [] : [`${id} runs ${placed(running)} for Pacemaker, and ${placed(other)} for Nyx`];
+    return running === other
+      ? []
+      : [`${id} runs ${placed(running)} according to Pacemaker, but ${placed(other)} according to Nyx`];
   });
 }
 

@@ -78,8 +78,8 @@ export function importCluster({ cib, corosync, beside, nowMs }: ImportInput): Im
   };
 }
 
-const HEADING = `The configuration of this cluster, made from that of its Pacemaker by "nyxctl import".
-Read its report, then check it on every node: nyxctl config check nyx.yaml`;
+const HEADING = `Cluster configuration imported from Pacemaker by "nyxctl import".
+Read the import report, then check this file on every node: nyxctl config check nyx.yaml`;
 
 const BLOCKED = 'INCOMPLETE: everything that the report lists under "Blocking" is missing from this file.';
 
@@ -89,8 +89,11 @@ const UNKNOWN_QUORUM: DocumentComment = {
 };
 
 const BESIDE_COMMENTS: readonly DocumentComment[] = [
-  { path: ['ports'], text: 'Those of Nyx are 5405 and 2224, which Corosync and pcsd have here.' },
-  { path: ['defaults'], text: 'Pacemaker manages everything, and Nyx looks on, until: nyxctl adopt' },
+  { path: ['ports'], text: 'The default ports, 5405 and 2224, are in use by Corosync and pcsd.' },
+  {
+    path: ['defaults'],
+    text: 'Pacemaker manages the resources, and Nyx only observes them, until you run: nyxctl adopt',
+  },
 ];
 
 /** Returns scheduler models of the original and the imported cluster, with the same nodes, names and history. */
@@ -124,7 +127,7 @@ export function bothModels(
   return [before, { ...revealed, ...past, history: renamed, nodes }];
 }
 
-const UNWATCHED = 'Pacemaker does not watch it. Without `monitor: []` Nyx does, as its agent advises.';
+const UNWATCHED = "Not monitored, as in Pacemaker. Remove `monitor: []` to use the agent's recommended monitors.";
 
 /** Returns the paths of a resource and its group members in the generated file. */
 function placesIn(resource: ClusterConfiguration['resources'][number]): readonly (readonly [string, Path])[] {
@@ -138,7 +141,7 @@ function commentsOf({ decisions, configuration, withoutLinks }: ConvertedCluster
   const places = new Map(configuration.resources.flatMap(placesIn));
   const unknown = withoutLinks.map((node) => ({
     path: ['nodes', node],
-    text: 'Its addresses, one a link, are in corosync.conf.',
+    text: "Copy this node's addresses, one per link, from corosync.conf.",
   }));
   const said = [...decisions].flatMap(([id, { reason }]) =>
     places.has(id) && reason !== '' ? [{ path: places.get(id) ?? [], text: `${reason}.` }] : [],

@@ -8,13 +8,17 @@ import { blocking, changed, type Judgement, TAKEN } from './findings.ts';
 type Judge = Judgement | ((value: string) => Judgement);
 type Table = Readonly<Record<string, Judge>>;
 
-const COMMENT = changed('descriptions are not taken over: write them as comments');
-const WRITTEN_OUT = changed('it is written out where it is used');
-const BY_PACEMAKER = changed('Pacemaker wrote it down for itself');
-const PLANNED_WHEN_DUE = changed('Nyx plans anew whenever something happens or is due');
-const NO_LIMIT = changed('Nyx does all that it can at once');
+const COMMENT = changed('descriptions are not imported. Add them as YAML comments');
+const WRITTEN_OUT = changed('expanded where it is used');
+const BY_PACEMAKER = changed("omitted because it is Pacemaker's internal bookkeeping");
+const PLANNED_WHEN_DUE = changed(
+  'not needed, because Nyx runs the scheduler on every event and whenever a timer is due',
+);
+const NO_LIMIT = changed('Nyx does not limit the number of parallel actions');
 const WATCHDOG_UNUSED = changed('watchdog fencing is disabled, so the option is left out');
-const BY_AGENTS = changed('agents and people may have written it; agents write theirs again');
+const BY_AGENTS = changed(
+  'omitted because it is not a known cluster option. If an agent set it, the agent will set it again',
+);
 
 const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
 /** Accepts a boolean option if it matches Nyx's fixed behavior. Otherwise the verdict is `other`. */
@@ -33,7 +37,8 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     uname: TAKEN,
     type: TAKEN,
     description: COMMENT,
-    score: (value) => (value === '0' ? TAKEN : blocking('Nyx has no score that a node has for every resource')),
+    score: (value) =>
+      value === '0' ? TAKEN : blocking('Nyx does not support a node score that applies to all resources'),
   },
   resources: {},
   primitive: { class: TAKEN, provider: TAKEN, type: TAKEN, template: WRITTEN_OUT, description: COMMENT },
@@ -51,7 +56,7 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     name: (value) =>
       ['start', 'stop', 'promote', 'demote', 'monitor', 'notify', 'migrate_to', 'migrate_from'].includes(value)
         ? TAKEN
-        : changed(`Nyx takes the timeout of ${value} from the agent`),
+        : changed(`Nyx uses the agent's recommended timeout for ${value}`),
     interval: TAKEN,
     timeout: TAKEN,
     'on-fail': TAKEN,
@@ -59,11 +64,11 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     role: TAKEN,
     enabled: TAKEN,
     description: COMMENT,
-    requires: changed('what a start requires is said at the resource'),
-    'start-delay': changed('Nyx waits for nothing before an operation'),
-    'interval-origin': changed('monitors run from the start of the resource on'),
+    requires: changed('in Nyx, `requires` is set on the resource, not on an operation'),
+    'start-delay': changed('Nyx does not delay operations'),
+    'interval-origin': changed('Nyx counts monitor intervals from the start of the resource'),
     'record-pending': BY_PACEMAKER,
-    prereq: changed('what a start requires is said at the resource'),
+    prereq: changed('in Nyx, `requires` is set on the resource, not on an operation'),
   },
   constraints: {},
   rsc_location: {
@@ -141,8 +146,8 @@ function dateFields(): Table {
 
 /** Elements whose verdict also covers all of their content. */
 const WHOLE: Readonly<Record<string, Judgement>> = {
-  acls: changed('who may do what is said by tokens: nyxctl token'),
-  bundle: blocking('Nyx cannot run bundles yet'),
+  acls: changed('Nyx controls access with tokens: nyxctl token'),
+  bundle: blocking('Nyx does not support bundles yet'),
   select_attributes: blocking(NO_ATTRIBUTES),
   lifetime: WRITTEN_OUT,
 };
@@ -152,7 +157,9 @@ const OPTIONS: Table = {
   'stonith-enabled': TAKEN,
   'fencing-enabled': TAKEN,
   'no-quorum-policy': (value) =>
-    ['suicide', 'fence'].includes(value) ? changed('nodes without quorum stop what they run') : TAKEN,
+    ['suicide', 'fence'].includes(value)
+      ? changed('in Nyx, nodes without quorum stop their resources instead of being fenced')
+      : TAKEN,
   'symmetric-cluster': TAKEN,
   'maintenance-mode': TAKEN,
   'stop-all-resources': TAKEN,
@@ -167,15 +174,15 @@ const OPTIONS: Table = {
   'default-action-timeout': TAKEN,
   'is-managed-default': TAKEN,
   'cluster-name': TAKEN,
-  'stonith-action': changed('each device says what it does with a node'),
-  'fencing-action': changed('each device says what it does with a node'),
-  'stonith-timeout': changed('each device has its own timeout'),
-  'fencing-timeout': changed('each device has its own timeout'),
-  'stonith-max-attempts': changed('Nyx tries again, with growing pauses, until the node is isolated'),
-  'fencing-max-attempts': changed('Nyx tries again, with growing pauses, until the node is isolated'),
-  'concurrent-fencing': changed('Nyx isolates several nodes at once'),
-  'priority-fencing-delay': changed('when two nodes lose each other, the one that runs more stays'),
-  'startup-fencing': changed('Nyx waits for nodes that were never seen, and isolates none of them unasked'),
+  'stonith-action': changed('in Nyx, the action is set on each fence device'),
+  'fencing-action': changed('in Nyx, the action is set on each fence device'),
+  'stonith-timeout': changed('in Nyx, the timeout is set on each fence device'),
+  'fencing-timeout': changed('in Nyx, the timeout is set on each fence device'),
+  'stonith-max-attempts': changed('Nyx retries with increasing delays until the node is fenced'),
+  'fencing-max-attempts': changed('Nyx retries with increasing delays until the node is fenced'),
+  'concurrent-fencing': changed('Nyx always fences several nodes concurrently'),
+  'priority-fencing-delay': changed('in a two-node fence race, Nyx always favors the node that runs more resources'),
+  'startup-fencing': changed('Nyx waits for nodes that it has never seen, and does not fence them automatically'),
   'stonith-watchdog-timeout': WATCHDOG_UNUSED,
   'fencing-watchdog-timeout': WATCHDOG_UNUSED,
   'have-watchdog': BY_PACEMAKER,
@@ -191,24 +198,27 @@ const OPTIONS: Table = {
   'migration-limit': NO_LIMIT,
   'load-threshold': NO_LIMIT,
   'node-action-limit': NO_LIMIT,
-  'dc-deadtime': changed('the timing of the ring says when a node counts as gone'),
-  'election-timeout': changed('the timing of the ring says when a node counts as gone'),
-  'join-finalization-timeout': changed('the timing of the ring says when a node counts as gone'),
-  'join-integration-timeout': changed('the timing of the ring says when a node counts as gone'),
-  'shutdown-escalation': changed('a node leaves when all has stopped there'),
-  'pe-input-series-max': changed('the journal tells what was decided and why'),
-  'pe-warn-series-max': changed('the journal tells what was decided and why'),
-  'pe-error-series-max': changed('the journal tells what was decided and why'),
-  'enable-acl': changed('who may do what is said by tokens: nyxctl token'),
-  'enable-startup-probes': only(true, changed('Nyx always looks what runs before it starts anything')),
-  'stop-orphan-resources': only(true, changed('what is taken out of the configuration is stopped')),
-  'stop-removed-resources': only(true, changed('what is taken out of the configuration is stopped')),
-  'stop-orphan-actions': only(true, changed('monitors that are taken out of the configuration end')),
-  'cancel-removed-actions': only(true, changed('monitors that are taken out of the configuration end')),
-  'remove-after-stop': only(false, changed('Nyx keeps what it knows of stopped resources')),
-  'shutdown-lock': only(false, blocking('Nyx starts elsewhere what a node ran that has left')),
-  'shutdown-lock-limit': changed('it belongs to shutdown-lock'),
-  'node-pending-timeout': changed('Nyx isolates a node whose manager does not come'),
+  'dc-deadtime': changed('in Nyx, `timing` determines when a node is considered lost'),
+  'election-timeout': changed('in Nyx, `timing` determines when a node is considered lost'),
+  'join-finalization-timeout': changed('in Nyx, `timing` determines when a node is considered lost'),
+  'join-integration-timeout': changed('in Nyx, `timing` determines when a node is considered lost'),
+  'shutdown-escalation': changed('a Nyx node shuts down once all of its resources have stopped'),
+  'pe-input-series-max': changed('Nyx records its decisions and their reasons in the event log'),
+  'pe-warn-series-max': changed('Nyx records its decisions and their reasons in the event log'),
+  'pe-error-series-max': changed('Nyx records its decisions and their reasons in the event log'),
+  'enable-acl': changed('Nyx controls access with tokens: nyxctl token'),
+  'enable-startup-probes': only(true, changed('Nyx always probes resources before it starts them')),
+  'stop-orphan-resources': only(true, changed('Nyx always stops resources that are removed from the configuration')),
+  'stop-removed-resources': only(true, changed('Nyx always stops resources that are removed from the configuration')),
+  'stop-orphan-actions': only(true, changed('Nyx always cancels monitors that are removed from the configuration')),
+  'cancel-removed-actions': only(true, changed('Nyx always cancels monitors that are removed from the configuration')),
+  'remove-after-stop': only(false, changed('Nyx keeps the operation history of stopped resources')),
+  'shutdown-lock': only(
+    false,
+    blocking('Nyx does not support shutdown locks. It always moves resources off a node that shuts down'),
+  ),
+  'shutdown-lock-limit': changed('the option has an effect only with shutdown-lock'),
+  'node-pending-timeout': changed('Nyx always fences a node whose cluster manager does not join'),
 };
 
 /** Meta attributes of resources. */
@@ -222,15 +232,15 @@ const META: Table = {
       ...['timeout', 'interval', 'on-fail', 'role', 'enabled', 'ordered', 'collocated'],
     ].map((name) => [name, TAKEN]),
   ),
-  'remote-node': blocking('Nyx cannot run guest nodes yet'),
-  container: blocking('Nyx cannot run resources within the container of another one yet'),
-  'container-attribute-target': blocking('Nyx cannot run bundles yet'),
-  'remote-port': blocking('Nyx cannot run guest nodes yet'),
-  'remote-addr': blocking('Nyx cannot run guest nodes yet'),
-  'remote-connect-timeout': blocking('Nyx cannot run guest nodes yet'),
+  'remote-node': blocking('Nyx does not support guest nodes yet'),
+  container: blocking('Nyx does not support the `container` meta attribute yet'),
+  'container-attribute-target': blocking('Nyx does not support bundles yet'),
+  'remote-port': blocking('Nyx does not support guest nodes yet'),
+  'remote-addr': blocking('Nyx does not support guest nodes yet'),
+  'remote-connect-timeout': blocking('Nyx does not support guest nodes yet'),
   'record-pending': BY_PACEMAKER,
   provides: (value) =>
-    value === 'unfencing' ? TAKEN : changed('of what devices provide only unfencing makes a difference'),
+    value === 'unfencing' ? TAKEN : changed('omitted because only provides=unfencing has an effect'),
   requires: TAKEN,
 };
 
@@ -252,16 +262,18 @@ const FENCER_PARAMETERS: Table = {
 const ALERT_META: Table = {
   timeout: TAKEN,
   enabled: TAKEN,
-  'timestamp-format': changed('Nyx writes the time of an event like 18:00:01.250, and in seconds since 1970 beside it'),
+  'timestamp-format': changed('Nyx always passes the event time in the format 18:00:01.250, and also as Unix time'),
 };
 
 /** The kind of attribute set that contains a name-value pair. */
 export type PairPlace = 'option' | 'meta' | 'parameter' | 'timed-meta' | 'operation' | 'node' | 'alert';
 
 const BY_CONSTRAINT = blocking(
-  'what holds at the import holds for good; have a constraint say when it runs, as `{ locate: web, avoid: hours 8-17, score: must }`',
+  'this attribute cannot vary with time in Nyx, so its current value would become permanent. Use a constraint such as `{ locate: web, avoid: hours 8-17, score: must }`',
 );
-const BY_PERSON = blocking('what holds at the import holds for good; say when it is otherwise: nyxctl maintenance on');
+const BY_PERSON = blocking(
+  'this attribute cannot vary with time in Nyx, so its current value would become permanent. When needed, run: nyxctl maintenance on',
+);
 /** Meta attributes that cannot vary with time in Nyx. */
 const FIXED: Readonly<Record<string, Judgement>> = {
   'target-role': BY_CONSTRAINT,
@@ -274,7 +286,7 @@ export const isFixedByImport = (name: string): boolean => Object.hasOwn(FIXED, n
 
 /** The verdict for a time-based rule that cannot be imported. Only the values in effect now are kept. */
 const FIXED_BY_IMPORT = blocking(
-  'Nyx has no such settings that change with the time: what holds at the import holds for good',
+  'these settings cannot vary with time in Nyx, so their current values would become permanent',
 );
 
 /**
@@ -317,13 +329,15 @@ export function judgePair(place: PairPlace, name: string, value: string): Judgem
     case 'timed-meta':
       return FIXED[name] ?? judgePair('meta', name, value);
     case 'meta':
-      return apply(META[name], changed('neither Pacemaker nor Nyx does anything with it'));
+      return apply(META[name], changed('omitted because neither Pacemaker nor Nyx uses it'));
     case 'alert':
-      return apply(ALERT_META[name], changed('neither Pacemaker nor Nyx does anything with it'));
+      return apply(ALERT_META[name], changed('omitted because neither Pacemaker nor Nyx uses it'));
     case 'operation':
-      return name === 'OCF_CHECK_LEVEL' ? TAKEN : blocking('Nyx has no parameters for single operations');
+      return name === 'OCF_CHECK_LEVEL' ? TAKEN : blocking('Nyx does not support per-operation parameters');
     case 'node':
-      return name === 'standby' ? changed('say it to the running cluster: nyxctl standby NODE') : TAKEN;
+      return name === 'standby'
+        ? changed('standby is not part of the configuration. On the running cluster, use: nyxctl standby NODE')
+        : TAKEN;
     case 'parameter':
       return name.startsWith('pcmk_') ? apply(FENCER_PARAMETERS[name], OWN_FENCER) : TAKEN;
   }

@@ -32,15 +32,15 @@ function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterSt
   const changed = files.find(({ node, digest }) => present.includes(node) && digest !== documentDigest);
   if (!changed) return;
   const { node, path } = changed;
-  throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', `${path} of ${node} says something else than what is in force`, {
-    remedy: `To keep what is in force, on ${node}: nyxctl config show > ${path}. Then have the new host join again.`,
+  throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', `${path} on ${node} differs from the current configuration`, {
+    remedy: `To discard the local changes, run on ${node}: nyxctl config show > ${path}. Then join the new host again.`,
   });
 }
 
 function refuseKnown({ name }: JoiningNode, { nodes }: Readonly<ClusterState>): void {
   const known = nodes.find((node) => node.name === name);
   if (!known || known.condition === 'never-seen') return;
-  throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} is a node of this cluster already, and has been there`);
+  throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} has already joined this cluster`);
 }
 
 async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promise<Record<string, string>> {
@@ -50,7 +50,7 @@ async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promi
       found[name] = await host.resolveSecret(name);
     } catch (error) {
       // Let the node join anyway. Its own configuration check will report the missing secret.
-      host.log.log('warn', 'a new node is not given a secret', { name, reason: String(error) });
+      host.log.log('warn', 'could not read a secret for the joining node', { name, reason: String(error) });
     }
   }
   return found;
@@ -63,17 +63,17 @@ export async function admitNode(host: HostOfNewcomers, newcomer: JoiningNode, as
   refuseChangedFiles(host.state());
   const editions = host.editions();
   const [inForce] = editions;
-  if (!inForce) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not know the cluster yet');
+  if (!inForce) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
   const documents = editions.map(({ document }) => document);
   const document = await host.advisor.ask(asker.by, 'withNewcomer', () => [documents, newcomer]);
   if (document !== inForce.document) {
     const { version: base } = inForce.edition;
-    await host.service.submit({ type: 'configure', document, origin: `the arrival of ${name}`, base }, asker);
+    await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, asker);
   }
   await host.followed();
   const configuration = host.configuration();
   if (!configuration?.nodes.some((node) => node.name === name)) {
-    throw new NyxError('NYX_CLUSTER_OVERTAKEN', `somebody has taken ${name} out of the configuration again`);
+    throw new NyxError('NYX_CLUSTER_OVERTAKEN', `${name} was removed from the configuration while it was joining`);
   }
   const now = host.editions()[0]?.document ?? document;
   const secrets = await host.advisor.ask(asker.by, 'secretsNamed', () => [now]);

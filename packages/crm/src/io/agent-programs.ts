@@ -87,7 +87,7 @@ export class AgentPrograms {
       if (model !== null) return { model: withPresentSettings(model), attributes: core.state.agentAttributes };
       await pause(LOOK_EVERY_MS);
     }
-    throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not know the cluster yet');
+    throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
   }
 
   /** Writes attributes, and retries while a membership change briefly blocks writes. Writes are idempotent. */
@@ -95,7 +95,10 @@ export class AgentPrograms {
     for (let waitedMs = 0; ; waitedMs += LOOK_EVERY_MS) {
       const written = await this.#writeOnce(changes);
       if (written === null) {
-        throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', 'the members came apart while the attribute was on its way');
+        throw new NyxError(
+          'NYX_CLUSTER_OUTCOME_UNKNOWN',
+          'the membership changed while the attribute was being written',
+        );
       }
       const { refusal } = written;
       if (refusal === null) return;
@@ -160,7 +163,7 @@ export class AgentPrograms {
     try {
       await service.submit({ type: 'fence', node, confirm: node });
       if (await end.promise) return;
-      throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', `${node} was not isolated within ${ISOLATION_MS / 1000} s`);
+      throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', `${node} was not fenced within ${ISOLATION_MS / 1000} s`);
     } finally {
       clearTimeout(timer);
       stopListening();

@@ -232,7 +232,9 @@ export class AgentRunner {
     const kernel = this.#ports.network.kernelAnswer(addresses);
     const answers = levels.map(async ({ device, uses }) => {
       const areOff = await Promise.all(uses.map(isOff));
-      return areOff.length > 0 && areOff.every((each) => each) ? device : Promise.reject(new Error('it is not off'));
+      return areOff.length > 0 && areOff.every((each) => each)
+        ? device
+        : Promise.reject(new Error('the target is not reported as off'));
     });
     const offBy = await Promise.any(answers).catch(() => null);
     const aliveMsAgo = offBy !== null && (await kernel) === 'answers' ? 0 : await this.#ports.heardMsAgo(target);
@@ -315,9 +317,13 @@ export class AgentRunner {
       .catch(() => null);
     this.#fencing.delete(run);
     const durationMs = durationOf(result?.durationMs ?? 0);
-    if (result?.status === 'cancelled') return { reason: this.#saidHere('it was cancelled'), durationMs };
+    if (result?.status === 'cancelled')
+      return { reason: this.#saidHere('the fencing action was canceled'), durationMs };
     const isCutOff = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
-    return { reason: isCutOff ? `${name} is cut off itself, as ${use.device} says` : '', durationMs };
+    return {
+      reason: isCutOff ? `${name} cannot fence other nodes because ${use.device} reports that it is fenced itself` : '',
+      durationMs,
+    };
   }
 
   /** Runs one fence agent action. Returns the failure reason, which is empty on success. Never rejects. */
@@ -337,7 +343,7 @@ export class AgentRunner {
         action,
       });
       const succeeded = result.succeeded === true && result.status === 'done' && result.exitCode === 0;
-      const said = result.exitReason || `${agent} ended as ${result.status} with exit code ${result.exitCode}`;
+      const said = result.exitReason || `${agent} failed with status ${result.status} and exit code ${result.exitCode}`;
       return { reason: succeeded ? '' : this.#saidHere(said), durationMs: durationOf(result.durationMs) };
     } catch (error) {
       return { reason: this.#saidHere(messageOf(error)), durationMs: 0 };
@@ -397,7 +403,7 @@ export class AgentRunner {
         try {
           return [agent, await this.#ports.describeAgent(agent)];
         } catch (error) {
-          this.#log.log('warn', `the metadata of ${agent} cannot be read`, { reason: messageOf(error) });
+          this.#log.log('warn', `could not read the metadata of ${agent}`, { reason: messageOf(error) });
           return [agent, null];
         }
       }),
@@ -419,7 +425,7 @@ function endingOf(result: OperationResult): Ending {
     return {
       status: 'error',
       exitCode: 1,
-      exitReason: 'the executor gave an answer that makes no sense',
+      exitReason: 'the executor returned a malformed result',
       durationMs: 0,
     };
   }

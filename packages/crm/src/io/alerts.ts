@@ -72,7 +72,7 @@ export class Alerts {
       if (!this.#isClosed) this.#options.onDelivered(alert.alert, alert.news.seq);
     } else {
       this.#queue.failed(alert, reason, wallClock.epochMs());
-      log.log('warn', 'an alert could not be delivered; it is tried again', {
+      log.log('warn', 'could not deliver an alert; will retry', {
         code: 'NYX_CLUSTER_ALERT_UNDELIVERED' satisfies NyxErrorCode,
         alert: alert.alert,
         event: alert.news.seq,

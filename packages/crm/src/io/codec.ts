@@ -51,11 +51,11 @@ export function decodeMessage(payload: Uint8Array): Decoded {
     if (frame.format !== MESSAGE_FORMAT) {
       return {
         ok: false,
-        reason: `message format ${frame.format} is not known here; this version knows ${MESSAGE_FORMAT}`,
+        reason: `unsupported message format ${frame.format}; this release supports format ${MESSAGE_FORMAT}`,
       };
     }
-    if (!isKind(frame.kind)) return { ok: false, reason: `there is no message kind ${JSON.stringify(frame.kind)}` };
-    if (!Number.isFinite(frame.epochMs)) return { ok: false, reason: 'the time of sending is no number' };
+    if (!isKind(frame.kind)) return { ok: false, reason: `unknown message kind ${JSON.stringify(frame.kind)}` };
+    if (!Number.isFinite(frame.epochMs)) return { ok: false, reason: 'the message timestamp is not a finite number' };
     const body: unknown = JSON.parse(decoder.decode(frame.body));
     const validator = validatorOf(frame.kind);
     if (!validator.Check(body)) {
@@ -69,7 +69,7 @@ export function decodeMessage(payload: Uint8Array): Decoded {
   } catch (error) {
     return {
       ok: false,
-      reason: `a message could not be read: ${error instanceof Error ? error.message : String(error)}`,
+      reason: `could not decode a message: ${error instanceof Error ? error.message : String(error)}`,
     };
   }
 }

@@ -40,7 +40,7 @@ export class DiskWriter {
       if (write.type === 'state') this.#feed({ type: 'persisted', token: token ?? '' });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      this.#log.log('error', 'the state cannot be written', { reason });
+      this.#log.log('error', 'could not write the cluster state to disk', { reason });
       this.#feed({ type: 'persist-failed', token, reason });
     }
   }
@@ -53,7 +53,7 @@ export class DiskWriter {
         return this.#store.writeJournal(write.entries);
       case 'diverged': {
         const path = await this.#store.writeDiverged(write.file, write.text, write.document);
-        this.#log.log('warn', 'a second history of the configuration was kept', { path });
+        this.#log.log('warn', 'saved a diverged configuration history', { path });
         return;
       }
     }

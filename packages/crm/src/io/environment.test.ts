@@ -16,7 +16,7 @@ const model = (nowMs: number, quorate = true): ClusterModel => ({
   inFlight: [],
 });
 
-test('a plan is made anew where what is planned from has changed, or its own time is over, and only there', () => {
+test('reuses a cached plan until its input changes or its recheck time passes', () => {
   const asked: number[] = [];
   const environment = rememberingEnvironment((given): Schedule => {
     asked.push(given.nowMs);
@@ -30,7 +30,7 @@ test('a plan is made anew where what is planned from has changed, or its own tim
   expect(asked).toEqual([0, 9, 10]);
 });
 
-test('a document keeps its digest from version to version, or each file would differ from what is in force after an upgrade', () => {
+test('a configuration keeps its digest across releases, so an upgrade does not make local files differ', () => {
   const text = `cluster: pinned
 nodes:
   alpha: { id: 1, links: [10.0.0.1] }

@@ -109,6 +109,6 @@ export class LatestData {
   #noteFailure({ resource }: ReplicatedDisk, reason: string): void {
     if (this.#failures.get(resource) === reason) return;
     this.#failures.set(resource, reason);
-    this.#parts.log.log('warn', 'where the latest data are could not be recorded yet', { resource, reason });
+    this.#parts.log.log('warn', 'could not yet record which node has the up-to-date DRBD data', { resource, reason });
   }
 }

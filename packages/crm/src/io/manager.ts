@@ -207,7 +207,7 @@ class Manager implements RunningManager {
     try {
       await this.#options.executor.sweepLeftovers(this.#options.sweepMs ?? SWEEP_MS);
     } catch (error) {
-      this.#options.log.log('warn', 'what earlier agents left running is not known', { reason: String(error) });
+      this.#options.log.log('warn', 'could not check for leftover agent processes', { reason: String(error) });
     }
     this.#feed({ type: 'swept' });
   }
@@ -276,10 +276,10 @@ class Manager implements RunningManager {
       await this.#session.leaveCluster();
       this.#finish({
         kind: 'left',
-        reason: 'all that the cluster may stop here has stopped, and the ring was asked to leave',
+        reason: 'all managed resources on this node have stopped, and the node is leaving the cluster',
       });
     } catch (error) {
-      this.#finish({ kind: 'ring-lost', reason: `the ring could not be asked to leave: ${String(error)}` });
+      this.#finish({ kind: 'ring-lost', reason: `could not ask the ring to leave the cluster: ${String(error)}` });
     }
   }
 
@@ -296,7 +296,10 @@ class Manager implements RunningManager {
     this.#advisor.close();
     for (const waiting of this.#submitted.values()) {
       waiting.reject(
-        new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', `the manager ended while the command was under way: ${end.reason}`),
+        new NyxError(
+          'NYX_CLUSTER_OUTCOME_UNKNOWN',
+          `the manager stopped while the command was in progress: ${end.reason}`,
+        ),
       );
     }
     this.#submitted.clear();
@@ -304,7 +307,7 @@ class Manager implements RunningManager {
   }
 
   async stop(): Promise<void> {
-    this.#finish({ kind: 'stopped', reason: 'it was asked to stop' });
+    this.#finish({ kind: 'stopped', reason: 'a stop was requested' });
     await this.#disk.settled();
     await this.#store.close();
   }
@@ -370,7 +373,7 @@ class Manager implements RunningManager {
     const versions = known.map(({ edition }) => edition.version).toReversed();
     throw new NyxError(
       'NYX_CLUSTER_UNKNOWN_VERSION',
-      `the configuration of version ${version} is not kept; kept are ${versions.join(', ')}`,
+      `version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
     );
   }
 
@@ -428,7 +431,7 @@ class Manager implements RunningManager {
     const model = this.#core.schedulerModel();
     if (model === null) {
       const { reason } = this.#core.status().manager;
-      throw new NyxError('NYX_CLUSTER_NOT_READY', `this node does not know the cluster yet: ${reason}`);
+      throw new NyxError('NYX_CLUSTER_NOT_READY', `this node does not have the cluster state yet: ${reason}`);
     }
     return model;
   }
@@ -441,7 +444,7 @@ class Manager implements RunningManager {
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
     }
-    if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the manager has ended');
+    if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
     return this.#send(command, asker);
   }
 

@@ -35,14 +35,18 @@ export async function readOrigin(options: OriginOptions): Promise<Origin> {
   if (!reading.ok) throw new NyxError(reading.refusal.code, reading.refusal.message, reading.refusal);
   const settings = settingsOfHost(reading.configuration, hostName);
   if (!settings) {
-    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `this host (${hostName}) is not among the nodes of ${path}`);
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `this host (${hostName}) is not listed under nodes in ${path}`);
   }
   const { store, recovered } = await StateStore.open(options.stateDirectory);
   if (recovered.tornBytes > 0) {
-    log.log('warn', 'the end of the state log was cut off by a crash', { bytes: recovered.tornBytes });
+    log.log('warn', 'ignored an incomplete record that a crash left at the end of the state log', {
+      bytes: recovered.tornBytes,
+    });
   }
   if (recovered.damagedBytes > 0) {
-    log.log('error', 'a part of the state log is damaged; what came later was read', { bytes: recovered.damagedBytes });
+    log.log('error', 'skipped a corrupt part of the state log and read the records after it', {
+      bytes: recovered.damagedBytes,
+    });
   }
   const file = { path, digest: reading.digest, document: reading.document };
   return { file, settings, store, recovered: recovered.state, boot: await nameOfBoot(options) };
@@ -65,7 +69,10 @@ async function nameOfBoot({ runDirectory, random, log }: OriginOptions): Promise
     await mkdir(runDirectory, { recursive: true });
     await writeFile(path, `${name}\n`);
   } catch (error) {
-    log.log('warn', 'the next manager will take this host for one that has booted', { path, reason: String(error) });
+    log.log('warn', 'could not save the boot ID; the next manager will assume that this host has rebooted', {
+      path,
+      reason: String(error),
+    });
   }
   return name;
 }

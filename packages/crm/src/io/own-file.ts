@@ -59,7 +59,7 @@ export class OwnFile {
       if (text === this.#text) onDigest(digest);
     } catch (error) {
       if (this.#isClosed || text !== this.#text) return;
-      log.log('warn', 'the configuration file of this node could not be compared with the one in force', {
+      log.log('warn', 'could not compare the local configuration file with the current configuration', {
         reason: String(error),
       });
       this.#text = undefined;
@@ -73,12 +73,12 @@ export class OwnFile {
    * Returns `stays` without writing if an operator has edited the file, or if the change needs a restart or a manual
    * reload. A status warning then explains what to do. Rejects if the write fails.
    */
-  async follow([inForce, ...earlier]: readonly KeptDocument[]): Promise<'in force already' | 'followed' | 'stays'> {
+  async follow([inForce, ...earlier]: readonly KeptDocument[]): Promise<'up-to-date' | 'followed' | 'stays'> {
     const { path, mayFollow, log } = this.#options;
     const text = await readFile(path, 'utf8').catch(() => null);
     if (text === null || inForce === undefined) return 'stays';
     const { document, version } = takenFrom(text);
-    if (await this.#saysTheSame(document, inForce)) return 'in force already';
+    if (await this.#saysTheSame(document, inForce)) return 'up-to-date';
     const isEdition = earlier.some((edition) => edition.document === document);
     if (!isEdition && !(await this.#saysTheSame(document, earlier[0]))) return 'stays';
     if (!(await mayFollow(document, inForce.document))) return 'stays';
@@ -89,7 +89,7 @@ export class OwnFile {
     // The file differs only in comments or layout. Keep a backup, because the operator may want those back.
     if (!isEdition) await replaceFile(`${target}.before`, text, mode);
     await replaceFile(target, version === null ? next.document : withVersion(next), mode);
-    log.log('info', 'the configuration file of this node says what is in force', { path, version: next.version });
+    log.log('info', 'updated the local configuration file to the current version', { path, version: next.version });
     await this.#read();
     return 'followed';
   }

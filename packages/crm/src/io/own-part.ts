@@ -61,7 +61,7 @@ export class OwnPart {
       setTimeout(() => {
         if (this.#configuration === configuration) this.#insist(before, configuration, editions);
       }, RETRY_MS).unref();
-      this.#options.log.log('warn', 'this node does not go by the configuration in force', {
+      this.#options.log.log('warn', 'could not apply the current configuration to the local file and ring', {
         reason: isNyxError(error) ? `${error.message} (${error.code})` : String(error),
       });
     });

@@ -64,7 +64,7 @@ const listening = (server: Server, path: string): Promise<void> =>
 async function serve(socket: Socket, answer: (call: ProgramCall) => Promise<ProgramAnswer>, log: Log): Promise<void> {
   const call = await readCall(socket);
   if ('problem' in call) {
-    log.log('warn', 'a call of an agent was not understood', { reason: call.problem });
+    log.log('warn', 'received a malformed request from an agent', { reason: call.problem });
     socket.destroy();
     return;
   }
@@ -88,7 +88,7 @@ async function readCall(socket: Socket): Promise<ProgramCall | { readonly proble
     for await (const chunk of socket.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       received = Buffer.concat([received, chunk]);
       const expected = received.length < 4 ? 0 : received.readUInt32BE(0);
-      if (expected > CALL_BYTES_MAX) return { problem: `it has ${expected} bytes` };
+      if (expected > CALL_BYTES_MAX) return { problem: `the request is too large (${expected} bytes)` };
       if (received.length >= 4 && received.length - 4 >= expected) {
         socket.setTimeout(0);
         return callIn(received.subarray(4, 4 + expected));
@@ -97,19 +97,20 @@ async function readCall(socket: Socket): Promise<ProgramCall | { readonly proble
   } catch (error) {
     return { problem: String(error) };
   }
-  return { problem: 'it ended too early' };
+  return { problem: 'the request is truncated' };
 }
 
 function callIn(bytes: Buffer): ProgramCall | { readonly problem: string } {
   const texts: string[] = [];
   for (let at = 0; at < bytes.length; ) {
     const length = bytes.length - at < 4 ? Number.POSITIVE_INFINITY : bytes.readUInt32BE(at);
-    if (at + 4 + length > bytes.length) return { problem: 'a text in it is longer than all of it' };
+    if (at + 4 + length > bytes.length) return { problem: 'a string extends beyond the end of the request' };
     texts.push(bytes.toString('utf8', at + 4, at + 4 + length));
     at += 4 + length;
   }
   const [format, resource, program, ...words] = texts;
-  if (format !== FORMAT) return { problem: `its form has the version ${format}; this one knows ${FORMAT}` };
-  if (resource === undefined || program === undefined) return { problem: 'it names no program' };
+  if (format !== FORMAT)
+    return { problem: `unsupported request format ${format}; this release supports format ${FORMAT}` };
+  if (resource === undefined || program === undefined) return { problem: 'the request has no command name' };
   return { resource, program, words };
 }

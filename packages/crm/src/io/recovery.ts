@@ -25,10 +25,13 @@ export function refuseUnlessSilent({ absent, blockedBy }: Recovery, off: readonl
   const other = off.find((name) => !absent.some((node) => node.name === name));
   if (other !== undefined) {
     const what = blockedBy === null ? '' : `; ${blockedBy}`;
-    throw new NyxError('NYX_CLUSTER_NOTHING_TO_RECOVER', `nothing waits for the word that ${other} is off${what}`);
+    throw new NyxError(
+      'NYX_CLUSTER_NOTHING_TO_RECOVER',
+      `the cluster is not waiting for confirmation that ${other} is powered off${what}`,
+    );
   }
   const answering = absent.filter(({ name, answers }) => off.includes(name) && answers !== null);
   if (answering.length === 0) return;
-  const evidence = answering.map(({ name, answers }) => `${name} is not off: ${answers}`).join('; ');
+  const evidence = answering.map(({ name, answers }) => `${name} is not powered off: ${answers}`).join('; ');
   throw new NyxError('NYX_CLUSTER_PEER_ANSWERS', evidence, { data: { nodes: answering.map(({ name }) => name) } });
 }

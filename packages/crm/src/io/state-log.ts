@@ -60,9 +60,9 @@ export class StateLog {
   recover(bytes: Buffer, name: string): Recovered | null {
     if (bytes.length < HEADER_BYTES) return null;
     const format = bytes[MAGIC.length];
-    if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is no state log of Nyx`);
+    if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is not a Nyx state log`);
     if (format !== STATE_FORMAT) {
-      throw unreadable(`${name} has format ${format}; this version knows ${STATE_FORMAT}`);
+      throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
     }
     const { records, end, damagedBytes } = readRecords(bytes);
     this.#sizeBytes = end;

@@ -119,7 +119,7 @@ export class StateStore {
 async function writeAll(file: FileHandle, { bytes, atByte }: LogWrite): Promise<void> {
   for (let done = 0; done < bytes.length; ) {
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, atByte + done);
-    if (bytesWritten === 0) throw new Error(`the disk took ${done} of ${bytes.length} bytes`);
+    if (bytesWritten === 0) throw new Error(`only ${done} of ${bytes.length} bytes could be written`);
     done += bytesWritten;
   }
 }

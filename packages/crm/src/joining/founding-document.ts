@@ -8,13 +8,15 @@ export interface Founder {
 }
 
 export const foundingDocument = ({ cluster, node, links }: Founder): string => `\
-# The configuration of this cluster. Change it with nyxctl edit, on any node: this file follows by itself.
-# What can stand here: man nyxctl, and nyxctl config schema for editors.
+# Cluster configuration. Change it with nyxctl edit on any node; Nyx then updates this file automatically.
+# For the available keys, see man nyxctl. For editor completion, see nyxctl config schema.
 cluster: ${cluster}
+
 nodes:
-  # One address for each link; the first one is used while it works.
+  # One address per link. The first link is used as long as it works.
   ${node}: { id: 1, links: [${links.map(({ address }) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}] }
-# What switches a node off that has fallen silent, before others go on with what it ran: nyxctl fence add.
-# While this says unfenced nothing does, and a service may run on two nodes at once.
+
+# Fencing powers off an unreachable node before its resources fail over. Add a device with nyxctl fence add.
+# While this is set to unfenced, fencing is disabled and a service can run on two nodes at once.
 fencing: unfenced
 `;

@@ -65,15 +65,16 @@ const OVER_ANOTHER: ReadonlySet<string> = new Set([
 const isWireless = (name: string): boolean => /^(wl|ww)/.test(name);
 
 function fault(each: HostInterface, all: readonly HostInterface[]): string | null {
-  if (each.isLoopback) return 'leads nowhere else';
-  if (each.partOf !== null) return `is a part of ${each.partOf}`;
-  if (!each.isConnected) return 'has no connection';
-  if (each.kind !== null && OVER_ANOTHER.has(each.kind)) return 'goes over another network, and fails with it';
-  if (isWireless(each.name)) return 'is wireless, and loses what a link cannot do without';
+  if (each.isLoopback) return 'is a loopback interface';
+  if (each.partOf !== null) return `is a member of ${each.partOf}`;
+  if (!each.isConnected) return 'is down or has no carrier';
+  if (each.kind !== null && OVER_ANOTHER.has(each.kind))
+    return 'is a tunnel and would fail with the underlying network';
+  if (isWireless(each.name)) return 'is wireless and too unreliable for a link';
   if (each.kind !== 'bridge') return null;
   const ports = all.filter(({ partOf }) => partOf === each.name);
   const isWithinHost = ports.every(({ kind }) => kind !== null && WITHIN_HOST.has(kind));
-  return isWithinHost ? 'ends within this host' : null;
+  return isWithinHost ? 'is a host-internal bridge' : null;
 }
 
 /** Returns the interface's permanent address, preferring IPv4. */
@@ -95,9 +96,9 @@ export function fitNetworks(interfaces: readonly HostInterface[]): FitNetworks {
     const same = address && fit.find((taken) => isSameNetwork(taken, address));
     const reason =
       fault(each, interfaces) ??
-      (address === null ? 'has no address that lasts' : null) ??
-      (same ? `is in the network of ${same.interfaceName}, and fails with it` : null) ??
-      (fit.length === LINKS_MAX ? `is one more than the ${LINKS_MAX} links that there can be` : null);
+      (address === null ? 'has no permanent address' : null) ??
+      (same ? `is on the same network as ${same.interfaceName}, so it adds no redundancy` : null) ??
+      (fit.length === LINKS_MAX ? `exceeds the limit of ${LINKS_MAX} links` : null);
     if (reason !== null) unfit.push({ interfaceName: each.name, reason });
     else if (address) fit.push(address);
   }

@@ -69,7 +69,10 @@ function commonLinks(
     const own = newcomer.links;
     if (own.length === all.length && own.every((address) => parseAddress(address)?.usable))
       return { own, staying: all };
-    throw refuse(`${newcomer.name} names ${own.length} addresses for ${all.length} links`, 'Name one for each link.');
+    throw refuse(
+      `${newcomer.name} needs one valid address for each of the ${all.length} links, but gave ${own.length}`,
+      'Specify one IP address per link.',
+    );
   }
   const found = all.map((link) =>
     addressOn(
@@ -97,8 +100,8 @@ export function withNewcomer(documents: readonly string[], newcomer: JoiningNode
   const [document = ''] = documents;
   const { name } = newcomer;
   if (!isNodeName(name)) {
-    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `${name} cannot be the name of a node`, {
-      remedy: 'Give the host a name of letters, digits and hyphens: hostnamectl hostname NAME',
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `${name} is not a valid node name`, {
+      remedy: 'Set a host name that has only letters, digits and hyphens: hostnamectl hostname NAME',
     });
   }
   const nodes = nodesIn(document);

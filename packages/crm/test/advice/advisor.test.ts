@@ -24,8 +24,8 @@ const document = (key = '/key'): string =>
 const check = (advisor: Advisor, caller: string, text = document()) =>
   advisor.ask(caller, 'check', () => [text, 'nyx.yaml', null]);
 
-describe('the advisor', () => {
-  it('answers, and hands on what a question is refused for', async () => {
+describe('the query worker', () => {
+  it('answers queries and passes their errors on', async () => {
     const advisor = advisorWith();
     expect(await check(advisor, 'a')).toEqual({ valid: true, problems: [] });
     const unready = () => {
@@ -35,7 +35,7 @@ describe('the advisor', () => {
     expect(await check(advisor, 'a', 'colour: blue')).toMatchObject({ valid: false });
   });
 
-  it('plans a change on a copy of the state, and says what is wrong with the document instead where it has mistakes', async () => {
+  it('plans a change on a copy of the state, and returns the errors of an invalid configuration', async () => {
     const advisor = advisorWith();
     const version = { sequence: 1, digest: 'd', predecessor: '', ring: '1.1', author: 'a', by: 'a', at: '' };
     const state = { ...emptyState(), document: document(), version };
@@ -52,10 +52,10 @@ describe('the advisor', () => {
   });
 
   it.each([
-    ['takes too long', '/endless', { workMs: 2000 }, 'more than 2 s of work'],
-    ['hangs', '/hanging', { hangMs: 1000 }, 'more than 1 s'],
-    ['takes too much memory', '/heavy', { heapMegabytes: 64, workMs: 60_000 }, 'more than 64 MB'],
-  ])('gives up a question that %s, and answers the next one', async (_, file, limits, reason) => {
+    ['takes too long', '/endless', { workMs: 2000 }, '(2 s of CPU time)'],
+    ['hangs', '/hanging', { hangMs: 1000 }, '(1 s)'],
+    ['takes too much memory', '/heavy', { heapMegabytes: 64, workMs: 60_000 }, '(64 MB of memory)'],
+  ])('cancels a query that %s, and answers the next one', async (_, file, limits, reason) => {
     const advisor = advisorWith(limits);
     const costly = check(advisor, 'a', document(file));
     const next = check(advisor, 'b');
@@ -66,17 +66,17 @@ describe('the advisor', () => {
     expect(await next).toMatchObject({ valid: true });
   });
 
-  it('does not take work, or waiting for a processor, for hanging', async () => {
+  it('does not count CPU time or waiting for a CPU as a hang', async () => {
     expect(await check(advisorWith({ hangMs: 700 }), 'a', document('/laborious'))).toMatchObject({ valid: true });
   });
 
-  it('does not take a slow start of its thread for hanging', async () => {
+  it('does not count a slow thread start as a hang', async () => {
     const program = `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500); await import('${PROGRAM}');`;
     const advisor = advisorWith({ hangMs: 1000 }, new URL(`data:text/javascript,${encodeURIComponent(program)}`));
     expect(await check(advisor, 'a', document('/laborious'))).toMatchObject({ valid: true });
   });
 
-  it('has a change wait for no file that cannot be looked at, and refuses its mistakes all the same', async () => {
+  it('does not let a hung file system block a change, and still rejects an invalid configuration', async () => {
     const advisor = advisorWith({ hangMs: 1000 });
     const submit = (text: string) =>
       refuseMistakes(advisor, 'a', { document: text, origin: 'nyx.yaml' }, () => check(advisor, 'a', text));
@@ -86,7 +86,7 @@ describe('the advisor', () => {
     });
   });
 
-  it('lets no caller ask without end, and tells everybody who waits when the manager ends', async () => {
+  it("limits each caller's queue, and rejects all pending queries when the manager stops", async () => {
     const advisor = advisorWith();
     const asked = Array.from({ length: 9 }, () => check(advisor, 'a', document('/endless')));
     const answers = Promise.allSettled(asked);
@@ -97,7 +97,7 @@ describe('the advisor', () => {
     await expect(check(advisor, 'b')).rejects.toMatchObject({ code: 'NYX_CLUSTER_NOT_READY' });
   });
 
-  it('ends its thread when nobody asks, and starts another for the next question', async () => {
+  it('stops its thread when idle and starts a new one for the next query', async () => {
     const advisor = advisorWith({ idleMs: 1 });
     // Threads from earlier tests may still be exiting, so track this thread instead of counting them.
     const started = once(process, 'worker');
@@ -108,8 +108,8 @@ describe('the advisor', () => {
   });
 });
 
-describe('turns', () => {
-  it('nobody waits for more than one question of each other caller', () => {
+describe('the round-robin queue', () => {
+  it('makes a caller wait for at most one query from each other caller', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 30 }), (callers) => {
         const turns = new CallerTurns<string>();

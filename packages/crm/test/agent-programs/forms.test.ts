@@ -45,7 +45,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['crm_resource --list-operations -N alpha | grep web_start', /^web\t\(ocf:heartbeat:nginx\).*: complete\n$/],
     ['crm_simulate -Ls', 'Transition Summary:\n'],
   ],
-  'controld, of Pacemaker': [
+  'controld (Pacemaker)': [
     ['stonith_admin -H \'*\' --output-as xml | grep -q "extended-status=\\"pending\\""', '', 1],
     ['stonith_admin --history=beta --output-as=xml | grep -c "<list name=.*count=\\"0\\""', '1\n'],
     ['crm_mon --output-as=xml --exclude=all --include=options | grep -c "<cluster_options"', '1\n'],
@@ -184,13 +184,13 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['crm_resource --resource=$OCF_RESOURCE_INSTANCE --utilization --delete-parameter=cpu', ''],
     ['crm_attribute --type nodes --node alpha -n cores -G -q', '', NOT_SET],
   ],
-  'drbd, of its own package': [
+  'drbd (drbd-utils)': [
     ['crm_master -Q -l reboot -v 10000', ''],
     ['crm_master -q -l reboot -G', '10000\n'],
     ['crm_resource --resource web --locate', 'resource web is running on: alpha\n'],
     ['crm_master -l reboot -D', ''],
   ],
-  'drbd-attr, of the same package': [
+  'drbd-attr (drbd-utils)': [
     ['attrd_updater -n drbd-promotion-score --update-both "STARTED at 2026-01-01" --delay 0', ''],
     ['attrd_updater -n drbd-promotion-score-r0 --update-both 10100 --delay 1', ''],
     ['crm_attribute --lifetime reboot --query --name drbd-promotion-score --quiet', 'STARTED at 2026-01-01\n'],
@@ -202,7 +202,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
     ['attrd_updater -n drbd-promotion-score-r0 --delete', ''],
     ['attrd_updater -n drbd-promotion-score-r0 --update-delay --delay 0', ''],
   ],
-  'PostgreSQL Automatic Failover, of its own package': [
+  'PostgreSQL Automatic Failover': [
     ['crm_master --lifetime forever --quiet --update 1001', ''],
     ['crm_master --lifetime forever --node "alpha" --quiet --get-value', '1001\n'],
     ['attrd_updater --private --lifetime reboot --name lsn_location-web --update "1#50331744"', ''],
@@ -215,7 +215,7 @@ const CALLS: Readonly<Record<string, readonly Step[]>> = {
   ],
 };
 
-describe('what agents call', () => {
+describe('Pacemaker commands used by agents', () => {
   const bed = new ProgramBed(['alpha', 'beta'], document());
 
   beforeAll(async () => {
@@ -242,12 +242,12 @@ describe('what agents call', () => {
     }
   });
 
-  it('takes any other name for an attribute', async () => {
+  it('accepts an attribute name that is also a JavaScript object property', async () => {
     const { exitCode } = await bed.run('alpha', 'crm_attribute -n constructor -v 5 -l reboot');
     expect(exitCode).toBe(0);
   });
 
-  it('tells the feature set that agents have in their environment', async () => {
+  it('reports the same feature set that agents get in their environment', async () => {
     const { stdout } = await bed.run('alpha', 'cibadmin --query | head -n 1');
     expect(stdout).toContain(`crm_feature_set="${FEATURE_SET}"`);
   });
@@ -264,7 +264,7 @@ describe('what agents call', () => {
     ['crm_resource --resource web -p port -v 80', '--utilization'],
     ['stonith_admin --list-installed', '--list-installed'],
     ["stonith_admin --history '*'", 'nyxctl events'],
-  ])('a form that has no answer is refused by name: %s', async (line, words) => {
+  ])('rejects an unsupported call and names the problem: %s', async (line, words) => {
     const { exitCode, stderr } = await bed.run('alpha', line);
     expect([exitCode, stderr]).toEqual([64, expect.stringContaining(words)]);
   });

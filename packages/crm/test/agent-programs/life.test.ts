@@ -8,9 +8,9 @@ import { ProgramBed } from './program-bed.ts';
 
 const STATEFUL = '/usr/lib/ocf/resource.d/heartbeat/Stateful';
 const hasStateful = existsSync(STATEFUL);
-if (!hasStateful) console.log(`the agent Stateful is not tried: ${STATEFUL} is not installed`);
+if (!hasStateful) console.log(`skipping the Stateful agent test: ${STATEFUL} is not installed`);
 
-describe('a call of an agent', () => {
+describe('a command called by an agent', () => {
   const bed = new ProgramBed(['alpha', 'beta'], document());
 
   beforeAll(async () => {
@@ -26,7 +26,7 @@ describe('a call of an agent', () => {
   afterAll(() => bed.close());
 
   it.skipIf(!hasStateful)(
-    'of a promotable one writes scores that it reads at once, and the other node too',
+    'writes promotion scores that are readable locally at once, and on the other node soon after',
     async () => {
       const score = (node: string): Promise<string> =>
         bed.run(node, 'crm_attribute -p web -N alpha -G -q').then(({ stdout }) => stdout.trim());
@@ -48,7 +48,7 @@ describe('a call of an agent', () => {
     },
   );
 
-  it('reaches a socket that only its user may connect to, which ignores what is no call', async () => {
+  it('uses an owner-only socket that ignores malformed requests', async () => {
     expect(statSync(bed.socketOf('alpha')).mode & 0o777).toBe(0o600);
     for (const nonsense of ['GET / HTTP/1.1\r\n\r\n', '\0\0\0\x04\0\0\0\x09', '\0\0']) {
       const socket = connect(bed.socketOf('alpha'));
@@ -64,7 +64,7 @@ describe('a call of an agent', () => {
     expect((await bed.run('alpha', 'crm_node -n')).stdout).toBe('alpha\n');
   });
 
-  it('gets what it was called with, whatever that is', async () => {
+  it('preserves arbitrary argument values', async () => {
     const value = `two words, "quotes" & <tags>\nand a line, ${'ü'.repeat(5000)}`;
     await bed.run('alpha', 'crm_attribute -n text -N alpha -v "$VALUE"', { VALUE: value });
     expect((await bed.run('alpha', 'crm_attribute -n text -N alpha -G -q')).stdout).toBe(`${value}\n`);
@@ -72,7 +72,7 @@ describe('a call of an agent', () => {
     expect(stdout).toContain('value="two words, &quot;quotes&quot; &amp; &lt;tags&gt;&#10;and a line, üü');
   });
 
-  it('waits for a manager that is being started again, and is answered by it', async () => {
+  it('waits for a restarting manager and gets its answer', async () => {
     await bed.silence('alpha');
     const written = bed.run('alpha', 'crm_attribute -p web -v 42 && crm_attribute -p web -G -q');
     await bed.killManager('alpha');
@@ -81,14 +81,14 @@ describe('a call of an agent', () => {
     expect(await written).toEqual({ exitCode: 0, stdout: '42\n', stderr: '' });
   });
 
-  it('fails with the words that agents look for where no manager comes', async () => {
+  it('fails with "not connected" if no manager is running', async () => {
     await bed.silence('beta');
     const { exitCode, stderr } = await bed.run('beta', 'crm_resource -Q -r web -z -g cpu');
     expect([exitCode, stderr]).toEqual([102, expect.stringContaining('not connected')]);
     await bed.listen('beta');
   });
 
-  it('isolates a node, and not again where that has just been done', async () => {
+  it('fences a node, but not again within the tolerance period', async () => {
     await reached(
       () => bed.manager('alpha').status().settled,
       () => bed.describe(),

@@ -21,7 +21,7 @@ resources: { gateway: { agent: ${PING}, parameters: { dampen: ${value} } } }
   return result.ok ? [] : result.errors.map(({ code }) => code);
 }
 
-test('a value must be of the kind that the agent asks for, unless its own default is of another kind', () => {
+test("a parameter must have its declared type, unless the agent's own default violates that type", () => {
   expect(problemsOf('1s', '5')).toEqual(['NYX_CONFIG_PARAMETER_VALUE']);
   expect(problemsOf('1s', '5s')).toEqual([]);
 });

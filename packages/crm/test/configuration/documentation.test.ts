@@ -20,13 +20,13 @@ const NAMED = ['web', 'database', 'report'];
 const dummy = (id: string): string => `  ${id}: { agent: ocf:heartbeat:Dummy }\n`;
 
 describe('docs/reference/configuration.md', () => {
-  test('shows a document without mistakes', () => {
+  test('has a valid complete example', () => {
     const [, document = ''] = /```yaml\n(.*?)```/s.exec(page) ?? [];
     const result = readConfiguration(document, 'docs/reference/configuration.md');
     expect(result.ok ? result.warnings : result.errors.map(({ rendered }) => rendered)).toEqual([]);
   });
 
-  test('shows parts of documents without mistakes', () => {
+  test('has valid partial examples', () => {
     const [, ...parts] = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, text = '']) => text);
     for (const part of parts) {
       const resources = part.includes('resources:') ? '' : `resources:\n${NAMED.map(dummy).join('')}`;
@@ -43,7 +43,7 @@ describe('docs/reference/configuration.md', () => {
     expect(stated).toEqual(Object.values(LIMITS));
   });
 
-  test('names every key', () => {
+  test('mentions every key', () => {
     expect([...new Set(keysOf(editorSchema()))].filter((key) => !page.includes(`\`${key}\``))).toEqual(['secret']);
     expect(page).toContain('{ secret: NAME }');
   });
@@ -60,7 +60,7 @@ fencing:
 `;
 
   test.each([...recipes.matchAll(/```yaml\n(.*?)```/gs)].map(([, document = '']) => document))(
-    'shows documents without mistakes: %s',
+    'has a valid example: %s',
     (document) => {
       const result = readConfiguration(nodes + document, 'docs/guides/recipes.md');
       expect(result.ok ? result.warnings : result.errors.map(({ rendered }) => rendered)).toEqual([]);

@@ -8,7 +8,7 @@ import { arbitraryConfiguration } from './arbitrary-configuration.ts';
 import { renderConfiguration } from './render-configuration.ts';
 
 describe('the schema for editors', () => {
-  test('accepts every document that Nyx writes', () => {
+  test('accepts every configuration that Nyx writes', () => {
     const validator = Compile(editorSchema());
     fc.assert(
       fc.property(arbitraryConfiguration, (configuration) => {
@@ -19,7 +19,7 @@ describe('the schema for editors', () => {
     );
   });
 
-  test('explains every key', () => {
+  test('has a description for every key', () => {
     const unexplained = (value: unknown): readonly string[] => {
       if (typeof value !== 'object' || value === null) return [];
       const keys = Object.entries((value as { properties?: Record<string, object> }).properties ?? {});
@@ -30,17 +30,17 @@ describe('the schema for editors', () => {
   });
 
   test.each([
-    ['a key that is not known', 'cluster: nyx\nnodes: { a: { id: 1, links: [10.0.0.1] } }\ncolour: blue\n'],
+    ['an unknown key', 'cluster: nyx\nnodes: { a: { id: 1, links: [10.0.0.1] } }\ncolour: blue\n'],
     [
       'a duration without a unit',
       'cluster: nyx\nnodes: { a: { id: 1, links: [10.0.0.1] } }\ndefaults: { operation-timeout: 20 }\n',
     ],
     ['a missing key', 'nodes: { a: { id: 1, links: [10.0.0.1] } }\n'],
     [
-      'what cannot be run yet',
+      'an unsupported resource type',
       'cluster: nyx\nnodes: { a: { id: 1, links: [10.0.0.1] } }\nresources: { d: { bundle: {} } }\n',
     ],
-  ])('refuses %s', (_, document) => {
+  ])('rejects %s', (_, document) => {
     expect(Compile(editorSchema()).Check(parse(document))).toBe(false);
   });
 });

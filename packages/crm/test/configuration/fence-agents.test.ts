@@ -18,7 +18,7 @@ const errorsOf = (...devices: readonly string[]) =>
 
 const BOTH = 'targets: [alpha, beta]';
 
-describe('a device that cannot work', () => {
+describe('an unsafe fence device', () => {
   const cases: readonly (readonly [string, ...string[]])[] = [
     ['sbd daemon', `sbd, ${BOTH}`],
     ['sbd daemon', 'sbd, targets: [alpha]', 'ipmilan, targets: [alpha], with: [d0]'],
@@ -50,7 +50,7 @@ describe('a device that cannot work', () => {
     ['restores', `heuristics_ping, ${BOTH}, action: reboot, with: [d1]`, `ifmib, ${BOTH}`],
   ];
 
-  it.each(cases)('is refused with the reason "%s": %s', (reason, ...devices) => {
+  it.each(cases)('is rejected with the reason "%s": %s', (reason, ...devices) => {
     expect(errorsOf(...devices)[0]).toMatchObject({
       code: 'NYX_CONFIG_UNSAFE_FENCE_DEVICE',
       line: 6,
@@ -58,7 +58,7 @@ describe('a device that cannot work', () => {
     });
   });
 
-  it('does not keep a committed configuration from being read', () => {
+  it('does not prevent a committed configuration from being read', () => {
     for (const [, ...devices] of cases) expect(readDocument(documentWith(...devices), 'stored').ok).toBe(true);
   });
 });
@@ -79,7 +79,7 @@ it.each<readonly string[]>([
   [`kdump, ${BOTH}`, `virsh, ${BOTH}`],
   [`heuristics_ping, ${BOTH}, with: [d1]`, `virsh, ${BOTH}`],
   [`virsh, ${BOTH}, with: [d1]`, `compute, ${BOTH}`],
-])('a device that works is accepted: %s', (...devices) => {
+])('a safe fence device is accepted: %s', (...devices) => {
   expect(errorsOf(...devices)).toEqual([]);
 });
 
@@ -89,13 +89,16 @@ it.each([`apc, targets: [not_a_host]`, `apc, targets: 7`])('a malformed device g
 
 const MANUALS = '/usr/share/man/man8';
 
-it.skipIf(!existsSync(`${MANUALS}/fence_ipmilan.8.gz`))('every installed agent without plugs takes one target', () => {
-  // The fence agent library adds `port_as_ip` to agents that declare no plug. These two agents use the plug anyway.
-  const usePlug = ['powerman', 'vmware'];
-  const withoutPlugs = readdirSync(MANUALS)
-    .flatMap((name) => /^fence_(.*)\.8\.gz$/.exec(name)?.[1] ?? [])
-    .filter((agent) => gunzipSync(readFileSync(`${MANUALS}/fence_${agent}.8.gz`)).includes('port_as_ip'))
-    .filter((agent) => !usePlug.includes(agent));
-  expect(withoutPlugs).toContain('ipmilan');
-  expect(withoutPlugs.filter((agent) => errorsOf(`${agent}, ${BOTH}`).length === 0)).toEqual([]);
-});
+it.skipIf(!existsSync(`${MANUALS}/fence_ipmilan.8.gz`))(
+  'every installed agent without plugs is limited to one target',
+  () => {
+    // The fence agent library adds `port_as_ip` to agents that declare no plug. These two agents use the plug anyway.
+    const usePlug = ['powerman', 'vmware'];
+    const withoutPlugs = readdirSync(MANUALS)
+      .flatMap((name) => /^fence_(.*)\.8\.gz$/.exec(name)?.[1] ?? [])
+      .filter((agent) => gunzipSync(readFileSync(`${MANUALS}/fence_${agent}.8.gz`)).includes('port_as_ip'))
+      .filter((agent) => !usePlug.includes(agent));
+    expect(withoutPlugs).toContain('ipmilan');
+    expect(withoutPlugs.filter((agent) => errorsOf(`${agent}, ${BOTH}`).length === 0)).toEqual([]);
+  },
+);

@@ -1,5 +1,5 @@
 /**
- * Each `golden/NAME.yaml` contains one error, described in its first line. `golden/NAME.txt` is the expected message.
+ * Each `golden/NAME.yaml` contains one error, described in its first line. `golden/NAME.txt` is the expected message. `vitest -u` rewrites those files; review the diff before committing.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,14 +21,14 @@ function problemsOf(name: string) {
 /** Codes without a golden file: the input is too large, or only an edit or a new configuration triggers them. */
 const SHOWN_ELSEWHERE = ['NYX_CONFIG_TOO_LARGE', 'NYX_CONFIG_NOT_EDITED', 'NYX_CONFIG_UNSAFE_FENCE_DEVICE'];
 
-describe('messages about a configuration', () => {
+describe('validation messages', () => {
   test.each(names)('%s', async (name) => {
     const problems = problemsOf(name);
     const whole = `${problems.map(({ rendered }) => rendered).join('\n\n')}\n`;
     await expect(whole).toMatchFileSnapshot(join(GOLDEN, `${name}.txt`));
   });
 
-  test.each(names.filter((name) => name !== 'several-mistakes'))('%s has one message for its one mistake', (name) => {
+  test.each(names.filter((name) => name !== 'several-errors'))('%s produces exactly one message', (name) => {
     expect(problemsOf(name).map(({ code }) => code)).toHaveLength(1);
   });
 
@@ -38,12 +38,12 @@ describe('messages about a configuration', () => {
     expect(codes.filter((code) => !shown.has(code) && !SHOWN_ELSEWHERE.includes(code))).toEqual([]);
   });
 
-  test('several mistakes are told in the order of their places', () => {
-    const places = problemsOf('several-mistakes').map(({ line, column }) => line * 1000 + column);
+  test('several errors are sorted by position', () => {
+    const places = problemsOf('several-errors').map(({ line, column }) => line * 1000 + column);
     expect(places).toEqual(places.toSorted((left, right) => left - right));
   });
 
-  test('a message begins with file, line and column, and ends with the remedy', () => {
+  test('a message begins with file, line and column, and ends with the fix', () => {
     for (const { file, line, column, code, remedy, rendered } of names.flatMap(problemsOf)) {
       expect(rendered.split('\n')[0]).toMatch(new RegExp(`^${file}:${line}:${column}: (error|warning) ${code}$`));
       expect(rendered.split('\n').at(-1)).toBe(`  remedy:  ${remedy}`);

@@ -12,7 +12,7 @@ const orders = (count: number, order: (index: number) => string): string =>
   `constraints:\n${lines(count, (index) => `  - order: [${order(index)}]`)}\n`;
 const check = (document: string) => checkDocument(document, 'nyx.yaml', {});
 
-describe('a document', () => {
+describe('a configuration', () => {
   it.each([
     ['brackets', '['.repeat(900_000), 'nested too deeply'],
     ['lists within lists', `${'- '.repeat(400_000)}a`, 'nested too deeply'],
@@ -35,7 +35,7 @@ describe('a document', () => {
       HEAD + resources(200) + orders(5001, (index) => `res_${index % 199}, stop res_${Math.floor(index / 199)}`),
       '`constraints` has 5001 entries',
     ],
-  ])('with too many %s is refused', (_, document, message) => {
+  ])('with too many %s is rejected', (_, document, message) => {
     const { valid, problems } = check(document);
     expect([valid, problems.map((problem) => problem.message).join()]).toEqual([
       false,
@@ -44,18 +44,18 @@ describe('a document', () => {
   });
 
   it.each([
-    ['misspelt names', orders(2000, (index) => `res_${index}x, res_${index}y`)],
+    ['misspelled names', orders(2000, (index) => `res_${index}x, res_${index}y`)],
     [
       'circles',
       `${orders(1999, (index) => `res_${index}, res_${index + 1}`)}${lines(900, (index) => `  - order: [res_${1999 - index}, res_${index}]`)}`,
     ],
-  ])('with %s everywhere gets a hundred mistakes in a bounded answer', (_, constraints) => {
+  ])('with %s everywhere yields 100 errors in a response of bounded size', (_, constraints) => {
     const { problems } = check(HEAD + resources(2000) + constraints);
     expect(problems).toHaveLength(100);
     expect(JSON.stringify(problems).length).toBeLessThan(1_000_000);
   });
 
-  it('as large as may be is accepted', () => {
+  it('of the maximum size is accepted', () => {
     expect(
       check(HEAD + resources(LIMITS.resources) + orders(1999, (index) => `res_${index}, res_${index + 1}`)),
     ).toEqual({ valid: true, problems: [] });

@@ -26,16 +26,16 @@ function read(document: string | Uint8Array) {
   }
 }
 
-describe('reading any document', () => {
-  test('no text makes it throw', () => {
+describe('parsing a configuration', () => {
+  test('never throws on arbitrary text', () => {
     fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 400 }), read), { numRuns: 100 });
   });
 
-  test('no bytes make it throw', () => {
+  test('never throws on arbitrary bytes', () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 400 }), read), { numRuns: 100 });
   });
 
-  test('no text made of the signs of YAML makes it throw', () => {
+  test('never throws on random YAML punctuation', () => {
     const signs = fc.constantFrom(
       '{',
       '}',
@@ -76,7 +76,7 @@ describe('reading any document', () => {
     );
   });
 
-  test('no damage to a document makes it throw', () => {
+  test('never throws on a corrupted valid file', () => {
     const damage = fc.tuple(
       fc.constantFrom(...documents),
       fc.nat(),
@@ -97,20 +97,20 @@ describe('reading any document', () => {
     ['brackets within brackets', '['.repeat(50_000)],
     ['mappings within mappings', `a: ${'{ a: '.repeat(25_000)}`],
     [
-      'a bomb of aliases',
+      'an alias bomb',
       `a: &a [x]\n${Array.from({ length: 40 }, (_, index) => `b${index}: &b${index} [*a, *a]`).join('\n')}`,
     ],
     ['a tab in the name of a parameter', 'resources: { r: { agent: ocf:heartbeat:IPaddr2, parameters: { i\t x } } }'],
     ['many keys', Array.from({ length: 10_000 }, (_, index) => `k${index}: 1`).join('\n')],
     ['a long key', `${'k'.repeat(500_000)}: 1`],
-    ['more than a configuration may hold', `# ${'x'.repeat(2_000_000)}`],
-  ])('%s are refused and nothing is exhausted', (_, document) => {
+    ['an oversized file', `# ${'x'.repeat(2_000_000)}`],
+  ])('rejects %s without exhausting the stack or memory', (_, document) => {
     read(document);
     expect(readConfiguration(document, 'nyx.yaml').ok).toBe(false);
   });
 });
 
-describe('writing and reading again', () => {
+describe('writing a configuration and parsing it again', () => {
   test('gives an equal configuration', () => {
     fc.assert(
       fc.property(arbitraryConfiguration, (configuration) => {
@@ -122,8 +122,8 @@ describe('writing and reading again', () => {
   });
 });
 
-describe('what follows from a configuration', () => {
-  test('every node finds its settings, and all nodes find the same shared ones', () => {
+describe('values derived from a configuration', () => {
+  test('every node finds its settings, and the shared settings are equal on all nodes', () => {
     fc.assert(
       fc.property(arbitraryConfiguration, (configuration) => {
         const settings = configuration.nodes.map(({ name }) => settingsOfHost(configuration, name));
@@ -134,7 +134,7 @@ describe('what follows from a configuration', () => {
     );
   });
 
-  test('a primitive has its own attributes, else those of its group or clone, else the defaults', () => {
+  test('a primitive inherits meta attributes from its group or clone, and then from the defaults', () => {
     fc.assert(
       fc.property(arbitraryConfiguration, (configuration) => {
         for (const { primitive, group, clone, meta } of placedPrimitives(configuration)) {

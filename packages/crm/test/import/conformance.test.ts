@@ -20,8 +20,8 @@ if (!existsSync(CASES))
 const sizeOf = ({ attributes, children }: XmlElement): number =>
   1 + Object.keys(attributes).length + children.reduce((sum, child) => sum + sizeOf(child), 0);
 
-describe.skipIf(!existsSync(CASES))('the documents of the conformance cases', () => {
-  it('become configurations that are planned alike', () => {
+describe.skipIf(!existsSync(CASES))('the CIBs of the conformance cases', () => {
+  it('produce the same plans after import', () => {
     const outcomes = readdirSync(CASES).map((name): string => {
       const expected = JSON.parse(readFileSync(join(CASES, name, 'expected.json'), 'utf8'));
       const cib = readFileSync(join(CASES, name, 'cib.xml'), 'utf8');

@@ -64,7 +64,7 @@ describe('two-node', () => {
     [{}, false],
     [{ quorum: DEVICE }, false],
     [{ nodeCount: 3, quorum: 'two_node: 1' }, false],
-  ])('is set only where Corosync uses it: %j', (cluster, twoNode) => {
+  ])('is set only if Corosync uses it: %j', (cluster, twoNode) => {
     expect(imported(cluster).configuration.quorum.twoNode).toBe(twoNode);
   });
 
@@ -73,7 +73,7 @@ describe('two-node', () => {
     [{ quorum: 'two_node: 0' }, true],
     [{ quorum: 'two_node: 1' }, false],
     [{ nodeCount: 3 }, false],
-  ])('is advised where the loss of either node stops the cluster: %j', (cluster, isAdvised) => {
+  ])('is recommended if losing either node would stop the cluster: %j', (cluster, isAdvised) => {
     expect(imported(cluster).changes.includes('the loss of either node stops the cluster')).toBe(isAdvised);
   });
 
@@ -84,14 +84,14 @@ describe('two-node', () => {
   });
 });
 
-it('a long token grows with the nodes, and delays both suspicion and fencing', () => {
+it('a long token timeout grows with the node count and delays both suspicion and fencing', () => {
   const { configuration, changes } = imported({ nodeCount: 4, totem: 'token: 30000\nconsensus: 50000' });
   expect(configuration.timing.values).toMatchObject({ suspicionTimeoutMs: 31_300, consensusTimeoutMs: 50_000 });
   expect(configuration.defaults.fencingGracePeriodMs).toBe(81_300);
   expect(changes).toContain('totem.token');
 });
 
-it('watchdog fencing of three nodes becomes self-fencing', () => {
+it('watchdog fencing with three nodes becomes self-fencing', () => {
   const { isComplete, configuration } = imported({ nodeCount: 3, options: DISKLESS });
   expect([isComplete, configuration.watchdog?.selfFencing]).toEqual([true, true]);
 });
@@ -134,7 +134,7 @@ it("the report does not contain Corosync's key", () => {
   expect(JSON.stringify(imported({ totem: 'key: c2VjcmV0' }).account)).not.toContain('c2VjcmV0');
 });
 
-it('a later remark about a resource does not hide that it blocks', () => {
+it('a later verdict for a resource does not hide a blocking one', () => {
   const rule = (id: string): string =>
     `<rule id="${id}" score="0"><expression id="${id}-e" attribute="a b" operation="eq" value="'&quot;"/></rule>`;
   const conditional = (element: string): string =>
@@ -221,6 +221,6 @@ it.each<readonly [string, OldCluster]>([
   ['a third node for watchdog fencing', { nodeCount: 3, options: DISKLESS, totem: 'token: 30000' }],
   ['two_node where quorum is ignored', { quorum: 'two_node: 1', options: { 'no-quorum-policy': 'ignore' } }],
   ['a host list for a BMC', { resources: primitive('a', 'stonith:fence_ipmilan', { pcmk_host_list: 'beta' }) }],
-])('following the advice completes the import: %s', (_, cluster) => {
+])('applying the suggested fix completes the import: %s', (_, cluster) => {
   expect(imported(cluster)).toMatchObject({ isComplete: true, blockers: '' });
 });

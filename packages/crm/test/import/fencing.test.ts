@@ -58,7 +58,7 @@ it.each<readonly [string, OldCluster]>([
       ),
     },
   ],
-])('a device blocks and is left out: %s', (reason, cluster) => {
+])('a device blocks the import and is left out: %s', (reason, cluster) => {
   const { isComplete, blockers, configuration } = imported(cluster);
   expect(blockers).toContain(reason);
   expect([isComplete, configuration.fencing.devices]).toEqual([false, []]);
@@ -73,7 +73,7 @@ it('a switch port stays off after fencing', () => {
   expect(imported({ resources: device('brocade') }).configuration.fencing.devices).toMatchObject([{ action: 'off' }]);
 });
 
-it('a device keeps a long fencing timeout of the cluster', () => {
+it('a device inherits a long cluster-wide fencing timeout', () => {
   const { configuration } = imported({ resources: device('azure_arm'), options: { 'stonith-timeout': '900s' } });
   expect(configuration.fencing.devices).toMatchObject([{ timeoutMs: 900_000 }]);
 });
@@ -103,6 +103,6 @@ it.each<readonly [string, boolean, OldCluster]>([
   ],
   ['with a missing outlet', false, { resources: outlets('a'), levels: [['alpha', 'a,b']] }],
   ['beside an outlet that no level uses', false, { resources: outlets('a', 'b', 'c'), levels: [['alpha', 'a,b']] }],
-])('levels of two power supplies %s are complete: %s', (_, isComplete, cluster) => {
+])('imports the fencing levels of two power supplies %s (complete: %s)', (_, isComplete, cluster) => {
   expect(imported(cluster)).toMatchObject({ isComplete, mistakes: [] });
 });

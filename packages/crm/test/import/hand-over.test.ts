@@ -61,41 +61,49 @@ const SAME: HandOverInput = {
 const PREFERS_BETA = '<rsc_location id="l" rsc="web" node="beta" score="100"/>';
 const STANDBY = '<instance_attributes id="a"><nvpair id="a-1" name="standby" value="on"/></instance_attributes>';
 
-describe('what runs changes hands', () => {
-  it.each(['Nyx', 'Pacemaker'] as const)('to %s, where both see the same and want nothing else', (to) => {
+describe('a handover', () => {
+  it.each(['Nyx', 'Pacemaker'] as const)('to %s is allowed if both see the same state and plan no changes', (to) => {
     expect(handOverObstacles({ ...SAME, to })).toEqual([]);
   });
 
   it.each<readonly [string, Partial<HandOverInput>, string]>([
-    ['Nyx sees it elsewhere', { status: statusWith(['beta']) }, 'web runs on alpha for Pacemaker, and on beta for Nyx'],
-    ['Nyx sees it nowhere', { status: statusWith([]) }, 'web runs on alpha for Pacemaker, and nowhere for Nyx'],
     [
-      'Nyx does not have it',
+      'Nyx sees the resource on another node',
+      { status: statusWith(['beta']) },
+      'web runs on alpha according to Pacemaker, but on beta according to Nyx',
+    ],
+    [
+      'Nyx sees the resource as stopped',
+      { status: statusWith([]) },
+      'web runs on alpha according to Pacemaker, but nowhere according to Nyx',
+    ],
+    [
+      'Nyx does not have the resource',
       { document: documentWith('', 'other'), status: statusWith([], 'other') },
-      'Pacemaker runs web on alpha, and Nyx has no such resource',
+      'Pacemaker runs web on alpha, but Nyx has no such resource',
     ],
     ['Nyx is not ready', { status: statusWith(['alpha'], 'web', 'joining') }, 'Nyx is not ready on beta'],
     [
-      'only one of them has a node in standby',
+      'a node is in standby in only one of the two',
       { cib: cibWith('', STANDBY) },
-      'beta is in standby for Pacemaker, and not for Nyx',
+      'beta is in standby in Pacemaker but not in Nyx',
     ],
     [
-      'Nyx would move it',
+      'Nyx would move the resource',
       { document: documentWith('defaults: { stickiness: 0 }\nconstraints: [{ locate: web, prefer: beta }]') },
       'Nyx would move web from alpha to beta',
     ],
     [
-      'Pacemaker would move it',
+      'Pacemaker would move the resource',
       { to: 'Pacemaker', cib: cibWith(PREFERS_BETA) },
       'Pacemaker would move web from alpha to beta',
     ],
     [
-      'Nyx would leave everything alone',
+      'Nyx would manage nothing',
       { document: documentWith('maintenance: true') },
-      'The configuration has Nyx leave everything alone',
+      'The Nyx configuration leaves all resources unmanaged',
     ],
-  ])('not where %s', (_case, otherwise, obstacle) => {
+  ])('is blocked if %s', (_case, otherwise, obstacle) => {
     expect(handOverObstacles({ ...SAME, ...otherwise })).toEqual([obstacle]);
   });
 });

@@ -15,7 +15,7 @@ const CIB = `<cib have-quorum="1"><configuration><crm_config/>
   </resources><constraints/>
 </configuration><status/></cib>`;
 
-it('their timeouts are taken over, and it is said that their on-fail is not', () => {
+it('imports the migration timeouts and reports that on-fail is dropped', () => {
   const { document, account } = importCluster({ cib: CIB, corosync: null, beside: false, nowMs: 0 });
   expect(document).toMatch(/migrate-to:[\s{]+timeout: 10min/);
   expect(document).toMatch(/migrate-from:[\s{]+timeout: 45s/);

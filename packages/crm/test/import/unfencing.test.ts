@@ -36,14 +36,14 @@ it.each([
   ['fence_scsi', '', ''],
   ['fence_scsi', '', pair('provides', 'unfencing')],
   ['fence_brocade', '', pair('provides', 'unfencing')],
-])('%s unfences nodes here too, and never lets one in at once', (agent, parameters, meta) => {
+])('%s is imported with unfencing and never with the reboot action', (agent, parameters, meta) => {
   const { account, fencing, resources } = imported(cibWith(agent, parameters, meta));
   expect(account.counts.blocking).toBe(0);
   expect(fencing.devices).toMatchObject([{ id: 'shared', unfence: true, action: 'off', targets: ['alpha', 'beta'] }]);
   expect(resources[0]?.meta.requires).toBe('unfencing');
 });
 
-it('the keys of a multipath device are the names that it has for nodes', () => {
+it('the reservation keys of a multipath device become its plugs', () => {
   const keys = pair('pcmk_host_argument', 'key') + pair('pcmk_host_map', 'alpha:a1;beta:b2');
   const { fencing } = imported(cibWith('fence_mpath', keys, ''));
   expect(fencing.devices).toMatchObject([{ unfence: true, plugs: { alpha: 'a1', beta: 'b2' } }]);

@@ -65,7 +65,7 @@ function slowDevices(kernel: KernelAnswer = 'silent') {
   return { runner, asked, fed, cancelled };
 }
 
-test('a check of a fence device that meets the one before is left out, and the next one runs', async () => {
+test('skips a device check while the previous one is running, and runs the next one', async () => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(check('10.0.0.1'));
   runner.carryOut(check('10.0.0.1'));
@@ -79,7 +79,7 @@ test('a check of a fence device that meets the one before is left out, and the n
   expect(fed[1]).toMatchObject({ working: false, reason: 'no answer (on alpha)' });
 });
 
-test('a device whose parameters have changed is asked anew, and only that answer counts', async () => {
+test('checks a device again after its parameters change, and uses only the new result', async () => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(check('10.0.0.1'));
   runner.carryOut(check('10.0.0.2'));
@@ -116,7 +116,7 @@ test.each([
   ['off', 'on', null],
   ['off', 'unknown', null],
 ] as const)(
-  'of a node whose two power supplies are %s and %s, %s says that it has no power',
+  'with two power supplies that are %s and %s, the level that reports the node as off is %s',
   async (left, right, offBy) => {
     const { runner, asked, fed } = slowDevices();
     runner.carryOut(askPower(level('left', 'right')));
@@ -127,7 +127,7 @@ test.each([
   },
 );
 
-test('the management board that died with its host is not waited for where the outlet says that it is off', async () => {
+test('does not wait for a dead BMC if the PDU reports the node as off', async () => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(askPower(level('board'), level('outlet')));
   await expect.poll(() => asked).toHaveLength(2);
@@ -135,7 +135,7 @@ test('the management board that died with its host is not waited for where the o
   await expect.poll(() => fed).toEqual([{ ...known, offBy: 'outlet', aliveMsAgo: 1000 }]);
 });
 
-test('a node whose kernel answers lives now, whatever its device says', async () => {
+test('treats a node whose kernel answers as alive, whatever its fence device reports', async () => {
   const { runner, asked, fed } = slowDevices('answers');
   runner.carryOut(askPower(level('board')));
   await expect.poll(() => asked).toHaveLength(1);
@@ -143,7 +143,7 @@ test('a node whose kernel answers lives now, whatever its device says', async ()
   await expect.poll(() => fed).toEqual([{ ...known, offBy: 'board', aliveMsAgo: 0 }]);
 });
 
-test('a node with two power supplies is isolated once both are off, and only then switched on again', async () => {
+test('fences a node with two power supplies once both are off, and only then powers it on again', async () => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'reboot', devices: [use('left'), use('right')] });
   const reached = (): readonly string[] => asked.map(({ request }) => `${request.device} ${request.action}`);
@@ -155,7 +155,7 @@ test('a node with two power supplies is isolated once both are off, and only the
   expect(fed[0]).toMatchObject({ succeeded: true, durationMs: 14_000 });
 });
 
-test('a node with two power supplies is not isolated by one of them', async () => {
+test('does not treat a node as fenced if only one of two power supplies is off', async () => {
   const { runner, asked, fed } = slowDevices();
   const devices = ['left', 'right'].map(use);
   runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices });
@@ -168,7 +168,7 @@ test('a node with two power supplies is not isolated by one of them', async () =
     .toMatchObject({ succeeded: false, reason: expect.stringContaining('no such outlet') });
 });
 
-test('a run whose target is isolated otherwise is ended, and nothing once it is over', async () => {
+test('cancels a fencing run in progress, and ignores the cancellation of a finished run', async () => {
   const { runner, asked, fed, cancelled } = slowDevices();
   runner.carryOut({ type: 'fence', run: 7, target: 'beta', action: 'off', devices: [use('left')] });
   await expect.poll(() => asked).toHaveLength(1);
@@ -184,25 +184,22 @@ test.each([
   ['Status: OFF', '', false],
   ['Status: ON', '', true],
   ['nothing', 'no such disk', true],
-])(
-  'a node of whose own access the device says %s isolates its peer unless it is cut off',
-  async (said, trouble, succeeded) => {
-    const { runner, asked, fed } = slowDevices();
-    runner.carryOut({
-      type: 'fence',
-      run: 1,
-      target: 'beta',
-      action: 'off',
-      devices: [use('left')],
-      ownAccess: [use('disk')],
-    });
-    await expect.poll(() => asked).toMatchObject([{ request: { action: 'status', target: 'alpha' } }]);
-    asked[0]?.end(trouble, 'unknown', said);
-    await expect.poll(() => asked.length + fed.length).toBe(2);
-    asked[1]?.end('');
-    await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded }]);
-  },
-);
+])('fences the peer unless this node is fabric-fenced itself (own status: %s)', async (said, trouble, succeeded) => {
+  const { runner, asked, fed } = slowDevices();
+  runner.carryOut({
+    type: 'fence',
+    run: 1,
+    target: 'beta',
+    action: 'off',
+    devices: [use('left')],
+    ownAccess: [use('disk')],
+  });
+  await expect.poll(() => asked).toMatchObject([{ request: { action: 'status', target: 'alpha' } }]);
+  asked[0]?.end(trouble, 'unknown', said);
+  await expect.poll(() => asked.length + fed.length).toBe(2);
+  asked[1]?.end('');
+  await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded }]);
+});
 
 const checkPower = (...devices: readonly string[]): AgentWork => ({
   type: 'check-power',
@@ -215,7 +212,7 @@ test.each([
   ['off', 'on', 'on'],
   ['unknown', 'unknown', 'on'],
   ['off', 'silent', null],
-] as const)('of a member whose two devices say %s and %s, the level says %s', async (left, right, word) => {
+] as const)('if two devices report %s and %s for a member, the level reports %s', async (left, right, word) => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(checkPower('left', 'right'));
   await expect.poll(() => asked.map(({ request }) => request.action)).toEqual(['status', 'status']);
@@ -230,7 +227,7 @@ const URGENT: readonly AgentWork[] = [
   { type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('board')] },
 ];
 
-test.each(URGENT)('a question about a member is ended for $type, which does not wait for that', async (work) => {
+test.each(URGENT)('cancels a routine power check for $type without waiting for it', async (work) => {
   const { runner, asked, cancelled } = slowDevices();
   runner.carryOut(checkPower('board'));
   await expect.poll(() => asked).toHaveLength(1);
@@ -239,15 +236,12 @@ test.each(URGENT)('a question about a member is ended for $type, which does not 
   await expect.poll(() => asked).toHaveLength(2);
 });
 
-test.each(URGENT)(
-  'a question about a member does not reach the device just before $type, or during it',
-  async (work) => {
-    const { runner, asked, fed } = slowDevices();
-    runner.carryOut(checkPower('board'));
-    runner.carryOut(work);
-    await expect.poll(() => fed).toHaveLength(1);
-    runner.carryOut(checkPower('board'));
-    await expect.poll(() => fed).toMatchObject([{ word: null }, { word: null }]);
-    await expect.poll(() => asked).toHaveLength(1);
-  },
-);
+test.each(URGENT)('does not send a routine power check just before or during $type', async (work) => {
+  const { runner, asked, fed } = slowDevices();
+  runner.carryOut(checkPower('board'));
+  runner.carryOut(work);
+  await expect.poll(() => fed).toHaveLength(1);
+  runner.carryOut(checkPower('board'));
+  await expect.poll(() => fed).toMatchObject([{ word: null }, { word: null }]);
+  await expect.poll(() => asked).toHaveLength(1);
+});

@@ -56,7 +56,7 @@ const open = (changes: Partial<AlertsOptions> = {}): Alerts =>
 
 const owed = { alert: 'chat', atMs: Date.now(), news: NEWS };
 
-test('what could not be delivered arrives once the address is corrected, and the trouble is over', async () => {
+test('delivers a pending alert once the address is corrected, and clears the error', async () => {
   const alerts = open();
   alerts.owe([owed]);
   await vi.waitFor(() => expect(troubles).toEqual(['an alert to chat: nobody answers']), DEADLINE);
@@ -67,7 +67,7 @@ test('what could not be delivered arrives once the address is corrected, and the
   alerts.close();
 });
 
-test('what others deliver from now on is no trouble of this node any more', async () => {
+test("clears this node's delivery error when another node takes over the alert", async () => {
   const alerts = open();
   alerts.owe([owed]);
   await vi.waitFor(() => expect(troubles).toHaveLength(1), DEADLINE);

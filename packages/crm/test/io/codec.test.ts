@@ -26,12 +26,12 @@ const messages: readonly MessageBody[] = [
   },
 ];
 
-describe('the codec of messages', () => {
-  it('has the bytes that the file of the protocol says', () => {
+describe('the message codec', () => {
+  it('matches the frame definition in the .proto file', () => {
     expectAsInFile(join(import.meta.dirname, '../../proto/manager.proto'), { Message: ManagerFrame });
   });
 
-  it.each(messages.map((message) => [message.type, message] as const))('gives back what was sent: %s', (_, message) => {
+  it.each(messages.map((message) => [message.type, message] as const))('round-trips a %s message', (_, message) => {
     expect(decodeMessage(encodeManagerMessage(message, 1_700_000_000_123))).toEqual({
       ok: true,
       body: message,
@@ -39,7 +39,7 @@ describe('the codec of messages', () => {
     });
   });
 
-  it('never throws, whatever arrives', () => {
+  it('never throws on arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expect(decodeMessage(bytes)).toHaveProperty('ok');
@@ -47,7 +47,7 @@ describe('the codec of messages', () => {
     );
   });
 
-  it('never throws on damaged messages, and takes none of them for another kind', () => {
+  it('never throws on a corrupted message or decodes it as another kind', () => {
     const arbitrary = fc.tuple(fc.constantFrom(...messages), fc.nat(), fc.nat({ max: 255 }));
     fc.assert(
       fc.property(arbitrary, ([message, at, value]) => {
@@ -59,14 +59,16 @@ describe('the codec of messages', () => {
     );
   });
 
-  it('refuses a format that it does not know and names both', () => {
+  it('rejects an unknown format and names both versions', () => {
     const body = new TextEncoder().encode('{}');
     const bytes = ManagerFrame.encode({ format: 9, kind: 'caught-up', epochMs: 1, body });
     expect(decodeMessage(bytes)).toMatchObject({ ok: false, reason: expect.stringContaining('format 9') });
-    expect(decodeMessage(bytes)).toMatchObject({ reason: expect.stringContaining(`knows ${MESSAGE_FORMAT}`) });
+    expect(decodeMessage(bytes)).toMatchObject({
+      reason: expect.stringContaining(`supports format ${MESSAGE_FORMAT}`),
+    });
   });
 
-  it('refuses a body that lacks what its kind has, and names the place', () => {
+  it('rejects a body with a missing field and names the message kind', () => {
     const body = new TextEncoder().encode('{"type":"durable"}');
     const bytes = ManagerFrame.encode({ format: MESSAGE_FORMAT, kind: 'durable', epochMs: 1, body });
     expect(decodeMessage(bytes)).toMatchObject({ ok: false, reason: expect.stringContaining('durable') });

@@ -14,7 +14,7 @@ const FROZEN = { ...WHOLE, connection: 'Connecting', frozen: true };
 /** Sets up node alpha. DRBD's last event reported `copy`, and a fresh query reports the peer's disk as `peerDisk`. */
 function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null) {
   const reading = readConfiguration(document(DISK), 'test');
-  assert(reading.ok, 'the document is one');
+  assert(reading.ok, 'the test configuration is valid');
   const state = settledState();
   const claim = (node: string | null): void => {
     state.holds = node === null ? [] : [{ kind: 'promotion', resource: 'data', node, by: node, reason: '', at: '' }];
@@ -23,7 +23,7 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
   state.copies = { beta: [{ ...WHOLE, disk: peerDisk ?? 'UpToDate' }] };
   const node = { done: [] as string[], mayDecide: true, answer: Promise.resolve() };
   const submit = async (command: ClusterCommand): Promise<void> => {
-    if (!node.mayDecide) throw new Error('beta is not isolated');
+    if (!node.mayDecide) throw new Error('beta is not fenced');
     claim(command.type === 'claim-promotion' ? command.node : null);
     node.done.push(command.type);
   };
@@ -56,7 +56,7 @@ const minutePasses = () => vi.advanceTimersByTimeAsync(60_000);
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a copy whose handler has failed stays frozen until its claim is in force, and no longer', async () => {
+test('a volume whose handler failed stays frozen until its claim is committed, and then resumes', async () => {
   const node = nodeWith(FROZEN, 'DUnknown');
   node.mayDecide = false;
   await minutePasses();
@@ -66,32 +66,32 @@ test('a copy whose handler has failed stays frozen until its claim is in force, 
   expect(node.done).toEqual(['claim-promotion', 'thaw']);
 });
 
-test('a claim ends once the peer has all data', async () => {
+test('releases the claim once the peer is up to date', async () => {
   const node = nodeWith(WHOLE, 'UpToDate', 'alpha');
   await minutePasses();
   expect(node.done).toEqual(['release-promotion']);
 });
 
-test('a copy whose peer has lost its disk claims, though no handler is called', async () => {
+test('claims a volume whose peer lost its disk, although DRBD calls no handler', async () => {
   const node = nodeWith(WHOLE, 'Diskless');
   await minutePasses();
   expect(node.done).toEqual(['claim-promotion']);
 });
 
 test.each([
-  ['the peer was lost since DRBD last told', WHOLE, 'DUnknown', 'alpha'],
+  ["the peer was lost after DRBD's last event", WHOLE, 'DUnknown', 'alpha'],
   ['the peer has no disk', WHOLE, 'Diskless', 'alpha'],
-  ['a frozen copy lacks data itself', { ...FROZEN, disk: 'Inconsistent' }, 'DUnknown', null],
+  ['the frozen volume is itself inconsistent', { ...FROZEN, disk: 'Inconsistent' }, 'DUnknown', null],
   ['DRBD does not answer', WHOLE, null, 'alpha'],
-  ['the claim is of another node', WHOLE, 'UpToDate', 'beta'],
-  ['the peer of a frozen copy is back', FROZEN, 'UpToDate', null],
-])('nothing is done where %s', async (_, copy, peerDisk, claimant) => {
+  ['another node holds the claim', WHOLE, 'UpToDate', 'beta'],
+  ['the peer of a frozen volume is back', FROZEN, 'UpToDate', null],
+])('does nothing if %s', async (_, copy, peerDisk, claimant) => {
   const node = nodeWith(copy, peerDisk, claimant);
   await minutePasses();
   expect(node.done).toEqual([]);
 });
 
-test('a link that breaks again while its claim is being released leaves a claim', async () => {
+test('keeps a claim if the link fails again while the previous claim is being released', async () => {
   const node = nodeWith(WHOLE, 'UpToDate', 'alpha');
   const answer = Promise.withResolvers<void>();
   node.answer = answer.promise;

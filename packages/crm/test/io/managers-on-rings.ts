@@ -103,7 +103,7 @@ export class ModelledExecutor implements OperationExecutorPort {
   }
 
   deathDetection(): DeathDetection {
-    return { by: 'monitor interval', reason: 'nothing here has a kernel' };
+    return { by: 'monitor interval', reason: 'the fake executor has no kernel events' };
   }
 
   sweepLeftovers(): Promise<readonly []> {

@@ -4,11 +4,11 @@ import { readConfiguration } from '../../src/configuration/index.ts';
 import { OwnPart } from '../../src/io/own-part.ts';
 import { document } from '../controller/two-nodes.ts';
 
-test('a file that could not follow the configuration is tried again, until that is settled', async () => {
+test('retries a failed update of the local file until it succeeds', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const reading = readConfiguration(document(), 'test');
-  assert(reading.ok, 'the document is one');
+  assert(reading.ok, 'the test configuration is valid');
   const full = new Error('no space left');
   const follow = vi.fn().mockRejectedValueOnce(full).mockRejectedValueOnce(full).mockResolvedValue('stays');
   const port = { watch: () => {} };

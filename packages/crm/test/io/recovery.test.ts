@@ -27,26 +27,26 @@ const network = (...living: string[]) => ({
     living.some((name) => addresses.includes(`address of ${name}`)) ? 'it answers pings' : null,
 });
 
-describe('the word that a node is off', () => {
+describe('confirming that a node is powered off', () => {
   it.each<[string, Recovery, string[], string[], string | null]>([
-    ['is taken where it is silent', recovery(node('alpha')), [], ['alpha'], null],
-    ['is refused where its host answers', recovery(node('alpha')), ['alpha'], ['alpha'], 'NYX_CLUSTER_PEER_ANSWERS'],
+    ['is accepted if the node does not respond', recovery(node('alpha')), [], ['alpha'], null],
+    ['is rejected if its host responds', recovery(node('alpha')), ['alpha'], ['alpha'], 'NYX_CLUSTER_PEER_ANSWERS'],
     [
-      'is refused where its ring is heard',
+      'is rejected if its ring is still heard',
       recovery(node('alpha', 'its ring')),
       [],
       ['alpha'],
       'NYX_CLUSTER_PEER_ANSWERS',
     ],
     [
-      'is refused where one of several answers',
+      'is rejected if one of several named nodes responds',
       recovery(node('a'), node('b')),
       ['b'],
       ['a', 'b'],
       'NYX_CLUSTER_PEER_ANSWERS',
     ],
-    ['does not concern one that is not named', recovery(node('a'), node('b')), ['b'], ['a'], null],
-    ['is refused for one that was not looked for', recovery(), [], ['alpha'], 'NYX_CLUSTER_NOTHING_TO_RECOVER'],
+    ['ignores a responding node that is not named', recovery(node('a'), node('b')), ['b'], ['a'], null],
+    ['is rejected for a node that was not probed', recovery(), [], ['alpha'], 'NYX_CLUSTER_NOTHING_TO_RECOVER'],
   ])('%s', async (_name, evidence, living, off, code) => {
     const found = await withAnswers(evidence, network(...living));
     if (code === null) expect(() => refuseUnlessSilent(found, off)).not.toThrow();

@@ -37,7 +37,7 @@ async function recovered(): Promise<Recovered> {
 }
 
 describe('the state directory', () => {
-  it('gives back the last state and the journal up to it', async () => {
+  it('recovers the last state and the journal up to that state', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeJournal([entry(1), entry(2)]);
     await store.writeState(textOf(2));
@@ -48,7 +48,7 @@ describe('the state directory', () => {
     expect(state?.journal.map(({ seq }) => seq)).toEqual([1, 2]);
   });
 
-  it('loses no acknowledged write to a crash in the middle of the next one, wherever that is cut off', async () => {
+  it('keeps an acknowledged write if a crash truncates the next one at any point', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
     const whole = readFileSync(log()).length;
@@ -64,7 +64,7 @@ describe('the state directory', () => {
     }
   });
 
-  it('goes on after a torn end as if it had not been there', async () => {
+  it('appends correctly after an incomplete last record', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
     await store.close();
@@ -75,7 +75,7 @@ describe('the state directory', () => {
     expect((await recovered()).state?.revision).toBe(5);
   });
 
-  it('takes a record with a wrong byte for torn', async () => {
+  it('ignores a last record with a checksum error', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
     const whole = readFileSync(log()).length;
@@ -87,7 +87,7 @@ describe('the state directory', () => {
     expect((await recovered()).state?.revision).toBe(1);
   });
 
-  it('reads what comes after a damaged record, wherever the damage is', async () => {
+  it('reads the records after a corrupt one, wherever the corruption is', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
     const whole = readFileSync(log()).length;
@@ -107,7 +107,7 @@ describe('the state directory', () => {
     }
   });
 
-  it('can be read, and tells each write that it fails, on a disk that takes none; what it missed is in the next write', () => {
+  it('includes the journal entries of a failed write in the next write', () => {
     const known = new StateLog();
     const first = known.state(textOf(1));
     known.flushed(first);
@@ -117,14 +117,14 @@ describe('the state directory', () => {
     expect(read?.state?.journal.map(({ seq }) => seq)).toEqual([2]);
   });
 
-  it('opens where nothing can be written, and says so at each write', async () => {
+  it('opens on an unwritable disk, and fails each write', async () => {
     const { store, recovered: found } = await StateStore.open('/sys/nyx');
     expect(found.state).toBeNull();
     for (const revision of [1, 2]) await expect(store.writeState(textOf(revision))).rejects.toThrow();
     await store.close();
   });
 
-  it('stays small however much is written, and keeps what counts', async () => {
+  it('compacts the log and keeps the latest state and the journal', async () => {
     const { store } = await StateStore.open(directory);
     const ballast = 'x'.repeat(1_000_000);
     await store.writeJournal([entry(1)]);
@@ -138,7 +138,7 @@ describe('the state directory', () => {
     expect(state?.journal.map(({ seq }) => seq)).toEqual([1]);
   });
 
-  it('refuses a log of another format or of another program', async () => {
+  it('rejects a log with another format version or magic string', async () => {
     const { store } = await StateStore.open(directory);
     await store.writeState(textOf(1));
     await store.close();
@@ -150,7 +150,7 @@ describe('the state directory', () => {
     await expect(StateStore.open(directory)).rejects.toMatchObject({ code: 'NYX_CLUSTER_STATE_UNREADABLE' });
   });
 
-  it('keeps a second history in files of its own', async () => {
+  it('saves a diverged history in separate files', async () => {
     const { store } = await StateStore.open(directory);
     const path = await store.writeDiverged('3-abc.yaml', textOf(3), 'cluster: nyx\n');
     await store.close();

@@ -58,8 +58,8 @@ function checkPasswords({ places, problems }: CheckContext, { path, parameters =
     problems.report(places.key(path.slice(0, 1)), {
       severity: 'warning',
       code: 'NYX_CONFIG_OPEN_PASSWORD',
-      message: `the parameter ${quoted(name)} of ${pathName(path)} is shown to everybody who may read the configuration`,
-      remedy: `Write \`${name}: { secret: NAME }\`, and put the password into /etc/nyx/secrets/NAME on every node.`,
+      message: `the parameter ${quoted(name)} of ${pathName(path)} is visible to every user who can read the configuration`,
+      remedy: `Write \`${name}: { secret: NAME }\`, and store the password in /etc/nyx/secrets/NAME on every node.`,
     });
   }
 }
@@ -70,8 +70,8 @@ function checkBoot(context: CheckContext, { path, agent }: AgentUse, { disableCo
   context.problems.report(context.places.value([...path, 'agent']), {
     severity: 'warning',
     code: 'NYX_CONFIG_STARTED_AT_BOOT',
-    message: `this host starts ${quoted(agent)} at boot, also while the cluster runs it elsewhere`,
-    remedy: `Run \`${disableCommand}\` on every node: the cluster starts it where it is needed.`,
+    message: `this host starts ${quoted(agent)} at boot, even if the cluster is running it on another node`,
+    remedy: `Run \`${disableCommand}\` on every node. The cluster starts the service itself.`,
     command: disableCommand,
   });
 }
@@ -82,7 +82,7 @@ function checkPrograms(context: CheckContext, { path, agent }: AgentUse, { missi
     context.problems.report(context.places.value([...path, 'agent']), {
       severity: 'warning',
       code: 'NYX_CONFIG_PROGRAM_MISSING',
-      message: `the agent ${quoted(agent)} runs the program ${quoted(program)}, which this host does not have`,
+      message: `the agent ${quoted(agent)} needs the program ${quoted(program)}, which is not installed on this host`,
       remedy: `Run \`${command}\` on every node.`,
       command,
     });
@@ -99,7 +99,7 @@ function checkBuiltIn(
   problems.report(places.key(setting), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message: `the agent ${quoted(agent)} exists in one form alone, which runs in any case`,
+    message: `\`built-in\` has no effect because the agent ${quoted(agent)} has only one implementation`,
     remedy: 'Remove `built-in`.',
   });
 }
@@ -114,9 +114,9 @@ function checkActions(context: CheckContext, { path, agent }: AgentUse, { action
   if (isPromoted && !has('promote')) {
     context.problems.report(context.places.value([...path, 'agent']), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `the agent ${quoted(agent)} cannot promote, and ${pathName(['resources', top])} is promotable`,
+      message: `${pathName(['resources', top])} is promotable, but the agent ${quoted(agent)} does not support promotion`,
       allowed: 'an agent with the actions `promote` and `demote`',
-      remedy: 'Use another agent, or write `clone` in place of `promotable`.',
+      remedy: 'Use another agent, or write `clone` instead of `promotable`.',
     });
   }
   const live = [...path, 'live-migration'];
@@ -124,7 +124,7 @@ function checkActions(context: CheckContext, { path, agent }: AgentUse, { action
   context.problems.report(context.places.key(live), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message: `the agent ${quoted(agent)} cannot migrate: the resource moves by a stop and a start`,
+    message: `the agent ${quoted(agent)} does not support live migration, so the resource is stopped and restarted to move it`,
     remedy: 'Remove `live-migration`.',
   });
 }
@@ -144,7 +144,7 @@ function checkUnfencing(
   if (device?.unfence === true && !on) {
     problems.report(places.value(['fencing', id, 'unfence']), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `the fence agent ${quoted(agent)} has no action \`on\`, so no node could be unfenced`,
+      message: `the fence agent ${quoted(agent)} has no \`on\` action, so it cannot unfence nodes`,
       allowed: 'an agent with the action `on`, such as fence_scsi',
       remedy: 'Remove `unfence`, or use another agent.',
     });
@@ -152,7 +152,7 @@ function checkUnfencing(
   if (device?.unfence === true || on?.automatic !== true) return;
   problems.report(places.key(['fencing', id]), {
     code: 'NYX_CONFIG_MISSING_KEY',
-    message: `the fencing device ${quoted(id)} lacks the key \`unfence\`: ${agent} cuts nodes off and leaves them running, and lets none in by itself`,
+    message: `the fence device ${quoted(id)} needs the key \`unfence\`: ${agent} does fabric fencing and gives a node access only after unfencing`,
     allowed: '`unfence: true`',
     remedy: 'Add `unfence: true`.',
   });
@@ -216,8 +216,8 @@ function checkValues(
       problems.report(places.value(path), {
         code: 'NYX_CONFIG_PARAMETER_VALUE',
         message: `${pathName(path)} cannot be ${quoted(String(value))}`,
-        allowed: `${allowed}, as the agent ${quoted(use.agent)} asks for`,
-        remedy: 'Write a value of that kind.',
+        allowed: `${allowed}, as required by the agent ${quoted(use.agent)}`,
+        remedy: 'Use an allowed value.',
       });
       continue;
     }
@@ -245,7 +245,7 @@ function reportMissing(
     if (!parameter.required || parameter.deprecated || toldAtCall || given.has(parameter.name)) continue;
     problems.report(places.value([...use.path, 'agent']), {
       code: 'NYX_CONFIG_MISSING_PARAMETER',
-      message: `${pathName(use.path)} lacks the parameter ${quoted(parameter.name)}, which the agent ${quoted(use.agent)} requires`,
+      message: `${pathName(use.path)} is missing the parameter ${quoted(parameter.name)}, which the agent ${quoted(use.agent)} requires`,
       remedy: `Add ${quoted(parameter.name)} under \`parameters\`.`,
     });
   }

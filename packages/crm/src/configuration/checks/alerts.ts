@@ -38,9 +38,10 @@ export function checkClients({ document, places, problems }: CheckContext): void
     const near = nearestWord(service, services);
     problems.report(places.key(['clients', service]), {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-      message: `${quoted(service)} is no resource directly under \`resources\``,
-      allowed: services.length === 0 ? 'the id of a resource; there is none' : listedNames(services),
-      remedy: near === null ? 'Name the group or clone that clients use as a whole.' : `Did you mean ${quoted(near)}?`,
+      message: `${quoted(service)} is not a top-level resource under \`resources\``,
+      allowed: services.length === 0 ? 'a resource ID (no resources are defined)' : listedNames(services),
+      remedy:
+        near === null ? 'Name the whole group or clone that clients connect to.' : `Did you mean ${quoted(near)}?`,
     });
   }
 }
@@ -52,14 +53,14 @@ function checkKeys({ places, problems }: CheckContext, id: string, to: Kind): vo
   if (!places.has([...path, needed])) {
     problems.report(places.value([...path, 'to']), {
       code: 'NYX_CONFIG_MISSING_KEY',
-      message: `${pathName(path)} lacks the key ${quoted(needed)}, which ${quoted(to)} needs`,
+      message: `${pathName(path)} is missing the key ${quoted(needed)}, which an alert of type ${quoted(to)} requires`,
       remedy: `Add ${quoted(EXAMPLES[needed] ?? needed)}.`,
     });
   }
   for (const key of ADDRESS_KEYS.filter((each) => !known.includes(each) && places.has([...path, each]))) {
     problems.report(places.key([...path, key]), {
       code: 'NYX_CONFIG_UNKNOWN_KEY',
-      message: `${pathName([...path, key])} means nothing to ${quoted(to)}`,
+      message: `${pathName([...path, key])} does not apply to an alert of type ${quoted(to)}`,
       allowed: known.join(', '),
       remedy: 'Remove the key, or correct `to`.',
     });
@@ -72,8 +73,9 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_WRONG_VALUE',
       message: `${pathName(path)} cannot be ${quoted(webhook)}`,
-      allowed: 'an address that begins with https:// or http://, or { secret: NAME }',
-      remedy: 'Copy the address of the webhook, best into a secret: who knows it can write there.',
+      allowed: 'a URL that begins with https:// or http://, or { secret: NAME }',
+      remedy:
+        "Enter the webhook's URL. Preferably store it in a secret, because anyone who knows the URL can post to it.",
     });
   }
   for (const [index, recipient] of to === 'mail' ? (recipients ?? []).entries() : []) {
@@ -83,8 +85,8 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
     problems.report(places.value(place), {
       code: 'NYX_CONFIG_WRONG_VALUE',
       message: `${pathName(place)} cannot be ${quoted(recipient)}`,
-      allowed: 'an address of mail by itself, such as `admin@example.org`, or a mailbox of the host, such as `root`',
-      remedy: 'Write the address without a name, and each in an entry of its own.',
+      allowed: 'a plain email address, such as `admin@example.org`, or a local mailbox, such as `root`',
+      remedy: 'Write one address per entry, without a display name.',
     });
   }
 }
@@ -95,9 +97,9 @@ function checkEvents({ places, problems }: CheckContext, id: string, { to, event
   if (to !== 'ocf' || index < 0) return;
   problems.report(places.value(['alerts', id, 'events', index]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `an alert agent is told of operations, and cannot be told of ${quoted(events[index] ?? '')}`,
+    message: `an alert agent cannot receive ${quoted(events[index] ?? '')} events`,
     allowed: 'fencing, failure, node, operation',
-    remedy: 'Write `operation`: it is told of each start and stop.',
+    remedy: 'Use `operation`, which reports every start and stop.',
   });
 }
 

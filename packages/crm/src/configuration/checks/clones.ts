@@ -16,9 +16,9 @@ export function checkClone(context: CheckContext, path: Path, clone: PartialClon
   if (perNode > 1 && settings.unique === false) {
     problems.report(places.value([...place, 'unique']), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(path)} has ${perNode} instances on one node, which nobody could tell apart`,
-      allowed: '`unique: true`, or one instance on a node',
-      remedy: 'Remove `unique`, or `per-node`.',
+      message: `${pathName(path)} runs ${perNode} instances per node, so its instances must be unique`,
+      allowed: '`unique: true`, or one instance per node',
+      remedy: 'Remove `unique` or `per-node`.',
     });
   }
   const promotion = 'promoted' in settings || 'promoted-per-node' in settings ? settings : {};
@@ -36,7 +36,7 @@ function checkAtMost({ places, problems }: CheckContext, path: Path, value: numb
   if (value === undefined || value <= most) return;
   problems.report(places.value(path), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `${pathName(path)} is ${value}, and there are never more than ${most}`,
+    message: `${pathName(path)} is ${value}, but the instance limit is ${most}`,
     allowed: `at most ${most}`,
     remedy: 'Write a smaller number, or allow more instances.',
   });
@@ -50,6 +50,6 @@ function checkCopied({ places, problems }: CheckContext, path: Path): void {
     code: both ? 'NYX_CONFIG_WRONG_VALUE' : 'NYX_CONFIG_MISSING_KEY',
     message: `${pathName(path)} has ${both ? 'both' : 'neither'} \`primitive\` ${both ? 'and' : 'nor'} \`group\``,
     allowed: 'one of `primitive` and `group`',
-    remedy: both ? 'Write two resources, or remove one key.' : 'Add what runs in several instances.',
+    remedy: both ? 'Write two resources, or remove one key.' : 'Add the primitive or group to be cloned.',
   });
 }

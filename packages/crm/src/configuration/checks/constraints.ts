@@ -48,9 +48,9 @@ function checkPairs({ document, places, problems }: CheckContext): boolean {
     if (count <= LIMITS.constrainedPairs) continue;
     problems.report(places.value(['constraints', index]), {
       code: 'NYX_CONFIG_OUT_OF_RANGE',
-      message: `with ${pathName(['constraints', index])} the constraints are about more than ${LIMITS.constrainedPairs} pairs of resources`,
+      message: `${pathName(['constraints', index])} brings the total of constrained resource pairs above ${LIMITS.constrainedPairs}`,
       allowed: `at most ${LIMITS.constrainedPairs}`,
-      remedy: 'Put resources that belong together into groups, and name the groups.',
+      remedy: 'Put related resources into groups, and constrain the groups.',
     });
     return false;
   }
@@ -131,12 +131,12 @@ function checkLastResort(
     .reduce((sum, each) => sum + scoreOf(each['score-attribute'] ? 'must' : (each.score ?? PREFERENCE_SCORE)), 0);
   if (preferred >= (score ?? PREFERENCE_SCORE)) return;
   const nodes = nodesNamed(avoid);
-  const example = nodes !== null && 'node' in nodes ? `, as with \`prefer: node != ${nodes.node}\`` : '';
+  const example = nodes !== null && 'node' in nodes ? `, for example with \`prefer: node != ${nodes.node}\`` : '';
   problems.report(places.key([...path, 'avoid']), {
     severity: 'warning',
     code: 'NYX_CONFIG_NO_LAST_RESORT',
-    message: `${pathName(path)} keeps ${quoted(named.resource)} from starting there even if no other node is left: no \`prefer\` outweighs it`,
-    remedy: `For a last resort, prefer the other nodes instead${example}. For never, write \`score: must\`.`,
+    message: `${pathName(path)} prevents ${quoted(named.resource)} from starting on the avoided nodes even if no other node is available, because no \`prefer\` outweighs it`,
+    remedy: `To keep them as a last resort, prefer the other nodes instead${example}. To ban them, write \`score: must\`.`,
   });
 }
 
@@ -147,9 +147,8 @@ function checkScoreAttribute({ places, problems }: CheckContext, path: Path, con
   problems.report(places.key([...path, key]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
     message: `${pathName(path)} has both \`${key}\` and \`score-attribute\``,
-    allowed:
-      '`score-attribute` beside `prefer` alone: the attribute has the score, below 0 where the node is to be avoided',
-    remedy: key === 'score' ? 'Remove one of the two.' : 'Write `prefer` in place of `avoid`.',
+    allowed: '`score-attribute` with `prefer` only; a negative attribute value means that the node is avoided',
+    remedy: key === 'score' ? 'Remove one of the two.' : 'Write `prefer` instead of `avoid`.',
   });
 }
 
@@ -182,9 +181,9 @@ function isKnown({ context, resources }: ConstraintChecks, path: Path, subject: 
   if (!needsRoles || isPromotable(context.document, resource)) return true;
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} is about roles, and ${quoted(resource)} has none`,
+    message: `${pathName(path)} refers to a role, but ${quoted(resource)} is not promotable`,
     allowed: 'a resource with `promotable`',
-    remedy: `Write ${quoted(resource)} alone, or make it promotable.`,
+    remedy: `Write ${quoted(resource)} without a role, or make it promotable.`,
   });
   return false;
 }
@@ -233,9 +232,9 @@ function checkActions({ places, problems }: CheckContext, path: Path, steps: rea
   if (actions.size < 2) return;
   problems.report(places.value(path), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} has different actions: ${listedNames([...actions])}`,
-    allowed: 'steps with one action',
-    remedy: 'Write an order for each action.',
+    message: `${pathName(path)} mixes different actions: ${listedNames([...actions])}`,
+    allowed: 'steps with the same action',
+    remedy: 'Write a separate order constraint for each action.',
   });
 }
 
@@ -248,10 +247,10 @@ function reportWithin(context: CheckContext, path: Path, one: string, other: str
     code: 'NYX_CONFIG_CONSTRAINT_WITHIN',
     message:
       one === other
-        ? `${pathName(path)} is ${quoted(one)} again`
-        : `${quoted(one)} and ${quoted(other)} belong to one group`,
-    allowed: 'two resources of which neither contains the other',
-    remedy: 'Name another resource, or remove the constraint: a group keeps its members together and in order.',
+        ? `${pathName(path)} relates ${quoted(one)} to itself`
+        : `${quoted(one)} and ${quoted(other)} are a group and one of its members`,
+    allowed: 'two resources, neither of which contains the other',
+    remedy: 'Name another resource, or remove the constraint. A group already colocates and orders its members.',
   });
   return true;
 }
@@ -260,8 +259,8 @@ function reportUnknownResource(context: CheckContext, path: Path, id: string, kn
   const near = nearestWord(id, known);
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-    message: `${pathName(path)} is ${quoted(id)}, and there is no such resource`,
-    allowed: known.length === 0 ? 'the id of a resource; there is none' : listedNames(known),
+    message: `${pathName(path)} refers to the unknown resource ${quoted(id)}`,
+    allowed: known.length === 0 ? 'a resource ID (no resources are defined)' : listedNames(known),
     remedy: near === null ? 'Correct the name, or add the resource.' : `Did you mean ${quoted(near)}?`,
   });
 }
@@ -274,7 +273,7 @@ function checkDirection({ places, problems }: CheckContext, path: Path): boolean
     code: prefers ? 'NYX_CONFIG_WRONG_VALUE' : 'NYX_CONFIG_MISSING_KEY',
     message: `${pathName(path)} has ${prefers ? 'both' : 'neither'} \`prefer\` ${prefers ? 'and' : 'nor'} \`avoid\``,
     allowed: 'one of `prefer` and `avoid`',
-    remedy: prefers ? 'Write two constraints, or remove one key.' : 'Add one of them, with the name of a node.',
+    remedy: prefers ? 'Write two constraints, or remove one key.' : 'Add `prefer` or `avoid` with a node name.',
   });
   return false;
 }
@@ -288,7 +287,7 @@ function checkOnce({ context, subjects }: ConstraintChecks, path: Path, subject:
   }
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_DUPLICATE_CONSTRAINT',
-    message: `${pathName(path)} and ${pathName(other)} (${lineOf(context, context.places.value(other))}) are about ${what}`,
+    message: `${pathName(path)} and ${pathName(other)} (${lineOf(context, context.places.value(other))}) apply to ${what}`,
     remedy: 'Keep one of them.',
   });
 }

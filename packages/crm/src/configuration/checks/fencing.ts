@@ -21,10 +21,9 @@ export function checkFencing(context: CheckContext): void {
     if (names.length < 2) return reportNothingStarts(context, places.key([]));
     problems.report(places.key([]), {
       code: 'NYX_CONFIG_MISSING_KEY',
-      message: 'the document lacks the key `fencing`: nothing says how a lost node is isolated',
-      allowed: 'fencing devices by id, or `unfenced`',
-      remedy:
-        'Add the devices, or write `fencing: unfenced` to take over without isolating, at the risk of running twice.',
+      message: 'the configuration is missing the key `fencing`, which defines how a lost node is fenced',
+      allowed: 'fence devices by ID, or `unfenced`',
+      remedy: 'Add fence devices. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
     });
     return;
   }
@@ -46,8 +45,8 @@ export function checkFencing(context: CheckContext): void {
     problems.report(places.key(['nodes', name]), {
       severity: 'warning',
       code: 'NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE',
-      message: `no fencing device isolates ${quoted(name)}: what it ran is not taken over when it is lost`,
-      remedy: `Add ${quoted(name)} to the \`targets\` of a fencing device.`,
+      message: `no fence device targets ${quoted(name)}, so its resources cannot fail over if the node is lost`,
+      remedy: `Add ${quoted(name)} to the \`targets\` of a fence device.`,
     });
   }
 }
@@ -72,11 +71,10 @@ function reportNothingStarts({ document, problems }: CheckContext, place: Place)
   problems.report(place, {
     severity: 'warning',
     code: 'NYX_CONFIG_NOTHING_STARTS',
-    message:
-      'no resource will be started: there is no fencing device, and nothing says that the cluster shall do without',
+    message: 'no resource will be started because fencing is enabled and no fence device is configured',
     remedy: isAlone
-      ? 'Write `fencing: unfenced`: no other node could run anything twice.'
-      : 'List the devices under `fencing`, or write `fencing: unfenced` to take over without isolating, at the risk of running twice.',
+      ? 'Write `fencing: unfenced`. That is safe in a single-node cluster.'
+      : 'List devices under `fencing`. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
   });
 }
 
@@ -87,9 +85,9 @@ function checkSelfFencing({ document, places, problems }: CheckContext): void {
   problems.report(places.value(['watchdog', 'self-fencing']), {
     code: 'NYX_CONFIG_SELF_FENCING',
     message:
-      'with `two-node` each of the two nodes is quorate by itself: when they lose each other neither is reset by its watchdog, so nothing follows from waiting for that',
-    allowed: '`self-fencing: true` where a majority decides: with three nodes or more',
-    remedy: 'Remove `self-fencing`, and list fencing devices.',
+      'self-fencing does not work with `two-node`: both nodes keep quorum in a network partition, so neither watchdog resets its node',
+    allowed: '`self-fencing: true` with majority quorum (three or more nodes)',
+    remedy: 'Remove `self-fencing`, and configure fence devices.',
   });
 }
 
@@ -99,7 +97,7 @@ function checkTargets({ document, places, problems }: CheckContext, id: string, 
   if (device?.targets?.length === 0 || !places.has(path)) {
     problems.report(places.key(path), {
       code: 'NYX_CONFIG_FENCE_DEVICE_WITHOUT_TARGETS',
-      message: `the fencing device ${quoted(id)} names no node that it can isolate`,
+      message: `the fence device ${quoted(id)} has no targets`,
       allowed: `targets: a list of nodes (${listedNames(names)})`,
       remedy: 'List the nodes under `targets`.',
     });
@@ -111,7 +109,7 @@ function checkTargets({ document, places, problems }: CheckContext, id: string, 
     else if (seen.has(target)) {
       problems.report(places.value([...path, index]), {
         code: 'NYX_CONFIG_DUPLICATE_ID',
-        message: `the fencing device ${quoted(id)} names the target ${quoted(target)} twice`,
+        message: `the fence device ${quoted(id)} lists the target ${quoted(target)} twice`,
         remedy: 'Remove one of the two.',
       });
     }
@@ -143,7 +141,7 @@ function checkUnfencing(
   if (unfence !== true || action !== 'reboot') return;
   problems.report(places.value(['fencing', id, 'action']), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `the fencing device ${quoted(id)} has \`unfence\`, and \`reboot\` would let a node in again as soon as it is cut off`,
+    message: `the fence device ${quoted(id)} has \`unfence\`, so \`reboot\` would restore a node's access right after fencing it`,
     allowed: '`off`',
     remedy: 'Remove `action`.',
   });
@@ -162,8 +160,8 @@ function checkCompanions({ document, places, problems }: CheckContext, id: strin
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
       message: known.includes(other)
-        ? `${pathName(path)} is ${quoted(other)}, which does not isolate ${listedNames(lacking)}`
-        : `${pathName(path)} is ${quoted(other)}, and there is no other such device`,
+        ? `${pathName(path)} refers to ${quoted(other)}, which does not target ${listedNames(lacking)}`
+        : `${pathName(path)} refers to ${quoted(other)}, but no other fence device has that ID`,
       allowed: `other devices with the same targets`,
       remedy: known.includes(other)
         ? `Add ${listedNames(lacking)} to the targets of ${quoted(other)}.`
@@ -180,7 +178,7 @@ export function nodeProblem(place: string, name: string, names: readonly string[
   const near = nearestWord(name, names);
   return {
     code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-    message: `${place} is ${quoted(name)}, and there is no such node`,
+    message: `${place} refers to the unknown node ${quoted(name)}`,
     allowed: listedNames(names),
     remedy: near === null ? 'Correct the name, or add the node under `nodes`.' : `Did you mean ${quoted(near)}?`,
   } as const;

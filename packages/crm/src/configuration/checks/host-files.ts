@@ -29,7 +29,7 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   const path = document.key ?? DEFAULT_KEY_FILE;
   const facts = surroundings.files?.inspect(path) ?? null;
   const place = places.value(['key']);
-  const remedy = `Make a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
+  const remedy = `Generate a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
   if (facts === null || facts.kind !== 'file') {
     const what = facts === null ? 'does not exist' : 'is not a file';
     problems.report(place, {
@@ -42,16 +42,16 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   if ((facts.mode & OTHERS) !== 0) {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_EXPOSED',
-      message: `the key file ${quoted(path)} has the permissions ${showMode(facts.mode)}: others than its owner can use it`,
-      allowed: 'the permissions 0600 or 0400',
-      remedy: `Run \`chmod 0600 ${path}\`, and make a new key if others may have read it.`,
+      message: `the key file ${quoted(path)} is accessible to other users (mode ${showMode(facts.mode)})`,
+      allowed: 'mode 0600 or 0400',
+      remedy: `Run \`chmod 0600 ${path}\`, and generate a new key if other users may have read it.`,
       command: `chmod 0600 ${path}`,
     });
   }
   if (facts.sizeBytes < KEY_BYTES_MIN) {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_SHORT',
-      message: `the key file ${quoted(path)} has ${facts.sizeBytes} bytes`,
+      message: `the key file ${quoted(path)} is too short (${facts.sizeBytes} bytes)`,
       allowed: `at least ${KEY_BYTES_MIN} bytes`,
       remedy,
     });
@@ -93,16 +93,16 @@ function checkSecret({ places, problems, surroundings }: CheckContext, path: Pat
   if (facts === null || facts.kind !== 'file') {
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_SECRET_MISSING',
-      message: `the secret ${quoted(name)} is missing: ${facts === null ? 'there is no file' : 'there is something other than a file at'} ${quoted(file)}`,
-      remedy: `Write it on every node, typed in and ended with Enter and Ctrl-D: ${writeSecret(name)}`,
+      message: `the secret ${quoted(name)} is missing: ${quoted(file)} ${facts === null ? 'does not exist' : 'is not a regular file'}`,
+      remedy: `On every node, run this command, type the secret, and press Enter and Ctrl-D: ${writeSecret(name)}`,
       command: writeSecret(name),
     });
   } else if ((facts.mode & OTHERS) !== 0) {
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_SECRET_EXPOSED',
-      message: `the secret ${quoted(name)} is in ${quoted(file)} with the permissions ${showMode(facts.mode)}: others than its owner can use it`,
-      allowed: 'the permissions 0600 or 0400',
-      remedy: `Run \`chmod 0600 ${file}\`, and change the secret if others may have read it.`,
+      message: `the file ${quoted(file)} of the secret ${quoted(name)} is accessible to other users (mode ${showMode(facts.mode)})`,
+      allowed: 'mode 0600 or 0400',
+      remedy: `Run \`chmod 0600 ${file}\`, and change the secret if other users may have read it.`,
       command: `chmod 0600 ${file}`,
     });
   }

@@ -18,7 +18,7 @@ function checkSome({ document, places, problems }: CheckContext): void {
   if (Object.keys(document.nodes ?? {}).length > 0) return;
   problems.report(places.key(['nodes']), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: '`nodes` lists no node',
+    message: '`nodes` is empty',
     allowed: 'at least one node',
     remedy: 'Add the nodes of the cluster, such as `nyx-primary: { id: 1, links: [12.0.1.1] }`.',
   });
@@ -34,8 +34,8 @@ function checkIds(context: CheckContext): void {
       const other = lineOf(context, context.places.value(['nodes', user, 'id']));
       context.problems.report(context.places.value(['nodes', name, 'id']), {
         code: 'NYX_CONFIG_DUPLICATE_NODE_ID',
-        message: `the nodes ${quoted(user)} (${other}) and ${quoted(name)} have the same id ${node.id}`,
-        remedy: 'Give each node an id of its own, and never reuse the id of a node that was removed.',
+        message: `the nodes ${quoted(user)} (${other}) and ${quoted(name)} have the same ID ${node.id}`,
+        remedy: 'Give each node a unique ID, and never reuse the ID of a removed node.',
       });
     }
   }
@@ -53,7 +53,7 @@ function checkAddresses(context: CheckContext): void {
       context.problems.report(context.places.value(path), {
         code: 'NYX_CONFIG_DUPLICATE_ADDRESS',
         message: `the address ${quoted(text)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.value(user))})`,
-        remedy: 'Give each link of each node an address of its own.',
+        remedy: 'Give every link of every node a unique address.',
       });
     }
   }
@@ -69,8 +69,8 @@ function checkLinks(context: CheckContext): void {
       context.problems.report(context.places.key(['nodes', name, 'links']), {
         code: 'NYX_CONFIG_UNEQUAL_LINKS',
         message: `the node ${quoted(name)} has ${countOf(links.length)} and ${quoted(firstName)} has ${countOf(expected.length)}`,
-        allowed: 'as many links on every node',
-        remedy: 'List one address a link for each node, in the same order of links.',
+        allowed: 'the same number of links on every node',
+        remedy: 'List one address per link for each node, with the links in the same order.',
       });
     }
     for (const [index, text] of readItems(links))
@@ -91,7 +91,7 @@ function checkFamily(
   context.problems.report(context.places.value(['nodes', name, 'links', index]), {
     code: 'NYX_CONFIG_MIXED_FAMILIES',
     message: `link ${index} has an ${family} address on ${quoted(name)} and an ${expected} address on ${quoted(firstName)}`,
-    allowed: 'one family on all nodes of a link',
+    allowed: 'the same address family for a link on all nodes',
     remedy: `Write an ${expected} address here, or change the others.`,
   });
 }
@@ -101,7 +101,7 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
   if (document.quorum?.['two-node'] === true && count !== 2) {
     problems.report(places.value(['quorum', 'two-node']), {
       code: 'NYX_CONFIG_TWO_NODE',
-      message: `\`quorum.two-node\` is set and ${count === 1 ? '1 node is' : `${count} nodes are`} listed`,
+      message: `\`quorum.two-node\` is set, but ${count === 1 ? '1 node is' : `${count} nodes are`} listed`,
       allowed: '`two-node: true` with exactly two nodes',
       remedy: 'Remove `two-node`, or list exactly two nodes.',
     });
@@ -111,8 +111,8 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
   if (document.quorum?.['two-node'] === true && count === 2 && unequal !== undefined) {
     problems.report(places.value(['nodes', unequal, 'votes']), {
       code: 'NYX_CONFIG_TWO_NODE',
-      message: `\`quorum.two-node\` is set and \`${unequal}\` does not have one vote`,
-      allowed: 'one vote for each of two nodes with `two-node`',
+      message: `\`quorum.two-node\` is set, but \`${unequal}\` does not have exactly one vote`,
+      allowed: 'one vote per node with `two-node`',
       remedy: 'Remove `votes`, or remove `two-node`.',
     });
   }
@@ -122,7 +122,7 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
       code: 'NYX_CONFIG_NO_VOTES',
       message: 'no node has a vote, so no partition could ever be quorate',
       allowed: 'at least one node with a vote',
-      remedy: 'Remove `votes` from the nodes that are to count.',
+      remedy: 'Remove `votes` from the nodes that should vote.',
     });
   }
   const twoNode = document.quorum?.['two-node'] ?? (count === 2 && unequal === undefined);
@@ -130,7 +130,7 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
     problems.report(places.value(['quorum', 'wait-for-all']), {
       severity: 'warning',
       code: 'NYX_CONFIG_NO_WAIT_FOR_ALL',
-      message: 'two nodes that do not wait for each other fence each other when the network is down while they start',
+      message: 'without `wait-for-all`, two nodes that start while the network is down will fence each other',
       remedy: 'Remove `wait-for-all: false`.',
     });
   }
@@ -146,11 +146,11 @@ function checkHost({ document, places, problems, surroundings }: CheckContext): 
   const near = nearestWord(hostName, names);
   problems.report(places.key(['nodes']), {
     code: 'NYX_CONFIG_HOST_NOT_LISTED',
-    message: `this host is ${quoted(hostName)}, which is not among the nodes`,
+    message: `this host (${quoted(hostName)}) is not listed under \`nodes\``,
     allowed: listedNames(names),
     remedy:
       near === null
-        ? 'Add this host under `nodes`, or give it the name of its node with: hostnamectl set-hostname NAME'
-        : `Did you mean ${quoted(hostName)} where ${quoted(near)} is written? The node and the host must have one name.`,
+        ? 'Add this host under `nodes`, or set its host name to its node name: hostnamectl set-hostname NAME'
+        : `Did you mean ${quoted(hostName)} instead of ${quoted(near)}? The node name must match the host name.`,
   });
 }

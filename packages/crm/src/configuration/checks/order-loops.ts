@@ -23,9 +23,9 @@ export function checkOrderLoops({ document, places, problems }: CheckContext): v
     const loop = [...wayBetween(orders.slice(0, closing), then, first), then];
     problems.report(places.value(['constraints', constraint ?? 0]), {
       code: 'NYX_CONFIG_ORDER_LOOP',
-      message: `${pathName(['constraints', constraint ?? 0])} closes a circle: ${listedNames(loop, ' before ')}`,
-      allowed: 'orders without a circle',
-      remedy: 'Remove one of these orders, or make it `kind: optional`.',
+      message: `${pathName(['constraints', constraint ?? 0])} creates an ordering cycle: ${listedNames(loop, ' before ')}`,
+      allowed: 'order constraints without a cycle',
+      remedy: 'Remove one of these order constraints, or give it `kind: optional`.',
     });
     orders = orders.toSpliced(closing, 1);
   }

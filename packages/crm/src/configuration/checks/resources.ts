@@ -46,8 +46,8 @@ function checkUtilization({ document, places, problems }: CheckContext): void {
   problems.report(places.key([...user.path, 'utilization']), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message: '`utilization` does nothing: `placement.strategy` does not let capacity count',
-    remedy: 'Add `placement: { strategy: balanced }`, or `utilization` or `minimal` in its place.',
+    message: '`utilization` has no effect because the default `placement.strategy` ignores capacity',
+    remedy: 'Add `placement: { strategy: balanced }`, or use the strategy `utilization` or `minimal`.',
   });
 }
 
@@ -60,7 +60,7 @@ function checkNodesOfParameters(
     const place = [...path, 'parameters-on', written];
     const nodes = nodesNamed(written);
     for (const node of nodes === null ? [] : 'node' in nodes ? [nodes.node] : nodesInCondition(nodes.condition)) {
-      const problem = nodeProblem(`a name in ${pathName([...path, 'parameters-on'])}`, node, names);
+      const problem = nodeProblem(`a key in ${pathName([...path, 'parameters-on'])}`, node, names);
       if (problem) problems.report(places.key(place), problem);
     }
   }
@@ -72,7 +72,7 @@ function checkCount({ document, places, problems }: CheckContext): void {
   if (count <= LIMITS.resources || Object.keys(document.resources ?? {}).length > LIMITS.resources) return;
   problems.report(places.key(['resources']), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `\`resources\` has ${count} resources with the members of groups`,
+    message: `\`resources\` has ${count} resources, including group members`,
     allowed: `at most ${LIMITS.resources}`,
     remedy: 'Remove resources, or run them in another cluster.',
   });
@@ -94,8 +94,8 @@ function checkIds(context: CheckContext): void {
     else {
       context.problems.report(context.places.key(path), {
         code: 'NYX_CONFIG_DUPLICATE_ID',
-        message: `the id ${quoted(id)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.key(user))})`,
-        allowed: 'ids that are used once among resources, members of groups and fencing devices',
+        message: `the ID ${quoted(id)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.key(user))})`,
+        allowed: 'IDs that are unique across resources, group members and fence devices',
         remedy: 'Rename one of the two.',
       });
     }
@@ -116,7 +116,7 @@ function checkMonitors(context: CheckContext, found: FoundPrimitive): void {
         code: 'NYX_CONFIG_DUPLICATE_MONITOR',
         message: `${pathName(found.path)} has two monitors with the interval ${quoted(interval)}`,
         allowed: 'monitors with different intervals',
-        remedy: 'Change one of the intervals a little, or remove one of the monitors.',
+        remedy: 'Change one interval slightly, or remove one of the monitors.',
       });
     }
     seen.push({ intervalMs, role });

@@ -47,8 +47,8 @@ function reportRole(
 ): void {
   problems.report(place, {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} cannot be promoted, so it has no ${what}`,
+    message: `${pathName(path)} is not promotable, so it cannot have the ${what}`,
     allowed,
-    remedy: `Remove it, or write the resource under \`promotable\`.`,
+    remedy: 'Remove it, or make the resource `promotable`.',
   });
 }

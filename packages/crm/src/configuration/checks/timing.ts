@@ -12,11 +12,11 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
   if (problem === null) return;
   problems.report(places.key([alone === null ? 'watchdog' : 'timing']), {
     code: 'NYX_CONFIG_TIMING',
-    message: `the timings do not fit together: ${inKeys(problem)}`,
+    message: `the timing settings are inconsistent: ${inKeys(problem)}`,
     remedy:
       alone === null
-        ? 'Set the `timeout` of the watchdog to that or more.'
-        : 'Change that value, or use one of the profiles as it is: fast, default, wide-area.',
+        ? "Raise the watchdog's `timeout` to at least that value."
+        : 'Change that value, or use an unmodified profile: fast, default or wide-area.',
   });
 }
 

@@ -1,4 +1,4 @@
-# Two links have one address.
+# Two links have the same address.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A class of agents is misspelt.
+# The agent class is misspelled.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An alert agent cannot be told of a failover.
+# An alert agent cannot receive failover events.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An alert has a key that its receiver would ignore.
+# An alert has a key that does not apply to its recipient type.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

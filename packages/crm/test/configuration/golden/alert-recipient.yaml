@@ -1,4 +1,4 @@
-# The address of a mail has a name with it.
+# An email address includes a display name.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

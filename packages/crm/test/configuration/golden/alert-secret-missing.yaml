@@ -1,4 +1,4 @@
-# The webhook of an alert is a secret that is not there.
+# The secret with an alert's webhook URL does not exist.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

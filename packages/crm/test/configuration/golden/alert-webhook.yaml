@@ -1,4 +1,4 @@
-# The receiver of an alert cannot be addressed.
+# The webhook of an alert is not a URL.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An alert lacks what its kind of receiver needs.
+# An alert is missing a key that its recipient type requires.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A node has a name that no host can have.
+# A node name is not a valid host name.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

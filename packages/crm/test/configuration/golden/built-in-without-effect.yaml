@@ -1,4 +1,4 @@
-# An agent of which Nyx has nothing but the script, and one of which it has more.
+# `built-in` is set on two agents, but only one has a built-in implementation.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A bundle is known and cannot be run yet, and what refers to it is no further mistake.
+# Bundles are not supported. A reference to one causes no further error.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An address has its kind before it.
+# A client address has no valid scheme.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# Clients of a member of a group are those of the group.
+# A client address names a group member instead of the group.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

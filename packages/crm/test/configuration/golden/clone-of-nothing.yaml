@@ -1,4 +1,4 @@
-# A clone says how many instances there are, and not of what.
+# A clone has neither a primitive nor a group.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A clone copies a primitive or a group.
+# A clone has both a primitive and a group.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# What belongs to the primitive of a clone stands a level too high.
+# A key of the cloned primitive is written one level too high.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

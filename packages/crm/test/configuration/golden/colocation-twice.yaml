@@ -1,4 +1,4 @@
-# Two resources that shall be together and apart.
+# Two resources are both colocated and separated.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

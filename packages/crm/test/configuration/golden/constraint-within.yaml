@@ -1,4 +1,4 @@
-# A resource is tied to the group that it belongs to.
+# A constraint relates a resource to its own group.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

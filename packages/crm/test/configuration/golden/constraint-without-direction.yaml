@@ -1,4 +1,4 @@
-# A location says neither where nor where not.
+# A location constraint has neither `prefer` nor `avoid`.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A constraint is about a resource that is not there.
+# A constraint refers to an unknown resource.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An order of a resource that is not there.
+# An order constraint refers to an unknown resource.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

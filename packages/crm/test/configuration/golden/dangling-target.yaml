@@ -1,4 +1,4 @@
-# A fencing device isolates a node that is not there.
+# A fence device targets an unknown node.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# Two power supplies of which one does not belong to the node.
+# A device listed under `with` does not target the same node.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A resource has the id of a member of a group.
+# A resource has the same ID as a group member.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# Two monitors could not be told apart.
+# Two monitors have the same interval.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

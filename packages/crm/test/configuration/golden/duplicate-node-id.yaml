@@ -1,4 +1,4 @@
-# Two nodes have one id.
+# Two nodes have the same ID.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A monitor runs more often than anything could answer.
+# A monitor interval is too short.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A fence agent stands among the resources.
+# A fence agent is used as a resource agent.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

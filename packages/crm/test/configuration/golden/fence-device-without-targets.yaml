@@ -1,4 +1,4 @@
-# A fencing device isolates nobody.
+# A fence device has no targets.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A device that leaves nodes running, and nothing says that they are let in again.
+# A fabric fence device is missing `unfence`.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

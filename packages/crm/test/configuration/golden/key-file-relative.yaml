@@ -1,4 +1,4 @@
-# The path of the key depends on where one stands.
+# The key path is relative.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

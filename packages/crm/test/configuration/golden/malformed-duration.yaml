@@ -1,4 +1,4 @@
-# A unit could be two things.
+# A duration has an ambiguous unit.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# One link has addresses of two families.
+# A link mixes IPv4 and IPv6 addresses.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

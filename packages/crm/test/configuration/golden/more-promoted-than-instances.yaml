@@ -1,4 +1,4 @@
-# More are to be promoted than there are.
+# A clone has more promoted instances than instances.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A name stands where an address is needed.
+# A link has a host name instead of an IP address.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A cluster in which nobody has a vote is never quorate.
+# No node has a vote, so the cluster could never be quorate.
 cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [12.0.1.1], votes: 0 }

@@ -1,4 +1,4 @@
-# Two nodes do not wait for each other; a warning.
+# A two-node cluster disables `wait-for-all`; a warning.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# One node cannot be isolated; a warning.
+# One node has no fence device; a warning.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

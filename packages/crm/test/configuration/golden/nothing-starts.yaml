@@ -1,4 +1,4 @@
-# Fencing is possible for no node, and not given up either; a warning.
+# Fencing is enabled without any device; a warning.
 cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [12.0.1.1, 10.77.1.1] }

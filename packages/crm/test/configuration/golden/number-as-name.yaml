@@ -1,4 +1,4 @@
-# A number stands where a name is needed.
+# A number is used where a name is required.
 cluster: 42
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

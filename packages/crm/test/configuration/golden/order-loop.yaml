@@ -1,4 +1,4 @@
-# Two orders wait for each other, one of them through a group.
+# Two order constraints form a cycle, one of them through a group.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# Of steps that do different things none is enough.
+# The steps under `any` have different actions.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

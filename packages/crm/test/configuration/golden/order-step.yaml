@@ -1,4 +1,4 @@
-# An order with a step that is none.
+# An order constraint has an invalid step.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

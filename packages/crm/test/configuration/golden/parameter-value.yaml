@@ -1,4 +1,4 @@
-# A parameter is no number.
+# An integer parameter is not a number.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

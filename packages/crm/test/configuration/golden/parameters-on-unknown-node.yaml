@@ -1,4 +1,4 @@
-# Parameters for nodes of a condition that names one that is not there.
+# The condition of a parameter override names an unknown node.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

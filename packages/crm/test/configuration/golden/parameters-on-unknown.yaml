@@ -1,4 +1,4 @@
-# A parameter for one node that the agent does not know.
+# A parameter override uses a parameter that the agent does not have.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

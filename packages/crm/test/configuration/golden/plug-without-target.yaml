@@ -1,4 +1,4 @@
-# A plug is given for a node that the device does not isolate.
+# A plug is given for a node that is not a target of the device.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An agent is there, and the program that it runs is not.
+# An agent is installed, but a program that it needs is not.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A resource is promoted after what waits for its promotion.
+# A promotion is ordered after a resource that waits for that promotion.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

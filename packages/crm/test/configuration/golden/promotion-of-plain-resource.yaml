@@ -1,4 +1,4 @@
-# An order with the promotion of a resource that has none.
+# An order constraint promotes a resource that is not promotable.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

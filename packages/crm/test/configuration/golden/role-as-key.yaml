@@ -1,4 +1,4 @@
-# The role of a resource stands before its name.
+# A role is written as a key instead of before the resource name.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A word before a name that is no role.
+# The word before a resource name is not a valid role.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A constraint on the promoted instance of a resource that has none.
+# A constraint uses the promoted role of a resource that is not promotable.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

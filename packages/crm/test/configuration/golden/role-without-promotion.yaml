@@ -1,4 +1,4 @@
-# A resource that cannot be promoted has one role.
+# A resource that is not promotable uses a role.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

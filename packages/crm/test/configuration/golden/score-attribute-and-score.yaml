@@ -1,4 +1,4 @@
-# A location has one score.
+# A location constraint has both `score` and `score-attribute`.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An attribute that has the score says by itself whether the node is wanted.
+# A location constraint has both `avoid` and `score-attribute`.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A secret is not there.
+# A secret does not exist.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

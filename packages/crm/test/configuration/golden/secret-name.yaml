@@ -1,4 +1,4 @@
-# A secret is a name and no path.
+# A secret is given as a path instead of a name.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

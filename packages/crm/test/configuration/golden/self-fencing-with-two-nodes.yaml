@@ -1,4 +1,4 @@
-# Two nodes are each quorate by themselves, so no watchdog resets the one that was cut off.
+# Self-fencing cannot work in two-node mode, where each node keeps quorum.
 cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [12.0.1.1] }

@@ -1,4 +1,4 @@
-# The host starts a service at boot that the cluster is to run.
+# A service that the cluster manages is enabled at boot.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A line is indented like no other.
+# A line has inconsistent indentation.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

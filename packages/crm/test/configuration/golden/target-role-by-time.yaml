@@ -1,4 +1,4 @@
-# Whether something runs is for constraints to say where it depends on the time.
+# `target-role` cannot vary with time.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

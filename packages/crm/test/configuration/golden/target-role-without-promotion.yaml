@@ -1,4 +1,4 @@
-# A resource that cannot be promoted is wanted unpromoted.
+# A resource that is not promotable has the target role `Unpromoted`.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# The rule for two nodes is set for three.
+# `two-node` is set with three nodes.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

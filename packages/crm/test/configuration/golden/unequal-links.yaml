@@ -1,4 +1,4 @@
-# One node has a link less.
+# One node has fewer links than the other.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A device that would let in again whom it cuts off.
+# A fabric fence device has `action: reboot`, which would restore access.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

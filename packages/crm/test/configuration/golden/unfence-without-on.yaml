@@ -1,4 +1,4 @@
-# A device that can let nobody in.
+# A device has `unfence`, but its agent has no `on` action.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A systemd unit is misspelt; instances of templates and units with their type are known.
+# A systemd unit is misspelled. Template instances and units with a suffix are accepted.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# An agent is misspelt.
+# An agent name is misspelled.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A key of a resource exists nowhere.
+# A resource has an unknown key.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

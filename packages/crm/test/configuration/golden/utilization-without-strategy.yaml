@@ -1,4 +1,4 @@
-# Capacity is written down and does not count.
+# `utilization` is set, but the placement strategy ignores it.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

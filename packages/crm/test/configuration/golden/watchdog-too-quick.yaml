@@ -1,4 +1,4 @@
-# Members would be reset while they agree on who is lost.
+# The watchdog would reset members while a new membership is forming.
 cluster: nyx
 nodes:
   nyx-primary: { id: 1, links: [12.0.1.1] }

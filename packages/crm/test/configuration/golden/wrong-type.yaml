@@ -1,4 +1,4 @@
-# Links are a list.
+# `links` is not a list.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

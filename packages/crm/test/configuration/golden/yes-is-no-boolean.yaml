@@ -1,4 +1,4 @@
-# YAML 1.2 has no yes.
+# `yes` is not a boolean in YAML 1.2.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# Two instances on one node that do the same.
+# A clone has two anonymous instances per node.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

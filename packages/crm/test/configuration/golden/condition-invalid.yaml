@@ -1,4 +1,4 @@
-# A ticket for a resource that does not exist.
+# A condition has invalid syntax.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
@@ -8,4 +8,4 @@ fencing:
 resources:
   web: { agent: ocf:heartbeat:nginx }
 constraints:
-  - { ticket: site-a, allows: webb }
+  - { locate: web, prefer: rack is a }

@@ -1,4 +1,4 @@
-# A condition in words that nobody defined.
+# A ticket constraint refers to an unknown resource.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
@@ -8,4 +8,4 @@ fencing:
 resources:
   web: { agent: ocf:heartbeat:nginx }
 constraints:
-  - { locate: web, prefer: rack is a }
+  - { ticket: site-a, allows: webb }

@@ -1,4 +1,4 @@
-# All mistakes are told at once, in the order of their places.
+# All errors are reported at once, sorted by position.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

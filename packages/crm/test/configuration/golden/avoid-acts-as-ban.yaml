@@ -1,4 +1,4 @@
-# A node is avoided without `must`, as if it would still do when no other is left.
+# A node is avoided without `must`, which unexpectedly acts as a ban.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

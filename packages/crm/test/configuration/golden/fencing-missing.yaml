@@ -1,4 +1,4 @@
-# Nothing says how a lost node is isolated.
+# The `fencing` key is missing.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

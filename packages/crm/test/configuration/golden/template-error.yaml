@@ -1,4 +1,4 @@
-# A mistake in a template is told once, where it stands.
+# An error in a template is reported once, at the template.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }

@@ -1,4 +1,4 @@
-# A password stands in the document itself.
+# A password is written in plain text.
 cluster: nyx
 nodes:
   nyx-primary:   { id: 1, links: [12.0.1.1, 10.77.1.1] }
