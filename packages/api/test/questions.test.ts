@@ -2,10 +2,10 @@
  * Tests, over real sockets, a read-only caller that sends endless queries, too many queries, or queries about the
  * host's files.
  */
-import { Advisor } from '@nyx/crm/advice';
+import { QueryWorker } from '@nyx/crm/advice';
 import type { FileAccess } from '@nyx/crm/contract';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { adviceWith } from '../../crm/src/advice/advice.ts';
+import { queryHandlers } from '../../crm/src/advice/advice.ts';
 import { createApiClient } from '../src/client/index.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
@@ -16,11 +16,11 @@ const ENDLESS =
   'cluster: nyx\nkey: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';
 
 let bed: ApiBed;
-let advisor: Advisor;
+let advisor: QueryWorker;
 let asked: number;
 beforeEach(() => {
   bed = apiBed();
-  advisor = new Advisor(PROGRAM);
+  advisor = new QueryWorker(PROGRAM);
   asked = 0;
   bed.service.checkConfiguration = (text, origin, caller) => {
     asked += 1;
@@ -57,7 +57,7 @@ it('endless queries from a read-only user do not block the manager', async () =>
 });
 
 it("a read-only user cannot probe the host's files through a configuration check or plan", async () => {
-  const { check } = adviceWith({ files: { inspect: () => null } });
+  const { check } = queryHandlers({ files: { inspect: () => null } });
   bed.service.checkConfiguration = async (text, origin, _caller, sight?: FileAccess) =>
     check(text, origin, null, sight);
   bed.service.planConfiguration = async ({ document, origin }, _caller?: string, sight?: FileAccess) => ({

@@ -1,6 +1,6 @@
 /** Runs the manager's host checks inside `nyxctl`, for use when the manager is not responding. */
 import { hostname } from 'node:os';
-import type { Surroundings } from '@nyx/crm/configuration';
+import type { ValidationEnvironment } from '@nyx/crm/configuration';
 import type { ConfigurationCheck, Examination } from '@nyx/crm/contract';
 import { silentLog } from '@nyx/foundation';
 
@@ -17,7 +17,7 @@ export async function checkOnHost(document: string, origin: string): Promise<Con
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {
     const agents = await agentsBy(inspection.catalogue)(agentsNamed(document));
-    const surroundings: Surroundings = { hostName: hostname(), files: hostFiles, agents };
+    const surroundings: ValidationEnvironment = { hostName: hostname(), files: hostFiles, agents };
     return checkDocument(document, origin, surroundings);
   } finally {
     await inspection.close();

@@ -1,11 +1,11 @@
 /** Updates the version line of a configuration file after the file has been applied. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { takenFrom, withVersion } from '@nyx/crm/configuration';
+import { splitVersionComment, withVersion } from '@nyx/crm/configuration';
 
 /** Sets the file's version line to `version`, if the file has such a line. Read and write errors are ignored. */
 export function noteVersion(path: string, version: number): void {
   try {
-    const { document, version: before } = takenFrom(readFileSync(path, 'utf8'));
+    const { document, version: before } = splitVersionComment(readFileSync(path, 'utf8'));
     if (before !== null) writeFileSync(path, withVersion({ document, version }));
   } catch {
     // The change has been applied anyway. Applying this file again will be refused with an explanation.

@@ -1,7 +1,7 @@
 /** Determines this host's node name and link addresses for `setup` and `join`. */
 import { hostname } from 'node:os';
 import { parseAddress } from '@nyx/crm/configuration';
-import { type FitAddress, type FitNetworks, fitNetworks } from '@nyx/crm/joining';
+import { type LinkCandidate, type LinkSelection, selectLinkInterfaces } from '@nyx/crm/joining';
 import { isNodeName } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { hostInterfaces } from './host-interfaces.ts';
@@ -36,7 +36,7 @@ export function ownName(options: GivenOptions): string {
  * Returns the `--link` addresses in order, or an empty list if none were given. Throws unless each is an address of
  * this host.
  */
-async function chosenLinks(options: GivenOptions): Promise<readonly FitAddress[]> {
+async function chosenLinks(options: GivenOptions): Promise<readonly LinkCandidate[]> {
   const given = options.inOrder.flatMap(({ name, value }) => (name === 'link' && value !== null ? [value] : []));
   if (given.length === 0) return [];
   const interfaces = await hostInterfaces();
@@ -51,7 +51,7 @@ async function chosenLinks(options: GivenOptions): Promise<readonly FitAddress[]
   });
 }
 
-export interface OwnNetworks extends FitNetworks {
+export interface OwnNetworks extends LinkSelection {
   /** True if the operator chose the addresses with `--link`. */
   readonly isChosen: boolean;
 }
@@ -60,11 +60,11 @@ export interface OwnNetworks extends FitNetworks {
 export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
   const chosen = await chosenLinks(options);
   if (chosen.length > 0) return { fit: chosen, unfit: [], isChosen: true };
-  return { ...fitNetworks(await hostInterfaces()), isChosen: false };
+  return { ...selectLinkInterfaces(await hostInterfaces()), isChosen: false };
 }
 
 /** Prints the interfaces that are not used for a link, and why. */
-export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: FitNetworks): void {
+export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: LinkSelection): void {
   for (const { interfaceName, reason } of unfit) {
     if (interfaceName !== 'lo') terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: it ${reason}`));
   }

@@ -17,6 +17,6 @@ export { editions } from './controller/state/editions.ts';
 export { maintenanceOf } from './controller/state/holds.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';
-export { rememberingEnvironment } from './io/environment.ts';
+export { cachingEnvironment } from './io/environment.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
 export { type LogWrite, StateLog } from './io/state-log.ts';

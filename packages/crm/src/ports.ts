@@ -27,7 +27,7 @@ export interface AdvertisedOperation {
 }
 
 /** The timeouts and monitors that an agent's metadata recommends. */
-export interface AgentAdvice {
+export interface AgentRecommendations {
   readonly agent: string;
   readonly operations: readonly AdvertisedOperation[];
 }
@@ -35,7 +35,7 @@ export interface AgentAdvice {
 /**
  * Reads the metadata of an agent on this node. Returns `null` if the agent is missing or the metadata is unreadable.
  */
-export type DescribeAgent = (agent: string) => Promise<AgentAdvice | null>;
+export type DescribeAgent = (agent: string) => Promise<AgentRecommendations | null>;
 
 /** Returns a secret's value. Throws a `NyxError` if the file is missing or readable by other users. */
 export type ResolveSecret = (name: string) => string | Promise<string>;
@@ -57,7 +57,7 @@ export interface WatchedAddresses {
 }
 
 /** Evidence that a network failure is local to this node. */
-export interface NetworkTrouble {
+export interface LocalNetworkFailure {
   /** A phrase that is printed after the node's name and a colon. */
   readonly reason: string;
   /** True if clients cannot reach the service through this node. */
@@ -117,9 +117,9 @@ export interface NetworkEvidencePort {
    * Checks now whether this node's own networks have failed. Returns `null` if there is no sign of that. Resolves
    * within 200 ms and never rejects.
    */
-  impairment(): Promise<NetworkTrouble | null>;
+  impairment(): Promise<LocalNetworkFailure | null>;
   /** Calls `listener` whenever the result of {@link impairment} changes. Returns a function that unsubscribes. */
-  onImpairment(listener: (trouble: NetworkTrouble | null) => void): () => void;
+  onImpairment(listener: (trouble: LocalNetworkFailure | null) => void): () => void;
   /** Probes a peer's kernel at these addresses. Resolves within 500 ms, typically 50 ms, and never rejects. */
   kernelAnswer(addresses: readonly string[]): Promise<KernelAnswer>;
   /**

@@ -71,7 +71,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     executor: agents.executor,
     fencing: agents.fencing,
     describeAgent: describeAgentBy(agents.catalogue),
-    advisorProgram: new URL('./nyx-query-worker.ts', import.meta.url),
+    queryWorkerProgram: new URL('./nyx-query-worker.ts', import.meta.url),
     agentsOf,
     resolveSecret: secretsIn(options.secretsDirectory),
     alerts: agents.alerts,

@@ -3,8 +3,8 @@
  * queries.
  */
 import { hostname } from 'node:os';
-import { serveAdvice } from '@nyx/crm/advice';
+import { serveQueries } from '@nyx/crm/advice';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { timingProblem } from './local-configuration.ts';
 
-serveAdvice({ hostName: hostname(), files: hostFiles, checkTiming: timingProblem });
+serveQueries({ hostName: hostname(), files: hostFiles, checkTiming: timingProblem });

@@ -1,5 +1,5 @@
 /** `config plan` and `config apply`: preview and apply a configuration file. */
-import { takenFrom } from '@nyx/crm/configuration';
+import { splitVersionComment } from '@nyx/crm/configuration';
 import type { ConfigurationChange } from '@nyx/crm/contract';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../draft.ts';
@@ -7,18 +7,18 @@ import { originOf, readInputFile } from '../input-file.ts';
 import { noteVersion } from '../note-version.ts';
 
 function changeIn(path: string): ConfigurationChange {
-  const { document, version } = takenFrom(readInputFile(path));
+  const { document, version } = splitVersionComment(readInputFile(path));
   return { document, origin: originOf(path), ...(version === null ? {} : { base: version }) };
 }
 
 export const configPlan: Command = {
-  summary: 'Show what a configuration file would stop, start and move',
+  summary: 'Preview the effect of applying a configuration file',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: { json: { help: 'Print the plan as JSON' } },
   details: [
-    'It changes nothing. The scheduler plans with the cluster as it is now, once with the configuration in force and once with ' +
-      'the file. - reads stdin.',
+    "Shows which resources would stop, start and move, without changing anything. The scheduler runs twice on the cluster's current " +
+      'state: once with the current configuration and once with FILE. Use - to read from stdin.',
   ],
   examples: ['nyxctl config plan nyx.yaml'],
   async run(context, [path = ''], options) {
@@ -31,15 +31,15 @@ export const configPlan: Command = {
 };
 
 export const configApply: Command = {
-  summary: 'Put a configuration file in force',
+  summary: 'Apply a configuration file',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
   details: [
-    'The whole file takes the place of the configuration in force, on every node; - reads stdin. On a terminal it first shows what ' +
-      'the file would lead to, as config plan does, and asks.',
-    'A file that was taken from an earlier version is refused where somebody else has changed the configuration since. With two ' +
-      'nodes any change is refused while the absent one is neither isolated nor known to have stopped.',
+    'FILE replaces the entire configuration on all nodes. Use - to read from stdin. On a terminal, the command first shows ' +
+      'the plan, as config plan does, and asks for confirmation.',
+    'A file based on an older version is refused if the configuration has changed since that version. In a two-node cluster, ' +
+      'all changes are refused while the other node is absent and is not known to be fenced or shut down.',
   ],
   examples: ['nyxctl config apply nyx.yaml', 'nyxctl config apply nyx.yaml --yes -m "more memory for nginx"'],
   async run(context, [path = ''], options) {

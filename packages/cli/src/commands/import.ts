@@ -99,9 +99,9 @@ export const importCommand: Command = {
       nowMs: Date.now(),
     });
     write(directory, imported, `${importLines(imported, directory, plainStyles).join('\n')}\n`);
-    const { isComplete, account, mistakes, failures } = imported;
+    const { isComplete, account, validationErrors, failures } = imported;
     if (options.has('json')) {
-      const errors = mistakes.map(({ line, message, remedy }) => ({ line, message, remedy }));
+      const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
       terminal.print(JSON.stringify({ isComplete, ...account, mistakes: errors, failures }, null, 2));
     } else for (const line of importLines(imported, directory, terminal.styles)) terminal.print(line);
     return isComplete ? EXIT.done : EXIT.failed;

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { readConfiguration } from '@nyx/crm/configuration';
-import { foundingDocument } from '@nyx/crm/joining';
+import { initialDocument } from '@nyx/crm/joining';
 import { isIdentifier, listed, NyxError } from '@nyx/foundation';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
@@ -26,7 +26,7 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
   }
   // Keep an existing key: the operator may already have copied it to other hosts.
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
-  const document = foundingDocument({ cluster, node, links: networks.fit });
+  const document = initialDocument({ cluster, node, links: networks.fit });
   await installFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
   context.terminal.print(`Wrote ${[...key.map(({ path }) => path), CONFIGURATION_FILE].join(' and ')}.`);
   for (const { interfaceName, address } of networks.fit)

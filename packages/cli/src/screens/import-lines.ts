@@ -5,13 +5,13 @@ import type { Styles } from '../terminal.ts';
 const LINES_SHOWN = 12;
 
 export function importLines(
-  { isComplete, account, mistakes, lacksCorosync, secrets, failures }: ImportedCluster,
+  { isComplete, account, validationErrors, lacksCorosync, secrets, failures }: ImportedCluster,
   directory: string,
   styles: Styles,
 ): readonly string[] {
   const { taken, changed, blocking } = account.counts;
   const verdict = isComplete
-    ? styles.good(changed === 0 ? 'The whole configuration is taken over.' : 'The import is complete, with changes.')
+    ? styles.good(changed === 0 ? 'The whole configuration was imported.' : 'The import is complete, with changes.')
     : styles.bad(blocking > 0 ? 'The import is blocked.' : 'The import is incomplete.');
   // Count findings, not XML items, so that the numbers match the lists below. One finding covers an element and
   // everything in it.
@@ -21,7 +21,7 @@ export function importLines(
   });
   const all = taken + changed + blocking;
   return [
-    `${verdict} ${taken} of ${all} elements, attributes and keys are the same${below.length === 0 ? '' : `; below: ${below.join(', ')}`}.`,
+    `${verdict} ${taken} of ${all} elements, attributes and keys were imported unchanged${below.length === 0 ? '' : `. Listed below: ${below.join(', ')}`}.`,
     ...findingLines('Blocking', account.findings, 'blocking', styles),
     ...(lacksCorosync
       ? [
@@ -30,8 +30,8 @@ export function importLines(
           '  Addresses, quorum and timing are unknown. Repeat the import with --corosync FILE and another --out.',
         ]
       : []),
-    ...(mistakes.length === 0 ? [] : ['', styles.bold('Correct these in nyx.yaml')]),
-    ...mistakes.map(({ line, message, remedy }) => `  line ${line}: ${message}. ${remedy}`),
+    ...(validationErrors.length === 0 ? [] : ['', styles.bold('Errors to fix in nyx.yaml')]),
+    ...validationErrors.map(({ line, message, remedy }) => `  line ${line}: ${message}. ${remedy}`),
     ...findingLines('Changed', account.findings, 'changed', styles),
     ...failureLines(failures, blocking > 0, styles),
     '',
@@ -74,16 +74,16 @@ function failureLines(
 ): readonly string[] {
   if (failures === null) return [];
   const { count, differences } = failures;
-  const tried = `With every node there and after each loss of one node and of two (${count} cases)`;
+  const tried = `With all nodes online and after any loss of one or two nodes (${count} cases)`;
   // The comparison cannot see a blocking setting such as a quorum device, so equal placements prove nothing then.
   if (differences.length === 0)
-    return isBlocked ? [] : ['', good(`${tried}, Nyx runs everything where Pacemaker does.`)];
+    return isBlocked ? [] : ['', good(`${tried}, Nyx places every resource on the same node as Pacemaker.`)];
   return [
     '',
-    bold(`${tried}, Nyx runs some things elsewhere`),
+    bold(`${tried}, Nyx places some resources differently`),
     ...differences.map(({ lost, resource, before, after }) => {
       const when = lost.length === 0 ? 'now' : `without ${lost.join(' and ')}`;
-      return `  ${when}: ${resource} on ${after}, with Pacemaker on ${before}`;
+      return `  ${when}: ${resource}: ${after} with Nyx, ${before} with Pacemaker`;
     }),
   ];
 }

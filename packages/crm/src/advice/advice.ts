@@ -11,8 +11,8 @@ import {
   checkDocument,
   type KnownAgents,
   mayFollow,
-  type Surroundings,
   secretsNamed,
+  type ValidationEnvironment,
 } from '../configuration/index.ts';
 import type { FileAccess } from '../contract/cluster-service.ts';
 import type { ConfigurationChange, PlannedCommand } from '../contract/commands.ts';
@@ -20,8 +20,8 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
 import { type RehearsalBasis, rehearse } from '../controller/rehearsal.ts';
-import { readDocument, rememberingEnvironment } from '../io/environment.ts';
-import { withNewcomer } from '../joining/index.ts';
+import { cachingEnvironment, readDocument } from '../io/environment.ts';
+import { withJoiningNode } from '../joining/index.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
@@ -29,20 +29,20 @@ function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: Confi
   if (!check.valid) return answer;
   const asker = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
-  const { refusal, consequences } = rehearse(basis, rememberingEnvironment(), command, asker);
+  const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, asker);
   if (refusal === null) return { ...answer, consequences };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };
 }
 
 function planCommand(basis: RehearsalBasis, command: PlannedCommand, by: string): CommandPlan {
-  const { refusal, consequences } = rehearse(basis, rememberingEnvironment(), command, { by, reason: '' });
+  const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, { by, reason: '' });
   if (refusal !== null) throw new NyxError(refusal.code, refusal.message, refusal);
   return consequences;
 }
 
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
-export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
+export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'>) => {
   const { files: _, ...withoutFiles } = surroundings;
   const check = (
     document: string,
@@ -83,10 +83,10 @@ export const adviceWith = (surroundings: Omit<Surroundings, 'agents'>) => {
     why,
     whyNot,
     whatIf,
-    withNewcomer,
+    withJoiningNode,
     secretsNamed,
   };
 };
 
-export type Advice = ReturnType<typeof adviceWith>;
-export type AdviceQuestion = keyof Advice;
+export type QueryHandlers = ReturnType<typeof queryHandlers>;
+export type QueryName = keyof QueryHandlers;

@@ -8,11 +8,11 @@
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { NyxError } from '@nyx/foundation';
-import type { Advice, AdviceQuestion } from './advice.ts';
-import { CallerTurns } from './caller-turns.ts';
-import type { AnswerMessage, QuestionMessage, ReadyMessage } from './serve-advice.ts';
+import type { QueryHandlers, QueryName } from './advice.ts';
+import { RoundRobinQueue } from './caller-turns.ts';
+import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-advice.ts';
 
-export interface AdvisorLimits {
+export interface QueryWorkerLimits {
   /** CPU time allowed per query. Elapsed time is not used, so that queries on a busy host do not time out. */
   readonly workMs: number;
   /** How long a query may block on something other than the CPU, such as a hung file system. */
@@ -24,7 +24,7 @@ export interface AdvisorLimits {
   readonly idleMs: number;
 }
 
-const LIMITS: AdvisorLimits = {
+const LIMITS: QueryWorkerLimits = {
   workMs: 10_000,
   hangMs: 60_000,
   startMs: 300_000,
@@ -33,8 +33,8 @@ const LIMITS: AdvisorLimits = {
 };
 const LOOK_EVERY_MS = 500;
 
-interface Asked {
-  readonly question: AdviceQuestion;
+interface PendingQuery {
+  readonly question: QueryName;
   /** Returns the query's arguments. It is called when the query starts, so the query sees the latest cluster state. */
   readonly about: () => readonly unknown[];
   readonly answer: PromiseWithResolvers<unknown>;
@@ -64,19 +64,19 @@ function useOf(thread: string): ProcessorUse {
 const tooCostly = (what: string): NyxError =>
   new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', `The query was canceled because it exceeded its limit (${what}).`);
 
-export class Advisor {
+export class QueryWorker {
   readonly #program: URL;
-  readonly #limits: AdvisorLimits;
-  readonly #turns = new CallerTurns<Asked>();
+  readonly #limits: QueryWorkerLimits;
+  readonly #turns = new RoundRobinQueue<PendingQuery>();
   #thread: Worker | null = null;
-  #current: Asked | null = null;
+  #current: PendingQuery | null = null;
   #timer: NodeJS.Timeout | undefined;
   #closed = false;
   /** Reads the thread's CPU usage. Null until the thread has started. */
   #use: (() => ProcessorUse) | null = null;
 
   /** `program` is the thread's entry module, which must call `serveQueries`. */
-  constructor(program: URL, limits: Partial<AdvisorLimits> = {}) {
+  constructor(program: URL, limits: Partial<QueryWorkerLimits> = {}) {
     this.#program = program;
     this.#limits = { ...LIMITS, ...limits };
   }
@@ -88,11 +88,11 @@ export class Advisor {
    * Rejects with the error of the query or of `about`, with `NYX_CLUSTER_TOO_MANY_QUERIES` if the caller has too many
    * queries waiting, and with `NYX_CLUSTER_QUERY_TOO_COSTLY` if the query exceeds a limit.
    */
-  ask<Name extends AdviceQuestion>(
+  ask<Name extends QueryName>(
     caller: string,
     question: Name,
-    about: () => Parameters<Advice[Name]>,
-  ): Promise<ReturnType<Advice[Name]>> {
+    about: () => Parameters<QueryHandlers[Name]>,
+  ): Promise<ReturnType<QueryHandlers[Name]>> {
     const answer = Promise.withResolvers<unknown>();
     if (this.#closed) answer.reject(new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped'));
     else if (this.#turns.add(caller, { question, about, answer })) this.#next();
@@ -100,7 +100,7 @@ export class Advisor {
       const message = 'This client already has too many queries waiting.';
       answer.reject(new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', message, { data: { retryAfterS: 5 } }));
     }
-    return answer.promise as Promise<ReturnType<Advice[Name]>>;
+    return answer.promise as Promise<ReturnType<QueryHandlers[Name]>>;
   }
 
   /** Terminates the thread and rejects all pending queries. */
@@ -122,7 +122,7 @@ export class Advisor {
     this.#current = asked;
     this.#begin();
     try {
-      const message: QuestionMessage = { question: asked.question, about: asked.about() };
+      const message: QueryMessage = { question: asked.question, about: asked.about() };
       this.#thread ??= this.#start();
       this.#thread.postMessage(message);
     } catch (error) {

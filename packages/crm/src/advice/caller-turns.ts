@@ -3,7 +3,7 @@
 /** The maximum number of queued queries per caller. */
 const WAITING_MAX = 4;
 
-export class CallerTurns<Item> {
+export class RoundRobinQueue<Item> {
   /** The queue of each caller, in the order in which the callers are served. */
   readonly #waiting = new Map<string, readonly Item[]>();
 

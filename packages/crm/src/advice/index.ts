@@ -1,4 +1,4 @@
 /** The query worker, and the function that its thread runs. */
-export { Advisor } from './advisor.ts';
-export { refuseMistakes } from './refuse-mistakes.ts';
-export { serveAdvice } from './serve-advice.ts';
+export { QueryWorker } from './advisor.ts';
+export { rejectIfInvalid } from './refuse-mistakes.ts';
+export { serveQueries } from './serve-advice.ts';

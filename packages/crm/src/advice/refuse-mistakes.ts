@@ -2,7 +2,7 @@
 import { isNyxError, NyxError } from '@nyx/foundation';
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
-import type { Advisor } from './advisor.ts';
+import type { QueryWorker } from './advisor.ts';
 
 /**
  * Rejects if the configuration is invalid or too large to parse, so that it never reaches the main thread of any node.
@@ -10,8 +10,8 @@ import type { Advisor } from './advisor.ts';
  * `check` also inspects this host. If that times out, for example on a hung file system, the configuration is validated
  * without the host checks, so that the change is not blocked.
  */
-export async function refuseMistakes(
-  advisor: Advisor,
+export async function rejectIfInvalid(
+  queryWorker: QueryWorker,
   caller: string,
   { document, origin }: ConfigurationChange,
   check: () => Promise<ConfigurationCheck>,
@@ -19,11 +19,11 @@ export async function refuseMistakes(
 ): Promise<void> {
   const { valid, problems } = await check().catch((error: unknown) => {
     if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_QUERY_TOO_COSTLY') throw error;
-    return advisor.ask(caller, 'checkAlone', () => [document, origin, storedDocument]);
+    return queryWorker.ask(caller, 'checkAlone', () => [document, origin, storedDocument]);
   });
-  const mistakes = problems.filter((problem) => problem.severity === 'error');
-  const [first] = mistakes;
+  const errors = problems.filter((problem) => problem.severity === 'error');
+  const [first] = errors;
   if (valid || !first) return;
-  const message = mistakes.map((problem) => problem.rendered).join('\n\n');
+  const message = errors.map((problem) => problem.rendered).join('\n\n');
   throw new NyxError(first.code as ConstructorParameters<typeof NyxError>[0], message, { remedy: first.remedy });
 }

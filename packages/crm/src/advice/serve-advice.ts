@@ -2,14 +2,14 @@
 import { readlinkSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 import { assert, isNyxError, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
-import type { Surroundings } from '../configuration/index.ts';
-import { type AdviceQuestion, adviceWith } from './advice.ts';
+import type { ValidationEnvironment } from '../configuration/index.ts';
+import { type QueryName, queryHandlers } from './advice.ts';
 
 /** The maximum size of a result, in characters of JSON. The main thread has to receive and serialize it. */
 const ANSWER_MAX = 16 * 1024 * 1024;
 
-export interface QuestionMessage {
-  readonly question: AdviceQuestion;
+export interface QueryMessage {
+  readonly question: QueryName;
   readonly about: readonly unknown[];
 }
 
@@ -31,11 +31,11 @@ export type AnswerMessage =
     };
 
 /** Answers queries from the parent thread until this thread is terminated. */
-export function serveAdvice(surroundings: Omit<Surroundings, 'agents'>): void {
+export function serveQueries(surroundings: Omit<ValidationEnvironment, 'agents'>): void {
   assert(parentPort !== null, 'the query worker runs in a worker thread');
   const port = parentPort;
-  const advice = adviceWith(surroundings);
-  const answerTo = ({ question, about }: QuestionMessage): AnswerMessage => {
+  const advice = queryHandlers(surroundings);
+  const answerTo = ({ question, about }: QueryMessage): AnswerMessage => {
     try {
       const answer = (advice[question] as (...about: readonly unknown[]) => unknown)(...about);
       return JSON.stringify(answer).length > ANSWER_MAX ? { type: 'too-long' } : { type: 'answer', answer };
@@ -46,5 +46,5 @@ export function serveAdvice(surroundings: Omit<Surroundings, 'agents'>): void {
     }
   };
   port.postMessage({ type: 'ready', thread: readlinkSync('/proc/thread-self') } satisfies ReadyMessage);
-  port.on('message', (message: QuestionMessage) => port.postMessage(answerTo(message)));
+  port.on('message', (message: QueryMessage) => port.postMessage(answerTo(message)));
 }

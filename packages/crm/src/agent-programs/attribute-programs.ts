@@ -9,7 +9,7 @@ import type { AttributeChange } from '../controller/messages.ts';
 import { type AgentAttribute, findAttribute } from '../controller/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed } from './known-names.ts';
-import { type Options, type OptionWords, readOptionWords, unsupported } from './option-words.ts';
+import { type OptionSpec, type Options, parseProgramOptions, unsupported } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 
 type Place = Pick<AgentAttribute, 'scope' | 'owner' | 'name'>;
@@ -24,7 +24,7 @@ const COMMON_FLAGS = {
   verbose: 'V verbose',
 } as const;
 
-const ATTRIBUTE_OPTIONS: OptionWords = {
+const ATTRIBUTE_OPTIONS: OptionSpec = {
   flags: { ...COMMON_FLAGS, capacity: 'z utilization', inhibit: '! inhibit-policy-engine' },
   values: {
     name: 'n name attr-name',
@@ -38,7 +38,7 @@ const ATTRIBUTE_OPTIONS: OptionWords = {
   optional: { promotion: 'p promotion' },
 };
 
-const PROMOTION_OPTIONS: OptionWords = {
+const PROMOTION_OPTIONS: OptionSpec = {
   flags: COMMON_FLAGS,
   values: {
     update: 'v update attr-value',
@@ -59,14 +59,14 @@ const promotionScore = (resource: string): string => {
 };
 
 export const crmAttribute: AgentProgram = async ({ words, resource }, cluster) => {
-  const options = readOptionWords(words, ATTRIBUTE_OPTIONS);
+  const options = parseProgramOptions(words, ATTRIBUTE_OPTIONS);
   const promoted = options.get('promotion');
   const name = promoted === undefined ? options.required('name') : promotionScore(promoted || resource);
   return exchange(options, name, cluster);
 };
 
 export const promotionProgram: AgentProgram = ({ words, resource }, cluster) => {
-  const options = readOptionWords(words, PROMOTION_OPTIONS);
+  const options = parseProgramOptions(words, PROMOTION_OPTIONS);
   return exchange(options, promotionScore(options.get('promotion') || resource), cluster, 'transient');
 };
 
@@ -160,7 +160,7 @@ function refuseSettings({ scope, owner, name }: Place): void {
   throw new ProgramFailure(PROGRAM_EXIT.usage, `${name} is a setting in Nyx, not an attribute; use: ${instead}`);
 }
 
-const UPDATER_OPTIONS: OptionWords = {
+const UPDATER_OPTIONS: OptionSpec = {
   flags: {
     query: 'Q query',
     delete: 'D delete',
@@ -185,7 +185,7 @@ const UPDATER_OPTIONS: OptionWords = {
 };
 
 export const attributeUpdater: AgentProgram = async ({ words }, cluster) => {
-  const options = readOptionWords(words, UPDATER_OPTIONS);
+  const options = parseProgramOptions(words, UPDATER_OPTIONS);
   const command = options.last('update', 'update-both', 'update-delay', 'delete', 'query', 'refresh');
   // Attributes are replicated to all nodes, so there is nothing to refresh.
   if (command === 'refresh') return '';
@@ -239,7 +239,7 @@ function delayOf(text: string): number {
   return delayMs;
 }
 
-const FAILURE_OPTIONS: OptionWords = {
+const FAILURE_OPTIONS: OptionSpec = {
   flags: { query: 'G query', delete: 'D delete', quiet: 'q Q quiet', verbose: 'V verbose' },
   values: {
     resource: 'r resource resource-id',
@@ -250,7 +250,7 @@ const FAILURE_OPTIONS: OptionWords = {
 };
 
 export const failCounts: AgentProgram = async ({ words, resource: caller }, cluster) => {
-  const options = readOptionWords(words, FAILURE_OPTIONS);
+  const options = parseProgramOptions(words, FAILURE_OPTIONS);
   const { model } = await cluster.known();
   const resource = primitiveNamed(model, options.get('resource') ?? caller).id;
   const written = options.get('node');

@@ -7,13 +7,13 @@ import type { AttributeTable } from '../controller/state/agent-attributes.ts';
 import { elementsAt } from './element-path.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, primitivesIn } from './known-names.ts';
-import { readOptionWords, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupported } from './option-words.ts';
 import { PACEMAKER_FEATURE_SET } from './pacemaker-version.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 import { element, type XmlElementText, xmlText } from './xml-text.ts';
 
 export const cibQuery: AgentProgram = async ({ words }, cluster) => {
-  const options = readOptionWords(words, {
+  const options = parseProgramOptions(words, {
     flags: { query: 'Q query', local: 'l local', verbose: 'V verbose', sync: 's sync-call' },
     values: { xpath: 'A xpath', scope: 'o scope', timeout: 't timeout' },
   });

@@ -2,12 +2,12 @@
 import { parseDurationMs } from '@nyx/foundation';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { nodeNamed } from './known-names.ts';
-import { readOptionWords, unsupported } from './option-words.ts';
-import { type AgentProgram, type Isolation, type ProgramCluster, ProgramFailure } from './program-call.ts';
+import { parseProgramOptions, unsupported } from './option-words.ts';
+import { type AgentProgram, type FencingRecord, type ProgramCluster, ProgramFailure } from './program-call.ts';
 import { element, programResult, type XmlElementText } from './xml-text.ts';
 
 export const fencingProgram: AgentProgram = async ({ program, words }, cluster) => {
-  const options = readOptionWords(words, {
+  const options = parseProgramOptions(words, {
     flags: { verbose: 'V verbose', quiet: 'q quiet' },
     values: {
       off: 'F fence',
@@ -31,7 +31,7 @@ export const fencingProgram: AgentProgram = async ({ program, words }, cluster) 
   const toleranceMs = parseDurationMs(/^\d+$/.test(tolerance) ? `${tolerance}s` : tolerance);
   if (toleranceMs === null) throw new ProgramFailure(PROGRAM_EXIT.usage, `${tolerance} is not a valid duration`);
   const { model } = await cluster.known();
-  await cluster.isolate(nodeNamed(model, target), toleranceMs);
+  await cluster.fence(nodeNamed(model, target), toleranceMs);
   return '';
 };
 
@@ -39,11 +39,11 @@ export const fencingProgram: AgentProgram = async ({ program, words }, cluster) 
 async function fencingHistory(cluster: ProgramCluster, asked: string): Promise<XmlElementText> {
   const { model } = await cluster.known();
   const target = asked === '*' ? null : nodeNamed(model, asked);
-  const events = cluster.isolations().filter((each) => target === null || each.target === target);
+  const events = cluster.fencingRecords().filter((each) => target === null || each.target === target);
   return element('list', { name: 'Fencing history', count: events.length }, events.map(eventElement));
 }
 
-const eventElement = ({ target, action, by, state, at }: Isolation): XmlElementText =>
+const eventElement = ({ target, action, by, state, at }: FencingRecord): XmlElementText =>
   element('fence_event', {
     action,
     target,

@@ -1,13 +1,13 @@
 /** `crm_node`, `pacemakerd` and `crm_error`: report the node, the membership, the version and exit code meanings. */
 import { EXIT_MEANINGS, PROGRAM_EXIT } from './exit-codes.ts';
-import { readOptionWords, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupported } from './option-words.ts';
 import { PACEMAKER_VERSION } from './pacemaker-version.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 
 const NODE_COMMANDS = ['name', 'id', 'list', 'partition', 'quorum', 'name-for-id'] as const;
 
 export const crmNode: AgentProgram = async ({ words }, cluster) => {
-  const options = readOptionWords(words, {
+  const options = parseProgramOptions(words, {
     flags: {
       name: 'n name',
       id: 'i cluster-id',
@@ -48,7 +48,7 @@ const membersOf = ({ model }: KnownCluster): readonly string[] =>
   model.nodes.filter(({ presence }) => presence === 'member').map((node) => node.name);
 
 export const versionProgram: AgentProgram = ({ words }) => {
-  const options = readOptionWords(words, { flags: { version: '$ version' } });
+  const options = parseProgramOptions(words, { flags: { version: '$ version' } });
   if (!options.has('version'))
     throw new ProgramFailure(
       PROGRAM_EXIT.usage,
@@ -59,7 +59,7 @@ export const versionProgram: AgentProgram = ({ words }) => {
 
 export const errorMeanings: AgentProgram = ({ words }) => {
   const numbers = words.filter((word) => /^\d+$/.test(word));
-  readOptionWords(
+  parseProgramOptions(
     words.filter((word) => !numbers.includes(word)),
     { flags: { exit: 'X exit', list: 'l list' } },
   );

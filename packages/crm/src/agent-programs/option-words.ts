@@ -7,7 +7,7 @@ import { PROGRAM_EXIT } from './exit-codes.ts';
 import { ProgramFailure } from './program-call.ts';
 
 /** Maps each option to its space-separated spellings: `q` stands for `-q`, and `quiet` for `--quiet`. */
-export interface OptionWords {
+export interface OptionSpec {
   /** Options without a value. */
   readonly flags?: Readonly<Record<string, string>>;
   /** Options that require a value. */
@@ -48,8 +48,8 @@ export class Options {
 }
 
 /** Parses the arguments. The last value of a repeated option wins. An unknown argument causes a usage error. */
-export function readOptionWords(words: readonly string[], known: OptionWords): Options {
-  const meanings = new Map<string, { readonly meaning: string; readonly takes: keyof OptionWords }>();
+export function parseProgramOptions(words: readonly string[], known: OptionSpec): Options {
+  const meanings = new Map<string, { readonly meaning: string; readonly takes: keyof OptionSpec }>();
   for (const takes of ['flags', 'values', 'optional'] as const) {
     for (const [meaning, spellings] of Object.entries(known[takes] ?? {})) {
       for (const spelling of spellings.split(' ')) meanings.set(spelling, { meaning, takes });

@@ -31,16 +31,16 @@ export interface ProgramCluster {
    * Like `submit`, but waits up to ten minutes until this partition may make changes, that is, until lost nodes have
    * been fenced.
    */
-  submitPatiently(command: ClusterCommand): Promise<unknown>;
+  submitWithRetry(command: ClusterCommand): Promise<unknown>;
   /** Resolves once the node is confirmed as fenced, or at once if it was fenced within the last `toleranceMs`. */
-  isolate(node: string, toleranceMs: number): Promise<void>;
+  fence(node: string, toleranceMs: number): Promise<void>;
   /** Returns the pending fencing actions and the past ones that are still in the event log, newest first. */
-  isolations(): readonly Isolation[];
+  fencingRecords(): readonly FencingRecord[];
   /** Returns the actions that the scheduler would take now. */
   plan(): Promise<Simulation>;
 }
 
-export interface Isolation {
+export interface FencingRecord {
   readonly target: string;
   readonly action: string;
   /** The node that executed or is executing the action, or null if none has been chosen yet. */

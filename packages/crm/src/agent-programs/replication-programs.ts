@@ -17,7 +17,7 @@ const PEER_OUTDATED = 4;
 export const claimLatestData: AgentProgram = async (call, cluster) => {
   const resource = replicatedBy(call, await cluster.known());
   const { name } = cluster.self;
-  await cluster.submitPatiently({ type: 'claim-promotion', resource, node: name });
+  await cluster.submitWithRetry({ type: 'claim-promotion', resource, node: name });
   throw new ProgramFailure(
     PEER_OUTDATED,
     `${resource} can be promoted only on ${name} until its peer has resynchronized`,
@@ -28,7 +28,7 @@ export const releaseLatestData: AgentProgram = async (call, cluster) => {
   const known = await cluster.known();
   const resource = replicatedBy(call, known);
   const isClaimed = known.model.constraints.locations.some(({ id }) => id === claimOf(resource));
-  if (isClaimed) await cluster.submitPatiently({ type: 'release-promotion', resource });
+  if (isClaimed) await cluster.submitWithRetry({ type: 'release-promotion', resource });
   return '';
 };
 

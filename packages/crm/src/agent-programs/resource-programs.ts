@@ -3,10 +3,10 @@ import { type OperationRecord, resourceActivity } from '@nyx/scheduler';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed, primitivesIn } from './known-names.ts';
-import { type Options, type OptionWords, readOptionWords, unsupported } from './option-words.ts';
+import { type OptionSpec, type Options, parseProgramOptions, unsupported } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, type ProgramCluster, ProgramFailure } from './program-call.ts';
 
-const RESOURCE_OPTIONS: OptionWords = {
+const RESOURCE_OPTIONS: OptionSpec = {
   flags: {
     locate: 'W locate',
     ban: 'B ban',
@@ -32,7 +32,7 @@ const RESOURCE_COMMANDS = [
 ] as const;
 
 export const crmResource: AgentProgram = async ({ words }, cluster) => {
-  const options = readOptionWords(words, RESOURCE_OPTIONS);
+  const options = parseProgramOptions(words, RESOURCE_OPTIONS);
   const known = await cluster.known();
   const command = options.last(...RESOURCE_COMMANDS) as (typeof RESOURCE_COMMANDS)[number] | undefined;
   switch (command) {
@@ -137,7 +137,7 @@ function operationLines({ model }: KnownCluster, options: Options): string {
 }
 
 export const crmSimulate: AgentProgram = async ({ words }, cluster) => {
-  const options = readOptionWords(words, {
+  const options = parseProgramOptions(words, {
     flags: { live: 'L live-check', scores: 's show-scores', run: 'S simulate' },
   });
   if (!options.has('live')) throw unsupported('a call without --live-check');

@@ -11,13 +11,13 @@ import {
   resourceActivity,
 } from '@nyx/scheduler';
 import { baseName, primitivesIn } from './known-names.ts';
-import { readOptionWords, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupported } from './option-words.ts';
 import { PACEMAKER_VERSION } from './pacemaker-version.ts';
 import type { AgentProgram } from './program-call.ts';
 import { documentText, element, programResult, type XmlElementText } from './xml-text.ts';
 
 export const crmStatus: AgentProgram = async ({ program, words }, cluster) => {
-  const options = readOptionWords(words, {
+  const options = parseProgramOptions(words, {
     flags: {
       once: '1 one-shot',
       xml: 'X as-xml',

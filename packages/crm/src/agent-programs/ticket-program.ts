@@ -4,10 +4,10 @@ import type { AttributeChange } from '../controller/messages.ts';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
 import { ticketChanges } from '../controller/state/tickets.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
-import { type Options, type OptionWords, readOptionWords } from './option-words.ts';
+import { type OptionSpec, type Options, parseProgramOptions } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 
-const TICKET_OPTIONS: OptionWords = {
+const TICKET_OPTIONS: OptionSpec = {
   flags: {
     grant: 'g grant',
     revoke: 'r revoke',
@@ -38,7 +38,7 @@ const STATES: Readonly<Record<string, TicketState>> = {
 };
 
 export const ticketProgram: AgentProgram = async ({ words }, cluster) => {
-  const options = readOptionWords(words, TICKET_OPTIONS);
+  const options = parseProgramOptions(words, TICKET_OPTIONS);
   const known = await cluster.known();
   const command = options.last('grant', 'revoke', 'standby', 'activate', 'get', 'set', 'delete');
   if (command === undefined) return ticketLines(known, options.get('ticket'));

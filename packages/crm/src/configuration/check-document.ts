@@ -1,7 +1,7 @@
 /** Validates a configuration and returns the result in the format of the API. */
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import { readNewConfiguration } from './read-configuration.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { ValidationEnvironment } from './surroundings.ts';
 
 const INSTALLED_FILE = '/etc/nyx/nyx.yaml';
 
@@ -9,7 +9,11 @@ const INSTALLED_FILE = '/etc/nyx/nyx.yaml';
  * Returns the errors and warnings for `document`. `origin` is its name in messages. Checks that need a missing part of
  * `surroundings` are skipped.
  */
-export function checkDocument(document: string, origin: string, surroundings: Surroundings): ConfigurationCheck {
+export function checkDocument(
+  document: string,
+  origin: string,
+  surroundings: ValidationEnvironment,
+): ConfigurationCheck {
   // The package upgrade and the restart of nyxd check the installed file, which an earlier release may have written.
   const storedDocument = origin === INSTALLED_FILE ? document : (surroundings.storedDocument ?? '');
   const result = readNewConfiguration(document, origin, { ...surroundings, storedDocument });

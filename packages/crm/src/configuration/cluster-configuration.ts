@@ -363,7 +363,7 @@ export interface ConfigurationDefaults extends ResourceMeta {
 export type AlertEvent = 'service' | 'redundancy' | 'failover' | 'fencing' | 'failure' | 'node' | 'operation';
 
 /** An alert recipient: a Mattermost channel, a JSON webhook, email addresses, or a Pacemaker-style alert agent. */
-export type AlertReceiver =
+export type AlertRecipient =
   | { readonly to: 'mattermost' | 'webhook'; readonly webhook: ParameterValue }
   | { readonly to: 'mail'; readonly recipients: readonly string[] }
   | {
@@ -378,7 +378,7 @@ export type AlertReceiver =
 
 export interface AlertConfiguration {
   readonly id: string;
-  readonly receiver: AlertReceiver;
+  readonly receiver: AlertRecipient;
   readonly events: readonly AlertEvent[];
   /** The timeout for one delivery. */
   readonly timeoutMs: number;

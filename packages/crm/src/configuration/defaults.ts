@@ -2,7 +2,7 @@
 import type { TimingProfile } from '@nyx/membership';
 import {
   type AlertEvent,
-  type AlertReceiver,
+  type AlertRecipient,
   type ConfigurationDefaults,
   type PlacementConfiguration,
   type PortConfiguration,
@@ -65,12 +65,12 @@ export const WATCHDOG_TIMEOUT_MS = 10_000;
 
 export const ALERT_TIMEOUT_MS = 10_000;
 /** The default events for Mattermost, webhook and email alerts. */
-const EVENTS_FOR_PEOPLE: readonly AlertEvent[] = ['service', 'redundancy'];
+const OPERATOR_EVENTS: readonly AlertEvent[] = ['service', 'redundancy'];
 /** The default events for alert agents, which expect all of these and do their own filtering. */
 const EVENTS_FOR_PROGRAMS: readonly AlertEvent[] = ['fencing', 'node', 'operation'];
 
-export const alertEvents = (to: AlertReceiver['to']): readonly AlertEvent[] =>
-  to === 'ocf' ? EVENTS_FOR_PROGRAMS : EVENTS_FOR_PEOPLE;
+export const alertEvents = (to: AlertRecipient['to']): readonly AlertEvent[] =>
+  to === 'ocf' ? EVENTS_FOR_PROGRAMS : OPERATOR_EVENTS;
 
 /** True if there are exactly two nodes with one vote each. Two-node mode is then enabled by default. */
 export function isTwoEqualNodes(

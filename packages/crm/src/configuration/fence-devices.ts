@@ -27,7 +27,7 @@ export function devicesFor({ fencing }: ClusterConfiguration, target: string): r
 }
 
 /** Returns the device's fencing level: the device itself and those under its `with` key, which must all succeed. */
-export const withCompanions = ({ fencing }: ClusterConfiguration, device: FenceDevice): readonly FenceDevice[] => [
+export const fencingLevelOf = ({ fencing }: ClusterConfiguration, device: FenceDevice): readonly FenceDevice[] => [
   device,
   ...device.with.flatMap((id) => fencing.devices.find((each) => each.id === id) ?? []),
 ];
@@ -43,7 +43,7 @@ export function levelDefect(configuration: ClusterConfiguration, device: FenceDe
 
 /** Whether the level that begins with `device` may leave its target running, so that `on` would give a running node its access back. */
 export const isFabricLevel = (configuration: ClusterConfiguration, device: FenceDevice): boolean =>
-  device.unfence || withCompanions(configuration, device).some(({ agent }) => isFabricAgent(agent));
+  device.unfence || fencingLevelOf(configuration, device).some(({ agent }) => isFabricAgent(agent));
 
 /**
  * Returns the fencing levels that can report the power status of `target`, that is, those without `unfence` devices.
@@ -53,7 +53,7 @@ export const powerLevels = (
   target: string,
 ): readonly { readonly device: string; readonly level: readonly FenceDevice[] }[] =>
   devicesFor(configuration, target)
-    .map((device) => ({ device: device.id, level: withCompanions(configuration, device) }))
+    .map((device) => ({ device: device.id, level: fencingLevelOf(configuration, device) }))
     .filter(({ level }) => !level.some(({ unfence }) => unfence));
 
 /** Returns the devices that must unfence the node. */

@@ -2,7 +2,7 @@ export { checkDocument } from './check-document.ts';
 export type {
   AlertConfiguration,
   AlertEvent,
-  AlertReceiver,
+  AlertRecipient,
   CloneConfiguration,
   ClusterConfiguration,
   ConfigurationDefaults,
@@ -53,22 +53,22 @@ export { deviceDefects } from './fence-agents.ts';
 export {
   type DeviceUse,
   devicesFor,
+  fencingLevelOf,
   levelDefect,
   powerLevels,
   splitSecrets,
   unfencingDevices,
   useOf,
-  withCompanions,
 } from './fence-devices.ts';
 export { floatingAddresses } from './floating-addresses.ts';
 export {
   instanceCount,
   isPromotable,
-  nameOnRecord,
-  namesOnRecord,
   type Places,
   placesOf,
   primitiveOf,
+  recordedName,
+  recordedNames,
   withoutNumber,
 } from './instances.ts';
 export { parseAddress } from './ip-address.ts';
@@ -91,7 +91,7 @@ export type {
   FileFacts,
   HostFiles,
   KnownAgents,
-  Surroundings,
+  ValidationEnvironment,
 } from './surroundings.ts';
 export { SECRETS_DIRECTORY, writeSecret } from './surroundings.ts';
-export { takenFrom, withVersion } from './taken-from.ts';
+export { splitVersionComment, withVersion } from './taken-from.ts';

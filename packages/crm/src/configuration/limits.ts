@@ -25,4 +25,4 @@ export const LIMITS = {
 } as const;
 
 /** Validation stops after this many errors. The same number of warnings is kept. */
-export const MISTAKES_MAX = 100;
+export const ERRORS_MAX = 100;

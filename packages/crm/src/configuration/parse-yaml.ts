@@ -6,7 +6,7 @@
  */
 import { Composer, type CST, type Document, Lexer, type ParsedNode, Parser, visit } from 'yaml';
 import { lineStart, type Place } from './document-text.ts';
-import { LIMITS, MISTAKES_MAX } from './limits.ts';
+import { ERRORS_MAX, LIMITS } from './limits.ts';
 import type { DocumentProblem } from './problem.ts';
 import type { ProblemList } from './problem-list.ts';
 
@@ -49,14 +49,14 @@ function documentsOf(text: string): { readonly documents: readonly Document.Pars
   function* tokens(): Generator<CST.Token> {
     const parser = new Parser();
     let count = 0;
-    let mistakes = 0;
+    let errors = 0;
     for (const token of new Lexer().lex(text)) {
       const place = { start: parser.offset, end: parser.offset + 1 };
       for (const part of parser.next(token)) {
-        if (part.type === 'error' || part.type === 'directive') mistakes += 1;
+        if (part.type === 'error' || part.type === 'directive') errors += 1;
         yield part;
       }
-      if (mistakes > MISTAKES_MAX) return;
+      if (errors > ERRORS_MAX) return;
       count += 1;
       if (parser.stack.length > LIMITS.nesting) beyond = { place, problem: TOO_DEEP };
       else if (count > LIMITS.tokens) beyond = { place, problem: TOO_MUCH };

@@ -1,7 +1,7 @@
 /** Collects the errors and warnings of one configuration, with their positions. */
 import type { ConfigurationError } from './configuration-error.ts';
 import type { Place } from './document-text.ts';
-import { MISTAKES_MAX } from './limits.ts';
+import { ERRORS_MAX } from './limits.ts';
 import type { DocumentProblem } from './problem.ts';
 import { configurationError } from './render-error.ts';
 
@@ -17,7 +17,7 @@ export interface ProblemList {
 }
 
 /** Aborts validation at the error limit, to bound the work spent on an invalid configuration. */
-export class EnoughMistakes extends Error {
+export class TooManyErrors extends Error {
   override readonly name = 'EnoughMistakes';
 }
 
@@ -37,10 +37,10 @@ export function problemList(origin: string, text: string): ProblemList {
         found.some((known) => known.place.start === place.start && known.problem.code === problem.code)
       )
         return;
-      if (counts[severity] === MISTAKES_MAX) return;
+      if (counts[severity] === ERRORS_MAX) return;
       found.push({ place, problem });
       counts[severity] += 1;
-      if (counts.error === MISTAKES_MAX) throw new EnoughMistakes('the configuration has too many errors to report');
+      if (counts.error === ERRORS_MAX) throw new TooManyErrors('the configuration has too many errors to report');
     },
     hasErrors: () => counts.error > 0,
     inOrder: () =>

@@ -20,12 +20,12 @@ import { DocumentSchema, type DocumentValue, type PartialDocument } from './docu
 import { decodeDocument } from './document-text.ts';
 import { parseYaml } from './parse-yaml.ts';
 import { placesOf } from './places.ts';
-import { EnoughMistakes, problemList } from './problem-list.ts';
+import { problemList, TooManyErrors } from './problem-list.ts';
 import { readShape } from './read-shape.ts';
 import { convertRenamedKeys } from './renamed-keys.ts';
 import { schemaNode } from './schema-vocabulary.ts';
-import type { Surroundings } from './surroundings.ts';
-import { writeOutTemplates } from './templates.ts';
+import type { ValidationEnvironment } from './surroundings.ts';
+import { expandTemplates } from './templates.ts';
 import { toConfiguration } from './to-configuration.ts';
 
 export type ReadConfigurationResult =
@@ -51,7 +51,7 @@ export type ReadConfigurationResult =
 export function readConfiguration(
   document: string | Uint8Array,
   origin: string,
-  surroundings: Surroundings = {},
+  surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
   return readWith(CHECKS, document, origin, surroundings);
 }
@@ -64,7 +64,7 @@ export function readConfiguration(
 export function readNewConfiguration(
   document: string | Uint8Array,
   origin: string,
-  surroundings: Surroundings = {},
+  surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
   return readWith([checkOldKeyNames, checkDeviceDefects, ...CHECKS], document, origin, surroundings);
 }
@@ -73,7 +73,7 @@ function readWith(
   checks: typeof CHECKS,
   document: string | Uint8Array,
   origin: string,
-  surroundings: Surroundings,
+  surroundings: ValidationEnvironment,
 ): ReadConfigurationResult {
   const { text, problem } = decodeDocument(document);
   const problems = problemList(origin, text);
@@ -97,7 +97,7 @@ function untilEnough<Outcome>(read: () => Outcome): Outcome | null {
   try {
     return read();
   } catch (error) {
-    if (error instanceof EnoughMistakes) return null;
+    if (error instanceof TooManyErrors) return null;
     throw error;
   }
 }
@@ -117,12 +117,12 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
 function readDocument(
   text: string,
   problems: ReturnType<typeof problemList>,
-  surroundings: Surroundings,
+  surroundings: ValidationEnvironment,
 ): CheckContext | null {
   const parsed = parseYaml(text, problems);
   if (!parsed) return null;
   const spellings = convertRenamedKeys(parsed);
-  const root = writeOutTemplates(parsed, problems);
+  const root = expandTemplates(parsed, problems);
   const places = placesOf();
   const start = root.range?.[0] ?? 0;
   places.record([], null, { start, end: start + 1 });

@@ -70,7 +70,7 @@ export const writeSecret = (name: string): string => `install -D -m 0600 /dev/st
  */
 export type CheckTiming = (timing: TimingConfiguration, watchdogTimeoutMs: number | null) => string | null;
 
-export interface Surroundings {
+export interface ValidationEnvironment {
   /** This host's name. If set, the host must be one of the configured nodes. */
   readonly hostName?: string;
   readonly agents?: KnownAgents;

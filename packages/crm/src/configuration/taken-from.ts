@@ -8,7 +8,7 @@ const LINE = /^# Taken from version (\d+) of the configuration\b[^\n]*\n/;
 const lineOf = (version: number): string =>
   `# Taken from version ${version} of the configuration. Keep this line to avoid overwriting concurrent changes.\n`;
 
-export interface TakenDocument {
+export interface VersionedDocument {
   readonly document: string;
   /** `null` if the file has no version comment. */
   readonly version: number | null;
@@ -16,10 +16,10 @@ export interface TakenDocument {
 
 /** Returns the document with a version comment as its first line, replacing any existing one. */
 export const withVersion = ({ document, version }: { readonly document: string; readonly version: number }): string =>
-  lineOf(version) + takenFrom(document).document;
+  lineOf(version) + splitVersionComment(document).document;
 
 /** Splits a file into the configuration and the version from its version comment. */
-export function takenFrom(text: string): TakenDocument {
+export function splitVersionComment(text: string): VersionedDocument {
   const found = LINE.exec(text);
   return found
     ? { document: text.slice(found[0].length), version: Number(found[1]) }

@@ -17,7 +17,7 @@ const KEY = 'template';
 /** The mappings that are merged key by key instead of being replaced as a whole. */
 const MERGED: ReadonlySet<string> = new Set(['parameters', 'parameters-on', 'operations', 'utilization', 'when']);
 
-export function writeOutTemplates(root: ParsedNode, problems: ProblemList): ParsedNode {
+export function expandTemplates(root: ParsedNode, problems: ProblemList): ParsedNode {
   const top = isMap(root) ? root : null;
   const templates = mapOf(entryOf(top, 'templates'));
   const resources = mapOf(entryOf(top, 'resources'));

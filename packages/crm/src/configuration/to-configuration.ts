@@ -4,7 +4,7 @@ import { readCondition } from '@nyx/scheduler';
 import { DEFAULT_KEY_FILE } from './checks/host-files.ts';
 import {
   type AlertConfiguration,
-  type AlertReceiver,
+  type AlertRecipient,
   type CloneConfiguration,
   type ClusterConfiguration,
   type ConfigurationDefaults,
@@ -293,7 +293,7 @@ const toAlert = (id: string, value: NonNullable<DocumentValue['alerts']>[string]
 });
 
 /** `checks/alerts.ts` has verified that the keys required for the recipient type are present. */
-function toReceiver(value: NonNullable<DocumentValue['alerts']>[string]): AlertReceiver {
+function toReceiver(value: NonNullable<DocumentValue['alerts']>[string]): AlertRecipient {
   const { to, webhook = '', program = '', recipients = [], parameters = {}, user = null } = value;
   if (to === 'ocf') return { to, program, recipients, parameters, user };
   return to === 'mail' ? { to, recipients } : { to, webhook };

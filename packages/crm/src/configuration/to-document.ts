@@ -6,7 +6,7 @@ import { formatDuration } from '@nyx/foundation';
 import { conditionText } from '@nyx/scheduler';
 import {
   type AlertConfiguration,
-  type AlertReceiver,
+  type AlertRecipient,
   type CloneConfiguration,
   type ClusterConfiguration,
   type ConstraintConfiguration,
@@ -300,7 +300,7 @@ function defaultsEntry(defaults: ClusterConfiguration['defaults']): DocumentPart
   });
 }
 
-const receiverEntries = (receiver: AlertReceiver): Record<string, DocumentPart | null> => {
+const receiverEntries = (receiver: AlertRecipient): Record<string, DocumentPart | null> => {
   if (receiver.to !== 'ocf') return receiver as Record<string, DocumentPart>;
   const { recipients, parameters, ...rest } = receiver;
   return {

@@ -15,7 +15,7 @@ import type { DeviceUse } from '../configuration/index.ts';
 import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
-import type { AgentAdvice, KernelAnswer, NetworkTrouble, ReplicatedCopy } from '../ports.ts';
+import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
 import type { AttributeChange, MessageBody } from './messages.ts';
 import type { Acceptance, Refusal } from './replica/context.ts';
 import type { OperationInFlight } from './state/cluster-state.ts';
@@ -106,7 +106,7 @@ export type InputBody =
       readonly detectionSkewMs: number;
     }
   /** Why this node takes its own network for the broken one, or null where it does not any more. */
-  | { readonly type: 'impairment'; readonly trouble: NetworkTrouble | null }
+  | { readonly type: 'impairment'; readonly trouble: LocalNetworkFailure | null }
   /** An alert has reached its receiver. */
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Which alerts could not be delivered from here, in words; `null` once all have been. */
@@ -116,7 +116,7 @@ export type InputBody =
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
   /** This node's own configuration file was written; the digest is empty where it is no configuration. */
   | { readonly type: 'file-written'; readonly digest: string }
-  | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentAdvice | null>> }
+  | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
   /** What a dead predecessor's agents had left running is over. */
   | { readonly type: 'swept' }
   /** An agent of this node writes attributes. Answered by {@link Effects.attributesWritten}, unless the members come apart meanwhile. */

@@ -5,7 +5,7 @@
 import { assertNever } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
 import type { ClusterConfiguration, DeviceUse, FenceDevice } from '../configuration/index.ts';
-import { placedPrimitives, splitSecrets, unfencingDevices, useOf, withCompanions } from '../configuration/index.ts';
+import { fencingLevelOf, placedPrimitives, splitSecrets, unfencingDevices, useOf } from '../configuration/index.ts';
 import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
 import { hasAccess } from './fencing/access.ts';
@@ -154,7 +154,7 @@ export class LocalDuties {
       run,
       target: order.target,
       action,
-      devices: withCompanions(configuration, device).map((each) => useOf(configuration, each, order.target)),
+      devices: fencingLevelOf(configuration, device).map((each) => useOf(configuration, each, order.target)),
       ownAccess: this.#accessInDoubt(replica),
     });
   }

@@ -1,5 +1,5 @@
 /** What this node knows of itself, and has to tell the others: its networks, its alerts, its file, its copies of replicated disks. */
-import type { NetworkTrouble, ReplicatedCopy } from '../ports.ts';
+import type { LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
 import type { InputBody } from './effects.ts';
 import type { Observed } from './messages.ts';
 
@@ -36,7 +36,7 @@ export class OwnTroubles {
     }
   }
 
-  #takeNetwork(trouble: NetworkTrouble | null): TroubleNews {
+  #takeNetwork(trouble: LocalNetworkFailure | null): TroubleNews {
     const { impairment } = this;
     const wasReached = this.#isReached;
     this.impairment = trouble?.reason ?? null;

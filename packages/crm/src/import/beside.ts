@@ -13,11 +13,11 @@ const MANAGED = ['defaults', 'is-managed'] as const;
 export const besidePacemaker = (configuration: ClusterConfiguration): ClusterConfiguration => ({
   ...configuration,
   ports: PORTS_BESIDE,
-  resources: configuration.resources.map((each) => withOwnWord(each, configuration.defaults.isManaged)),
+  resources: configuration.resources.map((each) => withExplicitManagement(each, configuration.defaults.isManaged)),
   defaults: { ...configuration.defaults, isManaged: false },
 });
 
-function withOwnWord<Resource extends ResourceConfiguration | PrimitiveConfiguration>(
+function withExplicitManagement<Resource extends ResourceConfiguration | PrimitiveConfiguration>(
   resource: Resource,
   inherited: boolean,
 ): Resource {
@@ -25,8 +25,9 @@ function withOwnWord<Resource extends ResourceConfiguration | PrimitiveConfigura
   if (!('kind' in resource) || resource.kind === 'primitive') {
     return { ...resource, meta: isManaged ? meta : { ...meta, isManaged } };
   }
-  if (resource.kind === 'clone') return { ...resource, meta, copied: withOwnWord(resource.copied, isManaged) };
-  return { ...resource, meta, members: resource.members.map((member) => withOwnWord(member, isManaged)) };
+  if (resource.kind === 'clone')
+    return { ...resource, meta, copied: withExplicitManagement(resource.copied, isManaged) };
+  return { ...resource, meta, members: resource.members.map((member) => withExplicitManagement(member, isManaged)) };
 }
 
 /** Switches a valid configuration between observing and managing. Comments and key order are preserved. */

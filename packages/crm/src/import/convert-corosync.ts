@@ -32,7 +32,7 @@ const CONSENSUS_PER_TOKEN = 1.2;
 
 /** The token timeout of Nyx's default profile. The import never goes below it. */
 const TOKEN_MIN_MS = 1000;
-const PATIENCE_MAX_MS = 600_000;
+const GRACE_PERIOD_MAX_MS = 600_000;
 const WATCHDOG_MAX_MS = 255_000;
 /**
  * The watchdog timeout must be at least this multiple of the suspicion and consensus timeouts together. See
@@ -77,25 +77,25 @@ function convertTiming({
   });
   const unchanged = { timing: { profile: 'default', values: {} }, fencingGracePeriodMs: null } as const;
   if (token === undefined && coefficient === undefined && consensus === undefined) {
-    const patience = formatDuration(FENCING_GRACE_PERIOD_MS.default);
-    const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences an unreachable node after ${patience}, sooner than Corosync`;
+    const gracePeriod = formatDuration(FENCING_GRACE_PERIOD_MS.default);
+    const reason = `no token timeout is set, so Nyx uses its default \`timing\` and fences an unreachable node after ${gracePeriod}, sooner than Corosync`;
     decisions.set('corosync totem', changed(reason));
     return unchanged;
   }
   const growthMs = Math.max(0, corosync.nodes.length - 2) * (coefficient ?? TOKEN_COEFFICIENT_MS);
   const tokenMs = Math.max(TOKEN_MIN_MS, (token ?? TOKEN_MS) + growthMs);
   const consensusMs = Math.max(consensus ?? 0, Math.ceil(CONSENSUS_PER_TOKEN * tokenMs));
-  const patienceMs = tokenMs + consensusMs;
-  const fits = patienceMs <= PATIENCE_MAX_MS;
+  const gracePeriodMs = tokenMs + consensusMs;
+  const fits = gracePeriodMs <= GRACE_PERIOD_MAX_MS;
   const judgement = fits
     ? changed(
-        `Nyx suspects an unreachable node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(patienceMs)} (\`fencing-grace-period\`)`,
+        `Nyx suspects an unreachable node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(gracePeriodMs)} (\`fencing-grace-period\`)`,
       )
-    : blocking(`token and consensus exceed Nyx's limit of ${formatDuration(PATIENCE_MAX_MS)} together. Lower them`);
+    : blocking(`token and consensus exceed Nyx's limit of ${formatDuration(GRACE_PERIOD_MAX_MS)} together. Lower them`);
   for (const path of TIMING_PATHS) decisions.set(`corosync ${path}`, judgement);
   if (!fits) return unchanged;
   const values = { suspicionTimeoutMs: tokenMs, tokenTimeoutMs: tokenMs, consensusTimeoutMs: consensusMs };
-  return { timing: { profile: 'default', values }, fencingGracePeriodMs: patienceMs };
+  return { timing: { profile: 'default', values }, fencingGracePeriodMs: gracePeriodMs };
 }
 
 function convertQuorum({ corosync, members, options, decisions }: CorosyncConversion): MembershipSettings['quorum'] {

@@ -143,8 +143,8 @@ function convertPrimitive(
     conversion.decisions.set(model.id, blocking(obstacle));
     return null;
   }
-  if (inItsPlace(agent) !== agent) conversion.decisions.set(model.id, changed(elsewhere(agent)));
-  if (inItsPlace(agent).type === 'drbd') conversion.decisions.set(model.id, DRBD_HANDLERS);
+  if (withoutAgentPath(agent) !== agent) conversion.decisions.set(model.id, changed(elsewhere(agent)));
+  if (withoutAgentPath(agent).type === 'drbd') conversion.decisions.set(model.id, DRBD_HANDLERS);
   const parameters = (values: Readonly<Record<string, string>>): ConfiguredParameters =>
     Object.fromEntries(
       Object.entries(values).map(([name, value]) => [name, conversion.parameter(model.id, name, value)]),
@@ -180,12 +180,12 @@ function convertPrimitive(
 }
 
 const agentName = (agent: ResourceAgent): string => {
-  const { class: agentClass, provider, type } = inItsPlace(agent);
+  const { class: agentClass, provider, type } = withoutAgentPath(agent);
   return [agentClass, provider, type].filter((part) => part !== undefined).join(':');
 };
 
 /** If the agent type is a path, as Pacemaker allows, reduces it to the file name. */
-export const inItsPlace = (agent: ResourceAgent): ResourceAgent =>
+export const withoutAgentPath = (agent: ResourceAgent): ResourceAgent =>
   agent.type.startsWith('/') ? { ...agent, type: basename(agent.type) } : agent;
 
 const elsewhere = ({ class: agentClass, provider = '', type }: ResourceAgent): string =>

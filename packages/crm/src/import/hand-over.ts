@@ -40,7 +40,9 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
       ? asFound(after, converted.nameOf)
       : { ...written, options: { ...written.options, maintenanceMode: false } };
   // Starting a stopped resource interrupts no service.
-  return schedule(model).summary.flatMap((entry) => (entry.verb === 'Start' ? [] : [`${to} would ${deedOf(entry)}`]));
+  return schedule(model).summary.flatMap((entry) =>
+    entry.verb === 'Start' ? [] : [`${to} would ${describeAction(entry)}`],
+  );
 }
 
 /**
@@ -118,7 +120,7 @@ function asFound(model: ClusterModel, nameOf: (id: string) => string): ClusterMo
   return { ...model, history, failCounts: [] };
 }
 
-function deedOf({ verb, resource, node, fromNode, toNode, reason }: SummaryEntry): string {
+function describeAction({ verb, resource, node, fromNode, toNode, reason }: SummaryEntry): string {
   const from = fromNode ?? node;
   const where =
     from === null ? '' : verb === 'Move' || verb === 'Migrate' ? ` from ${from} to ${toNode}` : ` on ${from}`;

@@ -19,7 +19,7 @@ import { besidePacemaker, withManagement } from './beside.ts';
 import { compareFailures, type FailureComparison } from './compare-failures.ts';
 import { type ConvertedCluster, convertCluster } from './convert-cluster.ts';
 import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
-import { inItsPlace } from './convert-resources.ts';
+import { withoutAgentPath } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
 
 export interface ImportInput {
@@ -38,7 +38,7 @@ export interface ImportedCluster {
   /** The content of the generated nyx.yaml. */
   readonly document: string;
   /** The validation errors that the operator must fix by hand, such as unknown addresses. */
-  readonly mistakes: readonly ConfigurationError[];
+  readonly validationErrors: readonly ConfigurationError[];
   /** No corosync.conf was given, so addresses, quorum and timing are unknown. */
   readonly lacksCorosync: boolean;
   /** Secret values by name. Each must be stored in /etc/nyx/secrets on every node. */
@@ -68,7 +68,7 @@ export function importCluster({ cib, corosync, beside, nowMs }: ImportInput): Im
   return {
     isComplete: read.ok && account.counts.blocking === 0 && !lacksCorosync,
     document,
-    mistakes: read.ok ? [] : read.errors.filter(({ severity }) => severity === 'error'),
+    validationErrors: read.ok ? [] : read.errors.filter(({ severity }) => severity === 'error'),
     lacksCorosync,
     secrets: converted.secrets,
     account,
@@ -123,7 +123,7 @@ export function bothModels(
     const { attributes, utilization, maintenance } = revealed.nodes.find(({ name }) => name === node.name) ?? node;
     return { ...node, attributes, ...(utilization ? { utilization } : {}), maintenance: maintenance ?? false };
   });
-  const renamed = history.map((entry) => (entry.agent ? { ...entry, agent: inItsPlace(entry.agent) } : entry));
+  const renamed = history.map((entry) => (entry.agent ? { ...entry, agent: withoutAgentPath(entry.agent) } : entry));
   return [before, { ...revealed, ...past, history: renamed, nodes }];
 }
 

@@ -271,16 +271,16 @@ export type PairPlace = 'option' | 'meta' | 'parameter' | 'timed-meta' | 'operat
 const BY_CONSTRAINT = blocking(
   'this attribute cannot vary with time in Nyx, so its current value would become permanent. Use a constraint such as `{ locate: web, avoid: hours 8-17, score: must }`',
 );
-const BY_PERSON = blocking(
+const USE_MAINTENANCE_COMMAND = blocking(
   'this attribute cannot vary with time in Nyx, so its current value would become permanent. When needed, run: nyxctl maintenance on',
 );
 /** Meta attributes that cannot vary with time in Nyx. */
 const FIXED: Readonly<Record<string, Judgement>> = {
   'target-role': BY_CONSTRAINT,
   target_role: BY_CONSTRAINT,
-  'is-managed': BY_PERSON,
-  is_managed: BY_PERSON,
-  maintenance: BY_PERSON,
+  'is-managed': USE_MAINTENANCE_COMMAND,
+  is_managed: USE_MAINTENANCE_COMMAND,
+  maintenance: USE_MAINTENANCE_COMMAND,
 };
 export const isFixedByImport = (name: string): boolean => Object.hasOwn(FIXED, name);
 

@@ -1,7 +1,7 @@
 /** Adds a joining node to the running cluster and returns the files that it needs to start. */
 import { readFile } from 'node:fs/promises';
 import { type Log, NyxError } from '@nyx/foundation';
-import type { Advisor } from '../advice/index.ts';
+import type { QueryWorker } from '../advice/index.ts';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type { Requester } from '../contract/commands.ts';
@@ -10,9 +10,9 @@ import { type ClusterState, counts } from '../controller/state/cluster-state.ts'
 import type { KeptDocument } from '../controller/state/editions.ts';
 import type { ResolveSecret } from '../ports.ts';
 
-export interface HostOfNewcomers {
+export interface AdmissionHost {
   readonly service: Pick<ClusterService, 'submit'>;
-  readonly advisor: Pick<Advisor, 'ask'>;
+  readonly queryWorker: Pick<QueryWorker, 'ask'>;
   readonly resolveSecret: ResolveSecret;
   readonly log: Log;
   /** The current configuration, or `null` if this node does not have it yet. */
@@ -43,7 +43,7 @@ function refuseKnown({ name }: JoiningNode, { nodes }: Readonly<ClusterState>): 
   throw new NyxError('NYX_CLUSTER_NODE_EXISTS', `${name} has already joined this cluster`);
 }
 
-async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promise<Record<string, string>> {
+async function secretsOf(host: AdmissionHost, names: readonly string[]): Promise<Record<string, string>> {
   const found: Record<string, string> = {};
   for (const name of names) {
     try {
@@ -57,17 +57,17 @@ async function secretsOf(host: HostOfNewcomers, names: readonly string[]): Promi
 }
 
 /** Implements `ClusterMembers.admit`. */
-export async function admitNode(host: HostOfNewcomers, newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
+export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
   const { name } = newcomer;
   refuseKnown(newcomer, host.state());
   refuseChangedFiles(host.state());
   const editions = host.editions();
-  const [inForce] = editions;
-  if (!inForce) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
+  const [current] = editions;
+  if (!current) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
   const documents = editions.map(({ document }) => document);
-  const document = await host.advisor.ask(asker.by, 'withNewcomer', () => [documents, newcomer]);
-  if (document !== inForce.document) {
-    const { version: base } = inForce.edition;
+  const document = await host.queryWorker.ask(asker.by, 'withNewcomer', () => [documents, newcomer]);
+  if (document !== current.document) {
+    const { version: base } = current.edition;
     await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, asker);
   }
   await host.followed();
@@ -76,7 +76,7 @@ export async function admitNode(host: HostOfNewcomers, newcomer: JoiningNode, as
     throw new NyxError('NYX_CLUSTER_OVERTAKEN', `${name} was removed from the configuration while it was joining`);
   }
   const now = host.editions()[0]?.document ?? document;
-  const secrets = await host.advisor.ask(asker.by, 'secretsNamed', () => [now]);
+  const secrets = await host.queryWorker.ask(asker.by, 'secretsNamed', () => [now]);
   return {
     cluster: configuration.cluster,
     document: now,

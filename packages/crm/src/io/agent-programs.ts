@@ -3,7 +3,7 @@ import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { withPresentSettings } from '@nyx/scheduler';
 import { answerProgram } from '../agent-programs/answer-program.ts';
 import type {
-  Isolation,
+  FencingRecord,
   KnownCluster,
   ProgramAnswer,
   ProgramCall,
@@ -15,7 +15,7 @@ import type { JournalEntry } from '../contract/journal.ts';
 import type { Effects, InputBody } from '../controller/effects.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import type { AttributeChange } from '../controller/messages.ts';
-import type { LatestData } from './latest-data.ts';
+import type { PromotionClaims } from './latest-data.ts';
 
 type Written = Effects['attributesWritten'][number];
 
@@ -24,16 +24,16 @@ export interface AgentProgramsParts {
   readonly cluster: string;
   readonly core: Pick<ManagerCore, 'schedulerModel' | 'state'>;
   readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent'>;
-  readonly latestData: Pick<LatestData, 'forHandler'>;
+  readonly promotionClaims: Pick<PromotionClaims, 'forHandler'>;
   readonly feed: (input: InputBody) => void;
   readonly epochMs: () => number;
 }
 
 /** How long a call waits for the node to have cluster state. This is shorter than agents wait for the call. */
-const PATIENCE_MS = 5000;
+const READY_WAIT_MS = 5000;
 const LOOK_EVERY_MS = 50;
 /** How long to wait for a node to be fenced. It allows for trying every device, with one retry. */
-const ISOLATION_MS = 120_000;
+const FENCING_WAIT_MS = 120_000;
 
 /** How long a command is retried while this partition may not make changes. */
 const UNDECIDED_MS = 600_000;
@@ -60,9 +60,9 @@ export class AgentPrograms {
       known: () => this.#known(),
       write: (changes) => this.#write(changes),
       submit: (command) => service.submit(command),
-      submitPatiently: (command) => parts.latestData.forHandler(() => this.#submitPatiently(command)),
-      isolate: (node, toleranceMs) => this.#isolate(node, toleranceMs),
-      isolations: () => this.#isolations(),
+      submitWithRetry: (command) => parts.promotionClaims.forHandler(() => this.#submitWithRetry(command)),
+      fence: (node, toleranceMs) => this.#fence(node, toleranceMs),
+      fencingRecords: () => this.#fencingRecords(),
       plan: () => service.simulate({ changes: [], failures: [], fencingFails: [], run: false }, 'agents'),
     };
   }
@@ -82,7 +82,7 @@ export class AgentPrograms {
 
   async #known(): Promise<KnownCluster> {
     const { core } = this.#parts;
-    for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += LOOK_EVERY_MS) {
+    for (let waitedMs = 0; waitedMs < READY_WAIT_MS; waitedMs += LOOK_EVERY_MS) {
       const model = core.schedulerModel();
       if (model !== null) return { model: withPresentSettings(model), attributes: core.state.agentAttributes };
       await pause(LOOK_EVERY_MS);
@@ -102,7 +102,7 @@ export class AgentPrograms {
       }
       const { refusal } = written;
       if (refusal === null) return;
-      if (refusal.code !== 'NYX_CLUSTER_NOT_READY' || waitedMs >= PATIENCE_MS) {
+      if (refusal.code !== 'NYX_CLUSTER_NOT_READY' || waitedMs >= READY_WAIT_MS) {
         throw new NyxError(refusal.code, refusal.message);
       }
       await pause(LOOK_EVERY_MS);
@@ -115,7 +115,7 @@ export class AgentPrograms {
     const writeId = `write-${this.#writeCount}`;
     const answer = Promise.withResolvers<Written | null>();
     this.#writes.set(writeId, answer.resolve);
-    const timer = setTimeout(() => answer.resolve(null), PATIENCE_MS);
+    const timer = setTimeout(() => answer.resolve(null), READY_WAIT_MS);
     this.#parts.feed({ type: 'write-attributes', writeId, changes });
     const written = await answer.promise;
     clearTimeout(timer);
@@ -123,7 +123,7 @@ export class AgentPrograms {
     return written;
   }
 
-  async #submitPatiently(command: ClusterCommand): Promise<unknown> {
+  async #submitWithRetry(command: ClusterCommand): Promise<unknown> {
     for (let waitedMs = 0; ; waitedMs += UNDECIDED_LOOK_MS) {
       try {
         return await this.#parts.service.submit(command);
@@ -134,7 +134,7 @@ export class AgentPrograms {
     }
   }
 
-  #isolations(): readonly Isolation[] {
+  #fencingRecords(): readonly FencingRecord[] {
     const { core, service } = this.#parts;
     const pending = core.state.fencing.map(({ target, action, by, sinceMs }) => ({
       ...{ target, action, by, state: 'pending' as const },
@@ -149,7 +149,7 @@ export class AgentPrograms {
     return [...pending, ...over.toReversed()];
   }
 
-  async #isolate(node: string, toleranceMs: number): Promise<void> {
+  async #fence(node: string, toleranceMs: number): Promise<void> {
     const { service, epochMs } = this.#parts;
     const isDone = ({ kind, node: target }: { readonly kind: string; readonly node: string | null }): boolean =>
       kind === 'fencing-succeeded' && target === node;
@@ -159,11 +159,11 @@ export class AgentPrograms {
     const stopListening = service.onEvent((entry) => {
       if (isDone(entry)) end.resolve(true);
     });
-    const timer = setTimeout(() => end.resolve(false), ISOLATION_MS);
+    const timer = setTimeout(() => end.resolve(false), FENCING_WAIT_MS);
     try {
       await service.submit({ type: 'fence', node, confirm: node });
       if (await end.promise) return;
-      throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', `${node} was not fenced within ${ISOLATION_MS / 1000} s`);
+      throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', `${node} was not fenced within ${FENCING_WAIT_MS / 1000} s`);
     } finally {
       clearTimeout(timer);
       stopListening();
@@ -171,7 +171,7 @@ export class AgentPrograms {
   }
 }
 
-const OUTCOMES: Partial<Record<JournalEntry['kind'], Isolation['state']>> = {
+const OUTCOMES: Partial<Record<JournalEntry['kind'], FencingRecord['state']>> = {
   'fencing-succeeded': 'success',
   'fencing-failed': 'failed',
 };

@@ -8,7 +8,7 @@ import type { DeviceUse } from '../configuration/index.ts';
 import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
 import type { OperationInFlight } from '../controller/state/cluster-state.ts';
 import type {
-  AgentAdvice,
+  AgentRecommendations,
   DescribeAgent,
   FenceExecutorPort,
   NetworkEvidencePort,
@@ -25,7 +25,7 @@ export interface AgentRunnerPorts {
 }
 
 /** Liveness information from the ring. */
-export interface RingEars {
+export interface RingLiveness {
   /** Milliseconds since the ring last heard from the node, or `null` if the ring does not answer in time. */
   readonly heardMsAgo: (name: string) => Promise<number | null>;
 }
@@ -45,7 +45,7 @@ function notifyOf({ notify }: OperationInFlight): Pick<OperationRequest, 'notify
 }
 
 export class AgentRunner {
-  readonly #ports: AgentRunnerPorts & RingEars;
+  readonly #ports: AgentRunnerPorts & RingLiveness;
   readonly #node: { readonly name: string; readonly id: number };
   readonly #feed: (input: InputBody) => void;
   readonly #log: Log;
@@ -60,7 +60,7 @@ export class AgentRunner {
   #urgentCount = 0;
 
   constructor(
-    ports: AgentRunnerPorts & RingEars,
+    ports: AgentRunnerPorts & RingLiveness,
     node: { readonly name: string; readonly id: number },
     feed: (input: InputBody) => void,
     log: Log,
@@ -318,7 +318,7 @@ export class AgentRunner {
     this.#fencing.delete(run);
     const durationMs = durationOf(result?.durationMs ?? 0);
     if (result?.status === 'cancelled')
-      return { reason: this.#saidHere('the fencing action was canceled'), durationMs };
+      return { reason: this.#withNodeName('the fencing action was canceled'), durationMs };
     const isCutOff = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
     return {
       reason: isCutOff ? `${name} cannot fence other nodes because ${use.device} reports that it is fenced itself` : '',
@@ -344,9 +344,9 @@ export class AgentRunner {
       });
       const succeeded = result.succeeded === true && result.status === 'done' && result.exitCode === 0;
       const said = result.exitReason || `${agent} failed with status ${result.status} and exit code ${result.exitCode}`;
-      return { reason: succeeded ? '' : this.#saidHere(said), durationMs: durationOf(result.durationMs) };
+      return { reason: succeeded ? '' : this.#withNodeName(said), durationMs: durationOf(result.durationMs) };
     } catch (error) {
-      return { reason: this.#saidHere(messageOf(error)), durationMs: 0 };
+      return { reason: this.#withNodeName(messageOf(error)), durationMs: 0 };
     } finally {
       this.#fencing.delete(run);
     }
@@ -385,21 +385,21 @@ export class AgentRunner {
         secretParameters: Object.keys(work.secrets),
         timeoutMs,
       });
-      const reason = result.succeeded ? '' : this.#saidHere(result.exitReason);
+      const reason = result.succeeded ? '' : this.#withNodeName(result.exitReason);
       return { working: result.succeeded, reason, durationMs: durationOf(result.durationMs) };
     } catch (error) {
-      return { working: false, reason: this.#saidHere(messageOf(error)), durationMs: 0 };
+      return { working: false, reason: this.#withNodeName(messageOf(error)), durationMs: 0 };
     }
   }
 
   /** Appends this node's name to a fence agent's error, because the problem may not exist on other nodes. */
-  #saidHere(reason: string): string {
+  #withNodeName(reason: string): string {
     return `${clip(reason)} (on ${this.#node.name})`;
   }
 
   async #describe(agents: readonly string[]): Promise<void> {
     const described = await Promise.all(
-      agents.map(async (agent): Promise<[string, AgentAdvice | null]> => {
+      agents.map(async (agent): Promise<[string, AgentRecommendations | null]> => {
         try {
           return [agent, await this.#ports.describeAgent(agent)];
         } catch (error) {

@@ -17,7 +17,7 @@ export interface AlertsOptions {
   /** Called when an alert has been delivered. */
   readonly onDelivered: (alert: string, seq: number) => void;
   /** Called with a description of the delivery failures, and with `null` once they are resolved. */
-  readonly onTrouble: (reason: string | null) => void;
+  readonly onDeliveryError: (reason: string | null) => void;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -26,7 +26,7 @@ export class Alerts {
   readonly #options: AlertsOptions;
   readonly #queue = new AlertQueue();
   #timer: NodeJS.Timeout | null = null;
-  #trouble: string | null = null;
+  #deliveryError: string | null = null;
   #isClosed = false;
 
   constructor(options: AlertsOptions) {
@@ -34,8 +34,8 @@ export class Alerts {
   }
 
   /** Replaces the set of pending alerts. Alerts that are not in the list are no longer attempted. */
-  owe(alerts: readonly AlertEffect[]): void {
-    this.#queue.owe(alerts);
+  setPending(alerts: readonly AlertEffect[]): void {
+    this.#queue.setPending(alerts);
     // Defer the delivery, so that its callbacks do not re-enter the caller.
     this.#arm(0);
   }
@@ -48,7 +48,7 @@ export class Alerts {
 
   #proceed(): void {
     if (this.#isClosed) return;
-    this.#tellTrouble();
+    this.#reportDeliveryError();
     const configured = this.#options.configured() ?? [];
     for (const alert of this.#queue.due(this.#options.wallClock.epochMs())) {
       const receiver = configured.find(({ id }) => id === alert.alert);
@@ -83,11 +83,11 @@ export class Alerts {
     this.#proceed();
   }
 
-  #tellTrouble(): void {
+  #reportDeliveryError(): void {
     const trouble = this.#queue.trouble();
-    if (trouble === this.#trouble || this.#isClosed) return;
-    this.#trouble = trouble;
-    this.#options.onTrouble(trouble);
+    if (trouble === this.#deliveryError || this.#isClosed) return;
+    this.#deliveryError = trouble;
+    this.#options.onDeliveryError(trouble);
   }
 }
 

@@ -1,6 +1,6 @@
 import { type ClusterModel, DEFAULT_OPTIONS, type Schedule, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
-import { readDocument, rememberingEnvironment } from './environment.ts';
+import { cachingEnvironment, readDocument } from './environment.ts';
 
 const model = (nowMs: number, quorate = true): ClusterModel => ({
   nowMs,
@@ -18,7 +18,7 @@ const model = (nowMs: number, quorate = true): ClusterModel => ({
 
 test('reuses a cached plan until its input changes or its recheck time passes', () => {
   const asked: number[] = [];
-  const environment = rememberingEnvironment((given): Schedule => {
+  const environment = cachingEnvironment((given): Schedule => {
     asked.push(given.nowMs);
     return { ...schedule(given), recheckAtMs: given.nowMs + 10 };
   });

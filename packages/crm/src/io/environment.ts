@@ -32,13 +32,13 @@ export function readDocument(document: string, origin: string): DocumentReading 
     const { configuration, featureLevel } = result;
     return { ok: true, configuration, document: result.document, digest, featureLevel };
   }
-  const mistakes = result.errors.filter((error) => error.severity === 'error');
-  const first = mistakes[0];
+  const errors = result.errors.filter((error) => error.severity === 'error');
+  const first = errors[0];
   return {
     ok: false,
     refusal: {
       code: first?.code ?? 'NYX_CONFIG_UNKNOWN_KEY',
-      message: mistakes.map((error) => error.rendered).join('\n\n'),
+      message: errors.map((error) => error.rendered).join('\n\n'),
       ...(first ? { remedy: first.remedy } : {}),
     },
   };
@@ -51,7 +51,7 @@ const PLANS_MAX = 4;
  * Wraps the scheduler with a cache. Many events do not change the scheduler's input, and status, commands and the
  * controller all request the same plan. A cached plan is valid until its `recheckAtMs`.
  */
-function rememberingSchedule(plan: Environment['schedule']): Environment['schedule'] {
+function cachingSchedule(plan: Environment['schedule']): Environment['schedule'] {
   const known = new Map<string, Schedule>();
   return (model) => {
     const { nowMs, ...rest } = model;
@@ -68,11 +68,11 @@ function rememberingSchedule(plan: Environment['schedule']): Environment['schedu
 }
 
 /** Returns an environment that caches recently parsed configurations and plans, which are requested repeatedly. */
-export function rememberingEnvironment(plan: Environment['schedule'] = schedule): Environment {
+export function cachingEnvironment(plan: Environment['schedule'] = schedule): Environment {
   const known = new Map<string, DocumentReading>();
   return {
     digest: sha256,
-    schedule: rememberingSchedule(plan),
+    schedule: cachingSchedule(plan),
     readDocument(document, origin) {
       const key = `${origin}\n${document}`;
       const remembered = known.get(key);

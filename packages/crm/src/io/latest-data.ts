@@ -12,7 +12,7 @@ import type { ManagerCore } from '../controller/manager-core.ts';
 import { hasLostDisk } from '../controller/replica/observations.ts';
 import type { ReplicatedCopy, ReplicationPort } from '../ports.ts';
 
-export interface LatestDataParts {
+export interface PromotionClaimsParts {
   readonly self: string;
   readonly core: Pick<ManagerCore, 'configuration' | 'state'>;
   readonly replication: Omit<ReplicationPort, 'watch'>;
@@ -24,8 +24,8 @@ const REVIEW_EVERY_MS = 1000;
 
 const isUpToDate = (disk: string): boolean => disk === 'UpToDate';
 
-export class LatestData {
-  readonly #parts: LatestDataParts;
+export class PromotionClaims {
+  readonly #parts: PromotionClaimsParts;
   readonly #stopListening: () => void;
   #copies: readonly ReplicatedCopy[] = [];
   /** The DRBD resources that were frozen at the previous review. Their handlers have had time to run. */
@@ -37,7 +37,7 @@ export class LatestData {
   /** The last review error of each resource, so that a repeated error is logged only once. */
   readonly #failures = new Map<string, string>();
 
-  constructor(parts: LatestDataParts) {
+  constructor(parts: PromotionClaimsParts) {
     this.#parts = parts;
     this.#stopListening = parts.replication.onChange((copies) => {
       this.#copies = copies;

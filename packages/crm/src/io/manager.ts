@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
-import { Advisor, refuseMistakes } from '../advice/index.ts';
+import { QueryWorker, rejectIfInvalid } from '../advice/index.ts';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { KnownAgents } from '../configuration/index.ts';
 import type { ClusterService, FileAccess } from '../contract/cluster-service.ts';
@@ -40,18 +40,18 @@ import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
 import { DiskWriter } from './disk-writer.ts';
-import { rememberingEnvironment } from './environment.ts';
+import { cachingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
-import { LatestData } from './latest-data.ts';
+import { PromotionClaims } from './latest-data.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
-import { OwnFile } from './own-file.ts';
-import { OwnPart } from './own-part.ts';
+import { LocalFile } from './own-file.ts';
+import { LocalSync } from './own-part.ts';
 import { refuseUnlessSilent, withAnswers } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
-import { UserNews } from './user-news.ts';
+import { ClusterUsers } from './user-news.ts';
 
 export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
   /** A connected ring client. The caller is responsible for closing it. */
@@ -67,7 +67,7 @@ export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
   /** Overrides the scheduler. */
   readonly schedule?: (model: ClusterModel) => Schedule;
   /** The entry module of the query worker thread. It must call `serveQueries`. */
-  readonly advisorProgram: URL;
+  readonly queryWorkerProgram: URL;
   /** Loads the metadata of this host's agents. If absent, validation skips the agent checks. */
   readonly agentsOf?: (names: readonly string[]) => Promise<KnownAgents>;
 }
@@ -102,7 +102,7 @@ export async function startManager(options: ManagerOptions): Promise<RunningMana
 class Manager implements RunningManager {
   readonly ended: Promise<ManagerEnd>;
   readonly ring: RingOperations;
-  readonly users: UserNews;
+  readonly users: ClusterUsers;
   readonly #end = Promise.withResolvers<ManagerEnd>();
   readonly #options: ManagerOptions;
   readonly #core: ManagerCore;
@@ -111,11 +111,11 @@ class Manager implements RunningManager {
   readonly #agents: AgentRunner;
   readonly #alerts: Alerts;
   readonly #programs: AgentPrograms;
-  readonly #latestData: LatestData;
+  readonly #promotionClaims: PromotionClaims;
   readonly #timers: Timers;
-  readonly #ownFile: OwnFile;
-  readonly #ownPart: OwnPart;
-  readonly #advisor: Advisor;
+  readonly #localFile: LocalFile;
+  readonly #localSync: LocalSync;
+  readonly #queryWorker: QueryWorker;
   readonly #store: StateStore;
   readonly #statusListeners = new Set<(status: StatusView) => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
@@ -144,11 +144,11 @@ class Manager implements RunningManager {
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll },
       cluster: settings.cluster,
       startId: this.#startId,
-      environment: rememberingEnvironment(options.schedule),
+      environment: cachingEnvironment(options.schedule),
       recovered,
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
-    this.users = new UserNews(this.#core.state.users);
+    this.users = new ClusterUsers(this.#core.state.users);
     const feed = (input: InputBody): void => this.#feed(input);
     this.#session = new RingSession(
       options.ring,
@@ -162,31 +162,31 @@ class Manager implements RunningManager {
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
     this.#agents = new AgentRunner({ ...options, heardMsAgo }, identity, feed, options.log);
     const submit = this.submit.bind(this);
-    this.#latestData = new LatestData({ ...options, self: identity.name, core: this.#core, submit });
+    this.#promotionClaims = new PromotionClaims({ ...options, self: identity.name, core: this.#core, submit });
     this.#programs = new AgentPrograms({
       self: identity,
       cluster: settings.cluster,
       core: this.#core,
       service: this,
-      latestData: this.#latestData,
+      promotionClaims: this.#promotionClaims,
       feed,
       epochMs: () => options.wallClock.epochMs(),
     });
-    this.#advisor = new Advisor(options.advisorProgram);
-    this.#ownFile = new OwnFile({
+    this.#queryWorker = new QueryWorker(options.queryWorkerProgram);
+    this.#localFile = new LocalFile({
       ...options.configurationFile,
-      digestOf: (document) => this.#advisor.ask(identity.name, 'digestOf', () => [document]),
-      mayFollow: (before, after) => this.#advisor.ask(identity.name, 'mayFollow', () => [before, after]),
+      digestOf: (document) => this.#queryWorker.ask(identity.name, 'digestOf', () => [document]),
+      mayFollow: (before, after) => this.#queryWorker.ask(identity.name, 'mayFollow', () => [before, after]),
       onDigest: (digest) => feed({ type: 'file-written', digest }),
       log: options.log,
     });
-    this.#ownPart = new OwnPart({ ...options, self: identity.name, file: this.#ownFile });
+    this.#localSync = new LocalSync({ ...options, self: identity.name, file: this.#localFile });
     this.#alerts = new Alerts({
       sender: options.alerts,
       resolveSecret: options.resolveSecret,
       configured: () => this.#core.configuration?.alerts ?? null,
       onDelivered: (alert, seq) => feed({ type: 'alert-delivered', alert, seq }),
-      onTrouble: (reason) => feed({ type: 'alert-trouble', reason }),
+      onDeliveryError: (reason) => feed({ type: 'alert-trouble', reason }),
       wallClock: options.wallClock,
       log: options.log,
     });
@@ -234,9 +234,9 @@ class Manager implements RunningManager {
     this.users.take(this.#core.state.users);
     for (const reply of effects.replies) this.#reply(reply);
     this.#programs.take(effects.attributesWritten);
-    if (effects.alerts !== null) this.#alerts.owe(effects.alerts);
+    if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
-    this.#ownPart.goBy(this.#core.configuration, () => this.#editions());
+    this.#localSync.apply(this.#core.configuration, () => this.#editions());
     if (effects.planWanted) void this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
@@ -290,10 +290,10 @@ class Manager implements RunningManager {
     this.#coolDown();
     this.#session.close();
     this.#alerts.close();
-    this.#latestData.close();
-    this.#ownFile.close();
-    this.#ownPart.close();
-    this.#advisor.close();
+    this.#promotionClaims.close();
+    this.#localFile.close();
+    this.#localSync.close();
+    this.#queryWorker.close();
     for (const waiting of this.#submitted.values()) {
       waiting.reject(
         new NyxError(
@@ -384,39 +384,39 @@ class Manager implements RunningManager {
     sight?: FileAccess,
   ): Promise<ConfigurationCheck> {
     const agents = await this.#agentsNamed(document, caller);
-    return this.#advisor.ask(caller, 'check', () => [document, origin, agents, sight, this.#basisOf(document)]);
+    return this.#queryWorker.ask(caller, 'check', () => [document, origin, agents, sight, this.#basisOf(document)]);
   }
 
   async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
     const agents = await this.#agentsNamed(change.document, caller);
     const stored = this.#basisOf(change.document);
-    return this.#advisor.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight, stored]);
+    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight, stored]);
   }
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {
-    return this.#advisor.ask(caller, 'planCommand', () => [this.#core.rehearsalBasis(), command, caller]);
+    return this.#queryWorker.ask(caller, 'planCommand', () => [this.#core.rehearsalBasis(), command, caller]);
   }
 
   async #agentsNamed(document: string, caller: string): Promise<KnownAgents | null> {
     const { agentsOf } = this.#options;
     if (!agentsOf) return null;
-    return agentsOf(await this.#advisor.ask(caller, 'agentsNamed', () => [document]));
+    return agentsOf(await this.#queryWorker.ask(caller, 'agentsNamed', () => [document]));
   }
 
   simulate(request: SimulationRequest, caller: string): Promise<Simulation> {
-    return this.#advisor.ask(caller, 'simulate', () => [this.#modelNow(), request]);
+    return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request]);
   }
 
   why(resource: string, caller: string): Promise<WhyAnswer> {
-    return this.#advisor.ask(caller, 'why', () => [this.#modelNow(), resource]);
+    return this.#queryWorker.ask(caller, 'why', () => [this.#modelNow(), resource]);
   }
 
   whyNot(resource: string, node: string, role: 'Promoted' | null, caller: string): Promise<WhyNotAnswer> {
-    return this.#advisor.ask(caller, 'whyNot', () => [this.#modelNow(), resource, node, role]);
+    return this.#queryWorker.ask(caller, 'whyNot', () => [this.#modelNow(), resource, node, role]);
   }
 
   whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer> {
-    return this.#advisor.ask(caller, 'whatIf', () => [this.#modelNow(), assumptions]);
+    return this.#queryWorker.ask(caller, 'whatIf', () => [this.#modelNow(), assumptions]);
   }
 
   recovery(): Promise<Recovery> {
@@ -439,7 +439,7 @@ class Manager implements RunningManager {
   async submit(command: ClusterCommand, asker: Requester = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, asker.by);
-      await refuseMistakes(this.#advisor, asker.by, command, check, this.#basisOf(command.document));
+      await rejectIfInvalid(this.#queryWorker, asker.by, command, check, this.#basisOf(command.document));
     }
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
@@ -452,13 +452,13 @@ class Manager implements RunningManager {
     return admitNode(
       {
         service: this,
-        advisor: this.#advisor,
+        queryWorker: this.#queryWorker,
         resolveSecret: this.#options.resolveSecret,
         log: this.#options.log,
         configuration: () => this.#core.configuration,
         editions: () => this.#editions(),
         state: () => this.#core.state,
-        followed: () => this.#ownPart.followed(),
+        followed: () => this.#localSync.followed(),
       },
       newcomer,
       asker,

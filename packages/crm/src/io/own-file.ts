@@ -9,7 +9,7 @@ import { type StatsListener, unwatchFile, watchFile } from 'node:fs';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import type { Log } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
-import { takenFrom, withVersion } from '../configuration/index.ts';
+import { splitVersionComment, withVersion } from '../configuration/index.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 
 /** How often the file's timestamps and size are polled. */
@@ -18,7 +18,7 @@ const LOOK_EVERY_MS = 2000;
 const RETRY_MS = 60_000;
 const PERMISSION_BITS = 0o777;
 
-export interface OwnFileOptions {
+export interface LocalFileOptions {
   readonly path: string;
   /** The file's content when the manager started. */
   readonly text: string;
@@ -31,15 +31,15 @@ export interface OwnFileOptions {
   readonly log: Log;
 }
 
-export class OwnFile {
-  readonly #options: OwnFileOptions;
+export class LocalFile {
+  readonly #options: LocalFileOptions;
   /** The content that was last reported: null if the file is missing, undefined if the report must be retried. */
   #text: string | null | undefined;
   #retry: NodeJS.Timeout | undefined;
   #isClosed = false;
   readonly #look: StatsListener = () => void this.#read();
 
-  constructor(options: OwnFileOptions) {
+  constructor(options: LocalFileOptions) {
     this.#options = options;
     this.#text = options.text;
     watchFile(options.path, { interval: LOOK_EVERY_MS, persistent: false }, this.#look);
@@ -73,16 +73,16 @@ export class OwnFile {
    * Returns `stays` without writing if an operator has edited the file, or if the change needs a restart or a manual
    * reload. A status warning then explains what to do. Rejects if the write fails.
    */
-  async follow([inForce, ...earlier]: readonly KeptDocument[]): Promise<'up-to-date' | 'followed' | 'stays'> {
+  async follow([current, ...earlier]: readonly KeptDocument[]): Promise<'up-to-date' | 'followed' | 'stays'> {
     const { path, mayFollow, log } = this.#options;
     const text = await readFile(path, 'utf8').catch(() => null);
-    if (text === null || inForce === undefined) return 'stays';
-    const { document, version } = takenFrom(text);
-    if (await this.#saysTheSame(document, inForce)) return 'up-to-date';
+    if (text === null || current === undefined) return 'stays';
+    const { document, version } = splitVersionComment(text);
+    if (await this.#isEquivalent(document, current)) return 'up-to-date';
     const isEdition = earlier.some((edition) => edition.document === document);
-    if (!isEdition && !(await this.#saysTheSame(document, earlier[0]))) return 'stays';
-    if (!(await mayFollow(document, inForce.document))) return 'stays';
-    const next = { document: inForce.document, version: inForce.edition.version };
+    if (!isEdition && !(await this.#isEquivalent(document, earlier[0]))) return 'stays';
+    if (!(await mayFollow(document, current.document))) return 'stays';
+    const next = { document: current.document, version: current.edition.version };
     // The path may be a symbolic link. Replace its target, not the link.
     const target = await realpath(path);
     const mode = (await stat(target)).mode & PERMISSION_BITS;
@@ -95,7 +95,7 @@ export class OwnFile {
   }
 
   /** True if the two configurations differ at most in comments and layout. */
-  async #saysTheSame(document: string, edition: KeptDocument | undefined): Promise<boolean> {
+  async #isEquivalent(document: string, edition: KeptDocument | undefined): Promise<boolean> {
     if (edition === undefined || document === edition.document) return edition !== undefined;
     const { digestOf } = this.#options;
     return (await digestOf(document)) === (await digestOf(edition.document));

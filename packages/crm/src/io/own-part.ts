@@ -12,11 +12,11 @@ import { type ClusterConfiguration, localDifferences, mayFollow } from '../confi
 import { replicatedDisks } from '../configuration/replicated-disks.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 import type { ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
-import type { OwnFile } from './own-file.ts';
+import type { LocalFile } from './own-file.ts';
 
-export interface OwnPartOptions {
+export interface LocalSyncOptions {
   readonly self: string;
-  readonly file: Pick<OwnFile, 'follow'>;
+  readonly file: Pick<LocalFile, 'follow'>;
   readonly ring: Pick<RingClient, 'status' | 'reloadFiles'>;
   readonly network: Pick<NetworkEvidencePort, 'watch'>;
   readonly replication: Pick<ReplicationPort, 'watch'>;
@@ -26,24 +26,24 @@ export interface OwnPartOptions {
 
 const RETRY_MS = 60_000;
 
-export class OwnPart {
-  readonly #options: OwnPartOptions;
+export class LocalSync {
+  readonly #options: LocalSyncOptions;
   #configuration: ClusterConfiguration | null = null;
   #followed: Promise<void> = Promise.resolve();
 
-  constructor(options: OwnPartOptions) {
+  constructor(options: LocalSyncOptions) {
     this.#options = options;
   }
 
   /** Applies a new current configuration. `editions` returns the configuration history, newest first. */
-  goBy(configuration: ClusterConfiguration | null, editions: () => readonly KeptDocument[]): void {
+  apply(configuration: ClusterConfiguration | null, editions: () => readonly KeptDocument[]): void {
     const before = this.#configuration;
     if (configuration === null || configuration === before) return;
     this.#configuration = configuration;
     this.#watchNetworks(configuration);
     this.#options.clients.watch(configuration.clients);
     this.#options.replication.watch(replicatedDisks(configuration).map(({ name }) => name));
-    this.#insist(before, configuration, editions());
+    this.#followWithRetry(before, configuration, editions());
   }
 
   close(): void {
@@ -51,7 +51,7 @@ export class OwnPart {
   }
 
   /** Updates the file and the ring, and retries after a failure such as a full disk or an overloaded host. */
-  #insist(
+  #followWithRetry(
     before: ClusterConfiguration | null,
     configuration: ClusterConfiguration,
     editions: readonly KeptDocument[],
@@ -59,7 +59,7 @@ export class OwnPart {
     this.#followed = this.#followed.catch(() => {}).then(() => this.#follow(before, configuration, editions));
     this.#followed.catch((error: unknown) => {
       setTimeout(() => {
-        if (this.#configuration === configuration) this.#insist(before, configuration, editions);
+        if (this.#configuration === configuration) this.#followWithRetry(before, configuration, editions);
       }, RETRY_MS).unref();
       this.#options.log.log('warn', 'could not apply the current configuration to the local file and ring', {
         reason: isNyxError(error) ? `${error.message} (${error.code})` : String(error),

@@ -16,7 +16,7 @@ const FORMAT = '1';
 /** The maximum request size: 16 times Linux's limit for a single argument. */
 const CALL_BYTES_MAX = 2 ** 21;
 /** How long to wait for the request. A client sends it right after connecting. */
-const CALL_PATIENCE_MS = 5000;
+const REQUEST_TIMEOUT_MS = 5000;
 
 export interface ProgramSocket {
   /** Aborts the calls in progress and removes the socket. Clients retry until a new manager listens. */
@@ -82,7 +82,7 @@ function withLength(text: string): Buffer {
 }
 
 async function readCall(socket: Socket): Promise<ProgramCall | { readonly problem: string }> {
-  socket.setTimeout(CALL_PATIENCE_MS, () => socket.destroy());
+  socket.setTimeout(REQUEST_TIMEOUT_MS, () => socket.destroy());
   let received = Buffer.alloc(0);
   try {
     for await (const chunk of socket.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {

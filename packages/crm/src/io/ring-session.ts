@@ -35,7 +35,7 @@ export class RingSession {
   #poll: NodeJS.Timeout | null = null;
   #members: readonly GroupMember[] = [];
   #lost: ReadonlySet<string> = new Set();
-  #toldOccupied = true;
+  #reportedOccupied = true;
 
   constructor(
     ring: RingClient,
@@ -210,8 +210,8 @@ export class RingSession {
 
   /** Reports to the ring, on each change, whether this node may be running a resource that must not run twice. */
   tellOccupied(occupied: boolean): void {
-    if (occupied === this.#toldOccupied) return;
-    this.#toldOccupied = occupied;
+    if (occupied === this.#reportedOccupied) return;
+    this.#reportedOccupied = occupied;
     // Ignore the error. If the ring has exited, the next manager reports this to the new ring.
     this.#ring.reportOccupied(occupied).catch(() => {});
   }

@@ -74,8 +74,8 @@ export class StateStore {
   }
 
   async #append(write: LogWrite): Promise<void> {
-    const anew = this.#log.rewritten();
-    if (anew) return this.#replaceBy(anew);
+    const compacted = this.#log.rewritten();
+    if (compacted) return this.#replaceBy(compacted);
     const file = await this.#writable();
     await writeAll(file, write);
     await file.datasync();

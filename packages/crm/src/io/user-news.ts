@@ -1,7 +1,7 @@
 /** Exposes the cluster's users to the authentication code, and notifies it of changes. */
 import type { UserCredentials, UserDirectory } from '../contract/users.ts';
 
-export class UserNews implements UserDirectory {
+export class ClusterUsers implements UserDirectory {
   #users: readonly UserCredentials[];
   readonly #listeners = new Set<() => void>();
 

@@ -1,13 +1,13 @@
 /** The initial configuration of a new single-node cluster: minimal, with explanatory comments. */
-import type { FitAddress } from './host-interfaces.ts';
+import type { LinkCandidate } from './host-interfaces.ts';
 
-export interface Founder {
+export interface FirstNode {
   readonly cluster: string;
   readonly node: string;
-  readonly links: readonly FitAddress[];
+  readonly links: readonly LinkCandidate[];
 }
 
-export const foundingDocument = ({ cluster, node, links }: Founder): string => `\
+export const initialDocument = ({ cluster, node, links }: FirstNode): string => `\
 # Cluster configuration. Change it with nyxctl edit on any node; Nyx then updates this file automatically.
 # For the available keys, see man nyxctl. For editor completion, see nyxctl config schema.
 cluster: ${cluster}

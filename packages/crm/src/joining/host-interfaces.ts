@@ -23,18 +23,18 @@ export interface HostInterface {
     readonly isLasting: boolean;
   }[];
   /** True if the default route uses this interface. */
-  readonly isWayOut: boolean;
+  readonly hasDefaultRoute: boolean;
 }
 
-export interface FitAddress {
+export interface LinkCandidate {
   readonly interfaceName: string;
   readonly address: string;
   readonly prefix: number;
 }
 
-export interface FitNetworks {
+export interface LinkSelection {
   /** The suitable interfaces. The one with the default route comes last, because it is usually the busiest. */
-  readonly fit: readonly FitAddress[];
+  readonly fit: readonly LinkCandidate[];
   /** The other interfaces. Each reason is a phrase that follows the interface name. */
   readonly unfit: readonly { readonly interfaceName: string; readonly reason: string }[];
 }
@@ -78,19 +78,19 @@ function fault(each: HostInterface, all: readonly HostInterface[]): string | nul
 }
 
 /** Returns the interface's permanent address, preferring IPv4. */
-function addressOf(each: HostInterface): FitAddress | null {
+function addressOf(each: HostInterface): LinkCandidate | null {
   const lasting = each.addresses.filter(({ address, isLasting }) => isLasting && parseAddress(address)?.usable);
   const chosen = lasting.find(({ address }) => parseAddress(address)?.family === 'IPv4') ?? lasting[0];
   return chosen ? { interfaceName: each.name, address: chosen.address, prefix: chosen.prefix } : null;
 }
 
-const isSameNetwork = (one: FitAddress, other: FitAddress): boolean =>
+const isSameNetwork = (one: LinkCandidate, other: LinkCandidate): boolean =>
   isInNetwork(one.address, other) || isInNetwork(other.address, one);
 
-export function fitNetworks(interfaces: readonly HostInterface[]): FitNetworks {
-  const fit: FitAddress[] = [];
+export function selectLinkInterfaces(interfaces: readonly HostInterface[]): LinkSelection {
+  const fit: LinkCandidate[] = [];
   const unfit: { interfaceName: string; reason: string }[] = [];
-  const ordered = [...interfaces].sort((one, other) => Number(one.isWayOut) - Number(other.isWayOut));
+  const ordered = [...interfaces].sort((one, other) => Number(one.hasDefaultRoute) - Number(other.hasDefaultRoute));
   for (const each of ordered) {
     const address = addressOf(each);
     const same = address && fit.find((taken) => isSameNetwork(taken, address));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isInNetwork } from '../configuration/ip-address.ts';
 import { readConfiguration } from '../configuration/read-configuration.ts';
-import { foundingDocument } from './founding-document.ts';
-import { fitNetworks, type HostInterface } from './host-interfaces.ts';
-import { withNewcomer } from './newcomer.ts';
+import { initialDocument } from './founding-document.ts';
+import { type HostInterface, selectLinkInterfaces } from './host-interfaces.ts';
+import { withJoiningNode } from './newcomer.ts';
 
 function card(name: string, address: string | null, more: Partial<HostInterface> = {}): HostInterface {
   const [ip = '', prefix = '24'] = (address ?? '').split('/');
@@ -13,18 +13,18 @@ function card(name: string, address: string | null, more: Partial<HostInterface>
     isLoopback: false,
     isConnected: true,
     partOf: null,
-    isWayOut: false,
+    hasDefaultRoute: false,
     addresses: address === null ? [] : [{ address: ip, prefix: Number(prefix), isLasting: true }],
     ...more,
   };
 }
 
 const chosen = (...interfaces: readonly HostInterface[]): readonly string[] =>
-  fitNetworks(interfaces).fit.map(({ address }) => address);
+  selectLinkInterfaces(interfaces).fit.map(({ address }) => address);
 
 describe('selecting interfaces for links', () => {
   it('picks one per network, with the default route last', () => {
-    const wayOut = card('enp2s0', '192.168.2.121', { isWayOut: true });
+    const wayOut = card('enp2s0', '192.168.2.121', { hasDefaultRoute: true });
     expect(chosen(wayOut, card('enp0s25', '12.0.1.1'), card('enx00', '10.77.1.1/30'))).toEqual([
       '12.0.1.1',
       '10.77.1.1',
@@ -48,20 +48,20 @@ describe('selecting interfaces for links', () => {
       [card('virbr0', '192.168.122.1', { kind: 'bridge' }), card('vnet0', null, { kind: 'tun', partOf: 'virbr0' })],
     ],
   ])('skips an interface that %s', (reason, interfaces) => {
-    const { fit, unfit } = fitNetworks(interfaces);
+    const { fit, unfit } = selectLinkInterfaces(interfaces);
     expect(fit).toEqual([]);
     expect(unfit[0]).toEqual({ interfaceName: interfaces[0]?.name, reason });
   });
 
   it('picks a bridge with a physical port, but not the port itself', () => {
     const bridge = card('br0', '10.0.0.1', { kind: 'bridge' });
-    const { fit, unfit } = fitNetworks([card('eth0', null, { partOf: 'br0' }), bridge]);
+    const { fit, unfit } = selectLinkInterfaces([card('eth0', null, { partOf: 'br0' }), bridge]);
     expect(fit.map(({ interfaceName }) => interfaceName)).toEqual(['br0']);
     expect(unfit).toEqual([{ interfaceName: 'eth0', reason: 'is a member of br0' }]);
   });
 
   it('picks only one interface per subnet, and at most eight in total', () => {
-    const same = fitNetworks([card('eth0', '10.0.0.1'), card('eth1', '10.0.0.2')]);
+    const same = selectLinkInterfaces([card('eth0', '10.0.0.1'), card('eth1', '10.0.0.2')]);
     expect(same.unfit).toEqual([
       { interfaceName: 'eth1', reason: 'is on the same network as eth0, so it adds no redundancy' },
     ]);
@@ -89,7 +89,7 @@ it.each([
   expect(isInNetwork(address, { address: other, prefix: Number(prefix) })).toBe(is);
 });
 
-const founding = foundingDocument({
+const initial = initialDocument({
   cluster: 'web',
   node: 'alpha',
   links: [card('eth0', '10.0.0.1'), card('eth1', '10.1.0.1'), card('eth2', '2001:db8::1/64')].map((each) => ({
@@ -107,11 +107,11 @@ function nodesOf(document: string): readonly (readonly [string, number, readonly
 
 describe('adding a node to a configuration', () => {
   const beta = { name: 'beta', addresses: ['192.168.9.2/24', '10.1.0.2/24', '10.0.0.2/24'] };
-  const two = withNewcomer([founding], beta);
+  const two = withJoiningNode([initial], beta);
 
   it('starts from a valid initial file and keeps its comments', () => {
-    expect(nodesOf(founding)).toEqual([['alpha', 1, ['10.0.0.1', '10.1.0.1', '2001:db8::1']]]);
-    const comments = founding.split('\n').filter((line) => line.includes('#'));
+    expect(nodesOf(initial)).toEqual([['alpha', 1, ['10.0.0.1', '10.1.0.1', '2001:db8::1']]]);
+    const comments = initial.split('\n').filter((line) => line.includes('#'));
     expect(two.split('\n').filter((line) => line.includes('#'))).toEqual(comments);
   });
 
@@ -123,35 +123,35 @@ describe('adding a node to a configuration', () => {
   });
 
   it('requires a third node to have every existing link', () => {
-    expect(() => withNewcomer([two], { name: 'gamma', addresses: ['10.0.0.3/24'] })).toThrow(
+    expect(() => withJoiningNode([two], { name: 'gamma', addresses: ['10.0.0.3/24'] })).toThrow(
       'gamma has no address in the network of link 1 (alpha: 10.1.0.1, beta: 10.1.0.2)',
     );
     const gamma = { name: 'gamma', addresses: ['10.0.0.3/24', '10.1.0.3/24'] };
-    expect(nodesOf(withNewcomer([two], gamma))[2]).toEqual(['gamma', 3, ['10.0.0.3', '10.1.0.3']]);
+    expect(nodesOf(withJoiningNode([two], gamma))[2]).toEqual(['gamma', 3, ['10.0.0.3', '10.1.0.3']]);
   });
 
   it('does not reuse the ID of a removed node', () => {
-    expect(nodesOf(withNewcomer([founding, two, founding], { ...beta, name: 'new' }))[1]?.[1]).toBe(3);
+    expect(nodesOf(withJoiningNode([initial, two, initial], { ...beta, name: 'new' }))[1]?.[1]).toBe(3);
   });
 
   it('removes two-node when a third node joins', () => {
     const said = `${two}quorum: { two-node: true }\n`;
     const gamma = { name: 'gamma', addresses: ['10.0.0.3/24', '10.1.0.3/24'] };
-    expect(nodesOf(withNewcomer([said], gamma))).toHaveLength(3);
+    expect(nodesOf(withJoiningNode([said], gamma))).toHaveLength(3);
   });
 
   it('is idempotent, and updates the addresses if they have changed', () => {
-    expect(withNewcomer([two, founding], beta)).toBe(two);
-    const moved = withNewcomer([two, founding], { ...beta, addresses: ['10.0.0.7/24', '10.1.0.7/24'] });
+    expect(withJoiningNode([two, initial], beta)).toBe(two);
+    const moved = withJoiningNode([two, initial], { ...beta, addresses: ['10.0.0.7/24', '10.1.0.7/24'] });
     expect(nodesOf(moved)[1]).toEqual(['beta', 2, ['10.0.0.7', '10.1.0.7']]);
   });
 
   it('accepts explicit link addresses only if each link has a valid one', () => {
     const far = { name: 'beta', addresses: [], links: ['10.8.0.2', '10.9.0.2', '2001:db8:1::2'] };
-    expect(nodesOf(withNewcomer([founding], far))[1]).toEqual(['beta', 2, far.links]);
+    expect(nodesOf(withJoiningNode([initial], far))[1]).toEqual(['beta', 2, far.links]);
     for (const links of [['10.8.0.2'], ['10.8.0.2', '10.9.0.2', '] }, gamma: { id: 9']]) {
-      expect(() => withNewcomer([founding], { ...far, links })).toThrow('valid address for each of the 3 links');
+      expect(() => withJoiningNode([initial], { ...far, links })).toThrow('valid address for each of the 3 links');
     }
-    expect(() => withNewcomer([founding], { ...far, name: 'a b' })).toThrow('is not a valid node name');
+    expect(() => withJoiningNode([initial], { ...far, name: 'a b' })).toThrow('is not a valid node name');
   });
 });

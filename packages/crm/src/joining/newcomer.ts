@@ -96,7 +96,7 @@ function commonLinks(
  * node is already listed (it has never been online), it keeps its ID and its addresses are updated. Throws
  * `NYX_CLUSTER_NO_COMMON_NETWORK`.
  */
-export function withNewcomer(documents: readonly string[], newcomer: JoiningNode): string {
+export function withJoiningNode(documents: readonly string[], newcomer: JoiningNode): string {
   const [document = ''] = documents;
   const { name } = newcomer;
   if (!isNodeName(name)) {

@@ -1,5 +1,5 @@
 /** A query worker for tests, in which inspecting certain files is slow, loops forever, blocks or exhausts memory. */
-import { serveAdvice } from '../../src/advice/index.ts';
+import { serveQueries } from '../../src/advice/index.ts';
 
 const ENDLESS_FILE = '/endless';
 const HANGING_FILE = '/hanging';
@@ -7,7 +7,7 @@ const LABORIOUS_FILE = '/laborious';
 const LABOUR_MS = 1500;
 const HEAVY_FILE = '/heavy';
 
-serveAdvice({
+serveQueries({
   files: {
     inspect(path) {
       const heavy: unknown[] = [];

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { Advisor } from '../../src/advice/index.ts';
+import { QueryWorker } from '../../src/advice/index.ts';
 
 it('an installed manager can start its query worker', async () => {
   const destination = mkdtempSync(join(tmpdir(), 'nyx-installed-'));
@@ -14,9 +14,9 @@ it('an installed manager can start its query worker', async () => {
     const manager = join(destination, 'usr/lib/nyx/lib/nyx-manager.js');
     const [, program = ''] =
       /new URL\("([^"]*nyx-query-worker[^"]*)", import\.meta\.url\)/.exec(readFileSync(manager, 'utf8')) ?? [];
-    const advisor = new Advisor(new URL(program, pathToFileURL(manager)));
-    const check = await advisor.ask('a test', 'check', () => ['colour: blue', 'nyx.yaml', null]);
-    advisor.close();
+    const queryWorker = new QueryWorker(new URL(program, pathToFileURL(manager)));
+    const check = await queryWorker.ask('a test', 'check', () => ['colour: blue', 'nyx.yaml', null]);
+    queryWorker.close();
     expect(check.problems.map(({ code }) => code)).toContain('NYX_CONFIG_UNKNOWN_KEY');
   } finally {
     rmSync(destination, { recursive: true, force: true });

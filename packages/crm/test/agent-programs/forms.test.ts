@@ -225,7 +225,7 @@ describe('Pacemaker commands used by agents', () => {
       () => bed.describe(),
     );
     bed.layOut();
-    await bed.loadAdvisor('alpha');
+    await bed.loadQueryWorker('alpha');
     await bed.listen('alpha');
   }, 60_000);
 

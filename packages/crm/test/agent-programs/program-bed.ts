@@ -41,7 +41,7 @@ export class ProgramBed extends ManagerBed {
   }
 
   /** Starts the query worker in advance. On a busy machine, loading it from source outlasts a command's timeout. */
-  async loadAdvisor(name: string): Promise<void> {
+  async loadQueryWorker(name: string): Promise<void> {
     await this.manager(name).why('web', 'test');
   }
 

@@ -25,7 +25,7 @@ describe('a DRBD resource that has lost its peer', () => {
     await Promise.all([bed.boot('alpha'), bed.boot('beta')]);
     await settled();
     bed.layOut();
-    await bed.loadAdvisor('beta');
+    await bed.loadQueryWorker('beta');
     await Promise.all([bed.listen('alpha'), bed.listen('beta')]);
   }, 60_000);
 

@@ -4,7 +4,7 @@ import { type Condition, conditionText, readCondition } from '@nyx/scheduler';
 import fc from 'fast-check';
 import {
   type AlertConfiguration,
-  type AlertReceiver,
+  type AlertRecipient,
   type CloneConfiguration,
   type ClusterConfiguration,
   type ConfiguredColocation,
@@ -238,7 +238,7 @@ const device = (id: string, names: readonly string[]): fc.Arbitrary<FenceDevice>
       .map((each) => ({ ...each, unfence: each.unfence && each.action === 'off' })),
   );
 
-const receiver: fc.Arbitrary<AlertReceiver> = fc.oneof(
+const receiver: fc.Arbitrary<AlertRecipient> = fc.oneof(
   fc.record({
     to: fc.constantFrom('mattermost', 'webhook'),
     webhook: fc.oneof(fc.webUrl(), fc.constant({ secret: 'hook' })),

@@ -1,5 +1,5 @@
 /** A fake host with a name, agents and files. The golden files are validated against it. */
-import type { AgentDescription, FileFacts, Surroundings } from '../../src/configuration/index.ts';
+import type { AgentDescription, FileFacts, ValidationEnvironment } from '../../src/configuration/index.ts';
 
 type Parameter = AgentDescription['parameters'][number];
 
@@ -60,7 +60,7 @@ const FILES: Readonly<Record<string, FileFacts>> = {
   '/etc/nyx/secrets/exposed': file(0o640, 12),
 };
 
-export const KNOWN_HOST: Surroundings = {
+export const KNOWN_HOST: ValidationEnvironment = {
   hostName: 'nyx-primary',
   agents: {
     resourceAgents: Object.keys(AGENTS),

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { checkDocument, editDocument, pathAsWritten, readNewConfiguration } from '../../src/configuration/index.ts';
 import { applyMessage } from '../../src/controller/replica/apply.ts';
 import { type ApplyContext, EDITION } from '../../src/controller/replica/context.ts';
-import { readDocument, rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment, readDocument } from '../../src/io/environment.ts';
 import { document, settledState } from '../controller/two-nodes.ts';
 import { ManagerBed, reached } from '../io/managers-on-rings.ts';
 
@@ -61,7 +61,7 @@ describe('during a rolling upgrade', () => {
     const reading = readDocument(document(), '');
     if (!reading.ok) throw new Error(reading.refusal.message);
     const context: ApplyContext = {
-      ...{ state: settledState(), configuration: reading.configuration, environment: rememberingEnvironment() },
+      ...{ state: settledState(), configuration: reading.configuration, environment: cachingEnvironment() },
       ...{ epoch: 'epoch', ring: 'ring', ringSeq: 1, groupChange: 1, members: ['alpha', 'beta'], edition },
       ...{ sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
       standing: 'primary',

@@ -7,10 +7,10 @@ import { Replica } from '../../src/controller/replica/replica.ts';
 import { type ClusterState, emptyState } from '../../src/controller/state/cluster-state.ts';
 import { bringIntoForce } from '../../src/controller/state/lineage.ts';
 import { splitSnapshot } from '../../src/controller/sync/round.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
-const environment = rememberingEnvironment();
+const environment = cachingEnvironment();
 const reading = environment.readDocument(document(), 'nyx.yaml');
 assert(reading.ok, 'the configuration is valid');
 

@@ -6,7 +6,7 @@ import { Controller, type ControllerView } from '../../src/controller/planning/c
 import { applyMessage } from '../../src/controller/replica/apply.ts';
 import { EDITION } from '../../src/controller/replica/context.ts';
 import type { OperationInFlight } from '../../src/controller/state/cluster-state.ts';
-import { readDocument, rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment, readDocument } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
 const NOT_RUNNING = 7;
@@ -26,7 +26,7 @@ function startingGroup() {
   };
   const context = {
     ...shared,
-    ...{ environment: rememberingEnvironment(), ring: 'ring', ringSeq: 1, groupChange: 1, members: ['alpha', 'beta'] },
+    ...{ environment: cachingEnvironment(), ring: 'ring', ringSeq: 1, groupChange: 1, members: ['alpha', 'beta'] },
     ...{ edition: EDITION, sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
   };
   const controller = new Controller();

@@ -7,7 +7,7 @@ import { Controller } from '../../src/controller/planning/controller.ts';
 import { applyFencing } from '../../src/controller/replica/fencing.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
 import { type FencingOperation, findNode } from '../../src/controller/state/cluster-state.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
 const FIRST_START = 11;
@@ -32,7 +32,7 @@ const operationOn = (incarnation: number): FencingOperation => ({
 
 /** Returns the local handlers and the replica of alpha in a two-node cluster. The test sets the state directly. */
 function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Replica } {
-  const environment = rememberingEnvironment();
+  const environment = cachingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');
   assert(reading.ok, 'the configuration is valid');
   const file = { path: 'nyx.yaml', digest: null, document: null };

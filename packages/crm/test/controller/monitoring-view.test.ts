@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { withChange } from '../../src/controller/state/agent-attributes.ts';
 import { monitoringView } from '../../src/controller/status/monitoring-view.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, GROUP, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `constraints:
@@ -16,7 +16,7 @@ defaults: { migration-threshold: 3 }
 `;
 
 function inputWith(change: Partial<StatusInput> = {}): StatusInput {
-  const reading = rememberingEnvironment().readDocument(document(CONSTRAINTS), 'test');
+  const reading = cachingEnvironment().readDocument(document(CONSTRAINTS), 'test');
   assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   const members = [{ name: 'alpha', id: 1 }];
   const membership = { configuration: { ring: { seq: 64, representative: 1 }, members }, quorum: { quorate: true } };

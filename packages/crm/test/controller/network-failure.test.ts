@@ -5,7 +5,7 @@ import type { Observed } from '../../src/controller/messages.ts';
 import { applyObserved } from '../../src/controller/replica/observations.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
 import { isoTime } from '../../src/controller/state/journal.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
 const BROKEN_MS = 1_700_000_000_000;
@@ -16,7 +16,7 @@ it.each([
   ['is kept if it happened long before the network failure', 'alpha', BROKEN_MS - 60_000, ['web']],
   ['is kept if it happened on another node', 'beta', BROKEN_MS + 100, ['web']],
 ])('a resource failure %s', (_, node, failedMs, left) => {
-  const environment = rememberingEnvironment();
+  const environment = cachingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');
   assert(reading.ok, 'the configuration is valid');
   const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));

@@ -10,7 +10,7 @@ import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { clusterModel, type ModelInput } from '../../src/controller/planning/cluster-model.ts';
 import { heldAfter, isHoldingCommand } from '../../src/controller/replica/holds.ts';
 import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `
@@ -26,7 +26,7 @@ constraints:
 
 /** Returns the cluster after the commands. No resource is running yet. */
 function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 'state' | 'configuration'> {
-  const reading = rememberingEnvironment().readDocument(document(CONSTRAINTS.slice(1)), 'test');
+  const reading = cachingEnvironment().readDocument(document(CONSTRAINTS.slice(1)), 'test');
   assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
   const { configuration } = reading;
   const state = settledState();
@@ -122,7 +122,7 @@ describe('a constraint', () => {
 describe('a resource that is not in its desired state', () => {
   /** `running` maps resources to their nodes. Everywhere else, a probe has found the resource stopped. */
   function modelOf(more: string, running: Readonly<Record<string, readonly string[]>>): ClusterModel {
-    const reading = rememberingEnvironment().readDocument(document(more), 'test');
+    const reading = cachingEnvironment().readDocument(document(more), 'test');
     assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
     const { configuration } = reading;
     const state = settledState();

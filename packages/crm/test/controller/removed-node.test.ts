@@ -5,7 +5,7 @@ import { applyChange } from '../../src/controller/replica/changes.ts';
 import { lostClaimRefusal } from '../../src/controller/replica/holds.ts';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
 const BEFORE = document('  data: { promotable: {}, primitive: { agent: ocf:pacemaker:Stateful } }\n');
@@ -14,7 +14,7 @@ it.each([
   ['is rejected if only beta has the up-to-date data', 'beta', ['NYX_CLUSTER_PROMOTION_CLAIMED']],
   ['is accepted if alpha has the up-to-date data', 'alpha', []],
 ])('removing beta %s', (_, node, refusals) => {
-  const environment = rememberingEnvironment();
+  const environment = cachingEnvironment();
   const reading = environment.readDocument(BEFORE, 'nyx.yaml');
   assert(reading.ok, 'the configuration is valid');
   const roster = TWO_NODES.map((each) => ({ ...each, votes: 1 }));
@@ -38,7 +38,7 @@ it.each([
 });
 
 it('rejects renaming a resource while only one node has its up-to-date data', () => {
-  const reading = rememberingEnvironment().readDocument(BEFORE.replace('  data:', '  mirror:'), 'nyx.yaml');
+  const reading = cachingEnvironment().readDocument(BEFORE.replace('  data:', '  mirror:'), 'nyx.yaml');
   assert(reading.ok, 'the configuration is valid');
   const claim = { kind: 'promotion', node: 'beta', resource: 'data', by: 'beta', reason: '', at: '' } as const;
   expect(lostClaimRefusal(reading.configuration, [claim])?.message).toContain(

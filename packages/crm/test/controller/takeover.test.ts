@@ -3,14 +3,14 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/news/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
 test.each([
   ['in another fencing level', '', undefined],
   ['in the same level as the first device', ', with: [outlet]', 'outlet currently cannot fence alpha'],
 ])('a failing device %s', (_, setting, why) => {
-  const { readDocument, schedule } = rememberingEnvironment();
+  const { readDocument, schedule } = cachingEnvironment();
   const devices = `[alpha]${setting} }\n  outlet: { agent: fence_lab, targets: [alpha] }`;
   const reading = readDocument(document().replace('[alpha] }', devices), 'test');
   assert(reading.ok, 'the configuration is valid');

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/news/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import { refusalBeforeSending } from '../../src/controller/submissions.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
 
 /** Returns the outcomes for a cluster in which the disk is promoted on alpha and both nodes have a promotion score. */
 function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
-  const { readDocument, schedule } = rememberingEnvironment();
+  const { readDocument, schedule } = cachingEnvironment();
   const reading = readDocument(
     document(DISK).replaceAll('links:', 'attributes: { master-data: "10" }, links:'),
     'test',

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
 import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
-import { rememberingEnvironment } from '../../src/io/environment.ts';
+import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
 const NOW_MS = 1_700_000_000_000;
@@ -51,7 +51,7 @@ function stateAfter(runs: readonly Run[], managed: boolean): ClusterState {
   return state;
 }
 
-const environment = rememberingEnvironment();
+const environment = cachingEnvironment();
 
 function configurationWith(settings: string) {
   const text = document().replace(

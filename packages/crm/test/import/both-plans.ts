@@ -41,7 +41,7 @@ export function planBoth(cib: string, nowMs: number): BothPlans {
 }
 
 /** Returns a plan's actions in an order that does not depend on constraint IDs. */
-export function deeds({ graph, summary }: Schedule): string {
+export function plannedActions({ graph, summary }: Schedule): string {
   const names = new Map(graph.actions.map((action) => [action.id, nameOf(action)]));
   const edges = graph.edges.map(({ first, then }) => `${names.get(first)} < ${names.get(then)}`);
   const changes = summary.map(({ verb, resource, node, fromNode, toNode, toRole }) =>

@@ -8,7 +8,7 @@ import { parseXml, type XmlElement } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { clockMs } from '../../../scheduler/tools/comparison-shape.ts';
 import { accountFor } from '../../src/import/account.ts';
-import { deeds, planBoth } from './both-plans.ts';
+import { planBoth, plannedActions } from './both-plans.ts';
 
 const CASES = resolve(import.meta.dirname, '../../../../../shared/scheduler-conformance/cases');
 /** This count excludes CIBs with DLM or OCFS2 resources, which block the import and are left out. */
@@ -29,7 +29,8 @@ describe.skipIf(!existsSync(CASES))('the CIBs of the conformance cases', () => {
       const configuration = parseXml(cib).children.find((each) => each.name === 'configuration');
       const { counts, findings } = accountFor(configuration, { entries: [], nodes: [] }, converted.decisions);
       expect(counts.taken + counts.changed + counts.blocking, name).toBe(sizeOf(configuration as XmlElement));
-      if (typeof outcome !== 'string' && deeds(outcome.before) === deeds(outcome.after)) return 'alike';
+      if (typeof outcome !== 'string' && plannedActions(outcome.before) === plannedActions(outcome.after))
+        return 'alike';
       return findings.some(({ verdict }) => verdict === 'blocking') ? 'cannot all be said' : 'otherwise';
     });
     const counts = Object.fromEntries(

@@ -48,7 +48,7 @@ const open = (changes: Partial<AlertsOptions> = {}): Alerts =>
     resolveSecret: () => webhook,
     configured,
     onDelivered: (alert, seq) => told.push(`${alert} ${seq}`),
-    onTrouble: (reason) => troubles.push(reason),
+    onDeliveryError: (reason) => troubles.push(reason),
     wallClock: { epochMs: () => Date.now() },
     log: silentLog,
     ...changes,
@@ -58,7 +58,7 @@ const owed = { alert: 'chat', atMs: Date.now(), news: NEWS };
 
 test('delivers a pending alert once the address is corrected, and clears the error', async () => {
   const alerts = open();
-  alerts.owe([owed]);
+  alerts.setPending([owed]);
   await vi.waitFor(() => expect(troubles).toEqual(['an alert to chat: nobody answers']), DEADLINE);
   expect(told).toEqual([]);
   webhook = 'https://right.example.org';
@@ -69,9 +69,9 @@ test('delivers a pending alert once the address is corrected, and clears the err
 
 test("clears this node's delivery error when another node takes over the alert", async () => {
   const alerts = open();
-  alerts.owe([owed]);
+  alerts.setPending([owed]);
   await vi.waitFor(() => expect(troubles).toHaveLength(1), DEADLINE);
-  alerts.owe([]);
+  alerts.setPending([]);
   await vi.waitFor(() => expect(troubles.at(-1)).toBeNull(), DEADLINE);
   alerts.close();
 });

@@ -3,7 +3,7 @@ import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
 import type { ClusterCommand } from '../../src/contract/commands.ts';
-import { LatestData } from '../../src/io/latest-data.ts';
+import { PromotionClaims } from '../../src/io/latest-data.ts';
 import type { ReplicatedCopy } from '../../src/ports.ts';
 import { document, settledState } from '../controller/two-nodes.ts';
 
@@ -28,7 +28,7 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
     node.done.push(command.type);
   };
   let tell = (_: readonly ReplicatedCopy[]): void => {};
-  const latest = new LatestData({
+  const latest = new PromotionClaims({
     ...{ self: 'alpha', core: { state, configuration: reading.configuration }, submit, log: silentLog },
     replication: {
       onChange: (listener) => {

@@ -1,7 +1,7 @@
 import { assert, silentLog } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
-import { OwnPart } from '../../src/io/own-part.ts';
+import { LocalSync } from '../../src/io/own-part.ts';
 import { document } from '../controller/two-nodes.ts';
 
 test('retries a failed update of the local file until it succeeds', async () => {
@@ -13,7 +13,7 @@ test('retries a failed update of the local file until it succeeds', async () => 
   const follow = vi.fn().mockRejectedValueOnce(full).mockRejectedValueOnce(full).mockResolvedValue('stays');
   const port = { watch: () => {} };
   const ring = { status: vi.fn(), reloadFiles: vi.fn() };
-  const part = new OwnPart({
+  const part = new LocalSync({
     self: 'alpha',
     file: { follow },
     ring,
@@ -22,7 +22,7 @@ test('retries a failed update of the local file until it succeeds', async () => 
     clients: port,
     log: silentLog,
   });
-  part.goBy(reading.configuration, () => []);
+  part.apply(reading.configuration, () => []);
   await vi.runAllTimersAsync();
   expect(follow).toHaveBeenCalledTimes(3);
   await part.followed();

@@ -4,7 +4,7 @@
  * Checks run every second and also on demand, because the result matters most at the moment when a peer is lost.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { KernelAnswer, NetworkEvidencePort, NetworkTrouble, WatchedAddresses } from '@nyx/crm';
+import type { KernelAnswer, LocalNetworkFailure, NetworkEvidencePort, WatchedAddresses } from '@nyx/crm';
 import type { Log, MonotonicClock } from '@nyx/foundation';
 import { openArpSocket } from '../kernel/arp-socket.ts';
 import { ArpProber } from './arp-prober.ts';
@@ -32,18 +32,18 @@ export class NetworkEvidence implements NetworkEvidencePort {
   readonly #kernels: KernelProber;
   #watched: WatchedAddresses;
   #links: LinkInterfaces;
-  readonly #listeners = new Set<(failure: NetworkTrouble | null) => void>();
+  readonly #listeners = new Set<(failure: LocalNetworkFailure | null) => void>();
   /**
    * The interface of each floating address, remembered because a failed interface may lose its addresses. An entry is
    * replaced only if the interface no longer exists, for example when an adapter returns under a new name.
    */
   readonly #interfaceOf = new Map<string, string>();
   #networks: ReadonlyMap<string, ServiceNetwork> = new Map();
-  #reported: NetworkTrouble | null = null;
+  #reported: LocalNetworkFailure | null = null;
   #checkCount = 0;
   /** Number of the last check that was reported. The result of an older check that finishes later is stale. */
   #reportedCheck = 0;
-  #quickCheck: Promise<NetworkTrouble | null> | null = null;
+  #quickCheck: Promise<LocalNetworkFailure | null> | null = null;
 
   private constructor(options: NetworkEvidenceOptions, survey: ArpProber | null) {
     this.#options = options;
@@ -77,7 +77,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
     this.#interfaceOf.clear();
   }
 
-  impairment(): Promise<NetworkTrouble | null> {
+  impairment(): Promise<LocalNetworkFailure | null> {
     if (this.#quickCheck === null) {
       this.#quickCheck = this.#check(false);
       setTimeout(() => {
@@ -87,7 +87,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
     return this.#quickCheck;
   }
 
-  onImpairment(listener: (failure: NetworkTrouble | null) => void): () => void {
+  onImpairment(listener: (failure: LocalNetworkFailure | null) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -106,7 +106,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
     setTimeout(() => void this.#checkPeriodically(), CHECK_INTERVAL_MS).unref();
   }
 
-  async #check(whole: boolean): Promise<NetworkTrouble | null> {
+  async #check(whole: boolean): Promise<LocalNetworkFailure | null> {
     this.#checkCount += 1;
     const check = this.#checkCount;
     const interfaces = ownInterfaces();
@@ -155,7 +155,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
     return [...this.#networks.values()];
   }
 
-  #report(failure: NetworkTrouble | null): void {
+  #report(failure: LocalNetworkFailure | null): void {
     if (failure?.reason === this.#reported?.reason) return;
     this.#reported = failure;
     for (const listener of this.#listeners) listener(failure);

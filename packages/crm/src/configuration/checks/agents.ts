@@ -241,8 +241,8 @@ function reportMissing(
   const unreadable = use.parameters === undefined && places.has([...use.path, 'parameters']);
   for (const parameter of unreadable ? [] : description.parameters) {
     // Nyx passes the action and the target node to a fence agent on each call.
-    const toldAtCall = use.kind === 'fence' && CALL_PARAMETERS.has(parameter.name);
-    if (!parameter.required || parameter.deprecated || toldAtCall || given.has(parameter.name)) continue;
+    const isPassedPerCall = use.kind === 'fence' && CALL_PARAMETERS.has(parameter.name);
+    if (!parameter.required || parameter.deprecated || isPassedPerCall || given.has(parameter.name)) continue;
     problems.report(places.value([...use.path, 'agent']), {
       code: 'NYX_CONFIG_MISSING_PARAMETER',
       message: `${pathName(use.path)} is missing the parameter ${quoted(parameter.name)}, which the agent ${quoted(use.agent)} requires`,

@@ -93,7 +93,7 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
 
 /** Alert agents receive only low-level node and resource events, not the summary events meant for operators. */
 function checkEvents({ places, problems }: CheckContext, id: string, { to, events = [] }: Alert): void {
-  const index = events.findIndex((event) => event !== undefined && FOR_PEOPLE.includes(event));
+  const index = events.findIndex((event) => event !== undefined && OPERATOR_EVENTS.includes(event));
   if (to !== 'ocf' || index < 0) return;
   problems.report(places.value(['alerts', id, 'events', index]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
@@ -103,4 +103,4 @@ function checkEvents({ places, problems }: CheckContext, id: string, { to, event
   });
 }
 
-const FOR_PEOPLE: readonly string[] = ['service', 'redundancy', 'failover'];
+const OPERATOR_EVENTS: readonly string[] = ['service', 'redundancy', 'failover'];

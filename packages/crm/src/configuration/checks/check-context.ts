@@ -4,7 +4,7 @@ import { linePosition, type Place } from '../document-text.ts';
 import { type Path, type Places, showPath } from '../places.ts';
 import type { ProblemList } from '../problem-list.ts';
 import type { KeySpellings } from '../renamed-keys.ts';
-import type { Surroundings } from '../surroundings.ts';
+import type { ValidationEnvironment } from '../surroundings.ts';
 
 export interface CheckContext {
   readonly text: string;
@@ -12,7 +12,7 @@ export interface CheckContext {
   readonly spellings: KeySpellings;
   readonly places: Places;
   readonly problems: ProblemList;
-  readonly surroundings: Surroundings;
+  readonly surroundings: ValidationEnvironment;
 }
 
 /** Formats a position as `line 12`, for messages that refer to a second location in the file. */

@@ -29,19 +29,19 @@ export function checkFencing(context: CheckContext): void {
   }
   if (!selfFencing && Object.keys(document.fencing).length === 0)
     return reportNothingStarts(context, places.key(['fencing']));
-  const isolated = new Set<string>();
+  const covered = new Set<string>();
   for (const [id, device] of readEntriesOf(document.fencing)) {
     const targets = readItems(device.targets);
     // A misspelled target gets its own error. Do not also warn that the intended node has no device.
     for (const [, target] of targets)
-      isolated.add(names.includes(target) ? target : (nearestWord(target, names) ?? target));
+      covered.add(names.includes(target) ? target : (nearestWord(target, names) ?? target));
     checkTargets(context, id, names);
     checkPlugs(context, id);
     checkCompanions(context, id);
     checkUnfencing(context, id, device);
   }
   if (selfFencing) return;
-  for (const name of names.filter((name) => !isolated.has(name))) {
+  for (const name of names.filter((name) => !covered.has(name))) {
     problems.report(places.key(['nodes', name]), {
       severity: 'warning',
       code: 'NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE',

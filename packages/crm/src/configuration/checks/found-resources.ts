@@ -23,7 +23,7 @@ export interface FoundPrimitive {
 export function readPrimitives(document: PartialDocument): readonly FoundPrimitive[] {
   return readEntriesOf(document.resources).flatMap(([id, resource]): readonly FoundPrimitive[] => {
     const path = ['resources', id];
-    const clone = copiesSomething(resource) ? resource : null;
+    const clone = isCloneEntry(resource) ? resource : null;
     if (isGroup(resource)) {
       const members = readEntriesOf(resource.group);
       return members.map(([member, primitive]) => ({ path: [...path, 'group', member], primitive, clone }));
@@ -58,7 +58,7 @@ export function isPromotable(document: PartialDocument, id: string): boolean {
 export const isGroup = (resource: PartialResource | undefined): resource is PartialGroup =>
   resource !== undefined && 'group' in resource;
 
-export const copiesSomething = (resource: PartialResource): resource is PartialClone =>
+export const isCloneEntry = (resource: PartialResource): resource is PartialClone =>
   'clone' in resource || 'promotable' in resource;
 
 /** Returns the monitor operations of a primitive with their paths. */

@@ -15,9 +15,9 @@ interface Order {
 export function checkOrderLoops({ document, places, problems }: CheckContext): void {
   const within = [...ordersWithinGroups(document), ...promotions(document)];
   // Implicit orderings form a cycle only if a member ID is duplicated, which is reported separately.
-  if (hasCircle(within)) return;
+  if (hasCycle(within)) return;
   let orders = [...within, ...ordersOfConstraints(document)];
-  while (hasCircle(orders)) {
+  while (hasCycle(orders)) {
     const closing = firstClosing(orders, within.length);
     const { first, then, constraint } = orders[closing] as Order;
     const loop = [...wayBetween(orders.slice(0, closing), then, first), then];
@@ -94,7 +94,7 @@ function successorsOf(orders: readonly Order[]): ReadonlyMap<string, readonly st
 }
 
 /** Detects a cycle with Kahn's algorithm: repeatedly remove steps without predecessors, and see whether any remain. */
-function hasCircle(orders: readonly Order[]): boolean {
+function hasCycle(orders: readonly Order[]): boolean {
   const successors = successorsOf(orders);
   const waitsFor = new Map<string, number>();
   for (const { then } of orders) waitsFor.set(then, (waitsFor.get(then) ?? 0) + 1);
@@ -115,7 +115,7 @@ function firstClosing(orders: readonly Order[], sound: number): number {
   let having = orders.length;
   while (having - without > 1) {
     const middle = Math.floor((without + having) / 2);
-    if (hasCircle(orders.slice(0, middle))) having = middle;
+    if (hasCycle(orders.slice(0, middle))) having = middle;
     else without = middle;
   }
   return having - 1;

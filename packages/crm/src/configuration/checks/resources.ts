@@ -8,8 +8,8 @@ import { checkClone } from './clones.ts';
 import { nodesInCondition } from './constraints.ts';
 import { nodeProblem } from './fencing.ts';
 import {
-  copiesSomething,
   type FoundPrimitive,
+  isCloneEntry,
   isGroup,
   monitorsOf,
   readPrimitives,
@@ -22,7 +22,7 @@ export function checkResources(context: CheckContext): void {
   checkCount(context);
   checkUtilization(context);
   for (const [id, resource] of readEntriesOf(context.document.resources)) {
-    if (copiesSomething(resource)) checkClone(context, ['resources', id], resource);
+    if (isCloneEntry(resource)) checkClone(context, ['resources', id], resource);
     else checkTargetRole(context, ['resources', id], resource);
     if (!isGroup(resource) || resource.group === undefined || Object.keys(resource.group).length > 0) continue;
     context.problems.report(context.places.key(['resources', id]), {

@@ -10,9 +10,9 @@ import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import {
   type ClusterConfiguration,
   devicesFor,
+  fencingLevelOf,
   levelDefect,
   primitiveOf,
-  withCompanions,
 } from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { endedResources } from '../planning/ended-resources.ts';
@@ -97,7 +97,7 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): strin
   const isBroken = (id: string): boolean =>
     state.devices[id]?.state === 'failing' || state.devices[id]?.disproof != null;
   // Of two power supplies both have to be cut.
-  const broken = devices.map((device) => withCompanions(configuration, device).find(({ id }) => isBroken(id))?.id);
+  const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
   return broken.every((id) => id !== undefined)
     ? `${[...new Set(broken)].join(' and ')} currently cannot fence ${node}`
     : null;

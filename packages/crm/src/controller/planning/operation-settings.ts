@@ -9,7 +9,7 @@ import {
   type OperationSettings,
   type PlacedPrimitive,
 } from '../../configuration/index.ts';
-import type { AgentAdvice } from '../../ports.ts';
+import type { AgentRecommendations } from '../../ports.ts';
 
 /** The monitor that is run where neither configuration nor agent names one. */
 const MONITOR_INTERVAL_MS = 10_000;
@@ -20,7 +20,7 @@ const MONITOR_INTERVAL_MS = 10_000;
 export function operationModels(
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
-  advertised: AgentAdvice | null,
+  advertised: AgentRecommendations | null,
 ): readonly OperationModel[] {
   const { primitive, clone } = placed;
   const { monitors: configured, ...singles } = primitive.operations;
@@ -63,7 +63,7 @@ export function operationModels(
 }
 
 /** The agent's plain monitors; deeper checks cost more and are run where they are asked for. */
-function advisedMonitors(advertised: AgentAdvice | null, hasRoles: boolean): readonly MonitorSettings[] {
+function advisedMonitors(advertised: AgentRecommendations | null, hasRoles: boolean): readonly MonitorSettings[] {
   const plain = (advertised?.operations ?? []).filter(({ name, depth }) => name === 'monitor' && depth === 0);
   const advice = (role: MonitorSettings['role']): MonitorSettings | null => {
     const advised = plain.find((operation) => (operation.role ?? 'Started') === role);

@@ -1,7 +1,7 @@
 /**
  * Applies what becomes of a node's access to what fence devices can cut it off from.
  */
-import { type ClusterConfiguration, devicesFor, withCompanions } from '../../configuration/index.ts';
+import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '../../configuration/index.ts';
 import type { Unfencing } from '../messages.ts';
 import { type ClusterState, counts, findNode, type StartRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
@@ -69,7 +69,7 @@ function applyEnd(
 export const leavesRunning = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
   const known = configuration?.fencing.devices.find(({ id }) => id === device);
   return (
-    configuration !== null && known !== undefined && withCompanions(configuration, known).every((each) => each.unfence)
+    configuration !== null && known !== undefined && fencingLevelOf(configuration, known).every((each) => each.unfence)
   );
 };
 

@@ -11,7 +11,7 @@ import type { JournalEntry } from '../../contract/journal.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
-import type { AgentAdvice, ReplicatedCopy } from '../../ports.ts';
+import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
 import type { DispatchedOperation, FollowUp, Notice } from '../messages.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { EarlierEdition, Edition } from './editions.ts';
@@ -370,7 +370,7 @@ export interface ClusterState {
   leftRunning: readonly StartRecord[];
   moves: MoveRequest[];
   restarts: readonly RestartRequest[];
-  agents: Record<string, AgentAdvice | null>;
+  agents: Record<string, AgentRecommendations | null>;
   settled: boolean;
   /** Resources that cannot be brought to where they belong, with why, as of the last settling. */
   blocked: { readonly resource: string; readonly why: string }[];

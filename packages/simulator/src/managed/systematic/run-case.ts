@@ -5,7 +5,7 @@
  * boundaries. The simulator is deterministic, so each case replays that run up to one boundary and injects one fault
  * there. All checkers apply throughout, and once the fault is repaired the cluster must recover without an operator.
  */
-import { type Environment, rememberingEnvironment } from '@nyx/crm/core';
+import { cachingEnvironment, type Environment } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
@@ -113,7 +113,7 @@ const PLANS_MAX = 2000;
  * beginning. This is safe because the scheduler is a pure function.
  */
 function sharedEnvironment(): Environment {
-  const environment = rememberingEnvironment();
+  const environment = cachingEnvironment();
   const plans = new Map<string, ReturnType<Environment['schedule']>>();
   return {
     ...environment,

@@ -12,7 +12,7 @@ import type {
   OperationInFlight,
   Reply,
 } from '@nyx/crm/core';
-import { MANAGER_GROUP, rememberingEnvironment } from '@nyx/crm/core';
+import { cachingEnvironment, MANAGER_GROUP } from '@nyx/crm/core';
 import type { MembershipView, PeerSilence } from '@nyx/membership';
 import type { GroupDelivery } from '@nyx/membership/core/ring/effects';
 import type { Checker, SimulatedProcess } from '../../checkers/checker.ts';
@@ -78,7 +78,7 @@ export class ManagedCluster implements Checker {
   readonly registered = new Set<string>();
   /** The fence agents currently operating on the shared disk, each with the manager that started it. */
   readonly #atDisk: { readonly agents: HostAgents | null; readonly manager: ManagerProcess }[] = [];
-  /** Simulates a scheduler bug: actions of this kind lose their ordering, so only the final safety check delays them. */
+  /** Simulates a scheduler bug: actions of this kind lose their ordering. Only the final safety check delays them. */
   unorderedAction: 'start' | 'promote' | null = null;
   behavior: ClusterBehavior;
   readonly terms: ClusterTerms;
@@ -92,7 +92,7 @@ export class ManagedCluster implements Checker {
 
   constructor(terms: ClusterTerms, behavior: ClusterBehavior, random: SeededRandom, say: (words: string) => void) {
     this.terms = terms;
-    const { environment = rememberingEnvironment() } = terms;
+    const { environment = cachingEnvironment() } = terms;
     this.environment = { ...environment, schedule: (model) => this.#plan(environment.schedule(model)) };
     this.behavior = behavior;
     this.#random = random;
