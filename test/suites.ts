@@ -16,7 +16,7 @@ const SLOW: readonly string[] = [
   'packages/agents/test/builtin-parity.test.ts',
   'packages/crm/test/import/conformance.test.ts',
   // Tests that build an installation or a library first.
-  'packages/crm/test/advice/installed-advisor.test.ts',
+  'packages/crm/test/query-worker/installed-worker.test.ts',
   'packages/membership/test/packed-client.test.ts',
   // Random input to the ring, and the simulator's command line.
   'packages/membership/test/fuzz.test.ts',

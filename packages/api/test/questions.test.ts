@@ -5,13 +5,13 @@
 import { QueryWorker } from '@nyx/crm/advice';
 import type { FileAccess } from '@nyx/crm/contract';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { queryHandlers } from '../../crm/src/advice/advice.ts';
+import { queryHandlers } from '../../crm/src/query-worker/query-handlers.ts';
 import { createApiClient } from '../src/client/index.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
 /** A query worker for which checking the file `/endless` never returns. */
-const PROGRAM = new URL('../../crm/test/advice/advisor-program.ts', import.meta.url);
+const PROGRAM = new URL('../../crm/test/query-worker/worker-program.ts', import.meta.url);
 const ENDLESS =
   'cluster: nyx\nkey: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';
 

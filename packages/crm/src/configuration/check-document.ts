@@ -1,7 +1,7 @@
 /** Validates a configuration and returns the result in the format of the API. */
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import { readNewConfiguration } from './read-configuration.ts';
-import type { ValidationEnvironment } from './surroundings.ts';
+import type { ValidationEnvironment } from './validation-environment.ts';
 
 const INSTALLED_FILE = '/etc/nyx/nyx.yaml';
 

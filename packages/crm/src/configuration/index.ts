@@ -92,6 +92,6 @@ export type {
   HostFiles,
   KnownAgents,
   ValidationEnvironment,
-} from './surroundings.ts';
-export { SECRETS_DIRECTORY, writeSecret } from './surroundings.ts';
-export { splitVersionComment, withVersion } from './taken-from.ts';
+} from './validation-environment.ts';
+export { SECRETS_DIRECTORY, writeSecret } from './validation-environment.ts';
+export { splitVersionComment, withVersion } from './version-comment.ts';

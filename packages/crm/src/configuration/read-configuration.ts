@@ -24,9 +24,9 @@ import { problemList, TooManyErrors } from './problem-list.ts';
 import { readShape } from './read-shape.ts';
 import { convertRenamedKeys } from './renamed-keys.ts';
 import { schemaNode } from './schema-vocabulary.ts';
-import type { ValidationEnvironment } from './surroundings.ts';
 import { expandTemplates } from './templates.ts';
 import { toConfiguration } from './to-configuration.ts';
+import type { ValidationEnvironment } from './validation-environment.ts';
 
 export type ReadConfigurationResult =
   | {

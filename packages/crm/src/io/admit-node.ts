@@ -1,7 +1,6 @@
 /** Adds a joining node to the running cluster and returns the files that it needs to start. */
 import { readFile } from 'node:fs/promises';
 import { type Log, NyxError } from '@nyx/foundation';
-import type { QueryWorker } from '../advice/index.ts';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type { Requester } from '../contract/commands.ts';
@@ -9,6 +8,7 @@ import type { JoiningNode, NodeFiles } from '../contract/joining.ts';
 import { type ClusterState, counts } from '../controller/state/cluster-state.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 import type { ResolveSecret } from '../ports.ts';
+import type { QueryWorker } from '../query-worker/index.ts';
 
 export interface AdmissionHost {
   readonly service: Pick<ClusterService, 'submit'>;

@@ -15,7 +15,7 @@ import type { JournalEntry } from '../contract/journal.ts';
 import type { Effects, InputBody } from '../controller/effects.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import type { AttributeChange } from '../controller/messages.ts';
-import type { PromotionClaims } from './latest-data.ts';
+import type { PromotionClaims } from './promotion-claims.ts';
 
 type Written = Effects['attributesWritten'][number];
 

@@ -9,7 +9,6 @@ import { join } from 'node:path';
 import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
-import { QueryWorker, rejectIfInvalid } from '../advice/index.ts';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { KnownAgents } from '../configuration/index.ts';
 import type { ClusterService, FileAccess } from '../contract/cluster-service.ts';
@@ -35,23 +34,24 @@ import { nameOfId } from '../controller/replica/names.ts';
 import { editions, type KeptDocument } from '../controller/state/editions.ts';
 import { monitoringView } from '../controller/status/monitoring-view.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
+import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { admitNode } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
+import { ClusterUsers } from './cluster-users.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { cachingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
-import { PromotionClaims } from './latest-data.ts';
+import { LocalFile } from './local-file.ts';
+import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
-import { LocalFile } from './own-file.ts';
-import { LocalSync } from './own-part.ts';
+import { PromotionClaims } from './promotion-claims.ts';
 import { refuseUnlessSilent, withAnswers } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
-import { ClusterUsers } from './user-news.ts';
 
 export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
   /** A connected ring client. The caller is responsible for closing it. */

@@ -1,4 +1,5 @@
 /** Pure functions for creating a cluster and adding nodes. They can be used before a cluster exists. */
-export { type FirstNode, initialDocument } from './founding-document.ts';
+
 export { type HostInterface, type LinkCandidate, type LinkSelection, selectLinkInterfaces } from './host-interfaces.ts';
+export { type FirstNode, initialDocument } from './initial-document.ts';
 export { roomFor, withJoiningNode } from './newcomer.ts';

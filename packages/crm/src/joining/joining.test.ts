@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { isInNetwork } from '../configuration/ip-address.ts';
 import { readConfiguration } from '../configuration/read-configuration.ts';
-import { initialDocument } from './founding-document.ts';
 import { type HostInterface, selectLinkInterfaces } from './host-interfaces.ts';
+import { initialDocument } from './initial-document.ts';
 import { withJoiningNode } from './newcomer.ts';
 
 function card(name: string, address: string | null, more: Partial<HostInterface> = {}): HostInterface {

@@ -210,7 +210,7 @@ export class ManagerBed {
       replication: { watch: () => {}, onChange: () => () => {}, volumes: async () => [], thaw: async () => {} },
       clients: { watch: () => {}, onSilence: () => () => {} },
       describeAgent: (agent) => Promise.resolve({ agent, operations: [] }),
-      queryWorkerProgram: new URL('../advice/advisor-program.ts', import.meta.url),
+      queryWorkerProgram: new URL('../query-worker/worker-program.ts', import.meta.url),
       resolveSecret: (secret) => `the value of ${secret}`,
       stateDirectory: join(this.directory, `state-${name}`),
       runDirectory: join(this.directory, `run-${name}`),

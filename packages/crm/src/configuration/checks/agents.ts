@@ -2,8 +2,8 @@
 import { listedAgents, nearestWord } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
-import type { AgentDescription, KnownAgents } from '../surroundings.ts';
 import { quoted } from '../text-forms.ts';
+import type { AgentDescription, KnownAgents } from '../validation-environment.ts';
 import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
 import { isPromotable, readPrimitives } from './found-resources.ts';
 

@@ -4,7 +4,7 @@ import { linePosition, type Place } from '../document-text.ts';
 import { type Path, type Places, showPath } from '../places.ts';
 import type { ProblemList } from '../problem-list.ts';
 import type { KeySpellings } from '../renamed-keys.ts';
-import type { ValidationEnvironment } from '../surroundings.ts';
+import type { ValidationEnvironment } from '../validation-environment.ts';
 
 export interface CheckContext {
   readonly text: string;

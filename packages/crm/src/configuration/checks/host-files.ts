@@ -1,8 +1,8 @@
 /** Checks the files on this host that the configuration refers to: the cluster key and the secrets. */
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
-import { SECRETS_DIRECTORY, writeSecret } from '../surroundings.ts';
 import { quoted } from '../text-forms.ts';
+import { SECRETS_DIRECTORY, writeSecret } from '../validation-environment.ts';
 import { type CheckContext, readEntriesOf } from './check-context.ts';
 import { readPrimitives } from './found-resources.ts';
 

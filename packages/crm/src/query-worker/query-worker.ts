@@ -8,9 +8,9 @@
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { NyxError } from '@nyx/foundation';
-import type { QueryHandlers, QueryName } from './advice.ts';
-import { RoundRobinQueue } from './caller-turns.ts';
-import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-advice.ts';
+import type { QueryHandlers, QueryName } from './query-handlers.ts';
+import { RoundRobinQueue } from './round-robin-queue.ts';
+import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-queries.ts';
 
 export interface QueryWorkerLimits {
   /** CPU time allowed per query. Elapsed time is not used, so that queries on a busy host do not time out. */

@@ -1,5 +1,5 @@
 /** A query worker for tests, in which inspecting certain files is slow, loops forever, blocks or exhausts memory. */
-import { serveQueries } from '../../src/advice/index.ts';
+import { serveQueries } from '../../src/query-worker/index.ts';
 
 const ENDLESS_FILE = '/endless';
 const HANGING_FILE = '/hanging';

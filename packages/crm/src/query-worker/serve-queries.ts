@@ -3,7 +3,7 @@ import { readlinkSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
 import { assert, isNyxError, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
 import type { ValidationEnvironment } from '../configuration/index.ts';
-import { type QueryName, queryHandlers } from './advice.ts';
+import { type QueryName, queryHandlers } from './query-handlers.ts';
 
 /** The maximum size of a result, in characters of JSON. The main thread has to receive and serialize it. */
 const ANSWER_MAX = 16 * 1024 * 1024;

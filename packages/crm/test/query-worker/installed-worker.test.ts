@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { QueryWorker } from '../../src/advice/index.ts';
+import { QueryWorker } from '../../src/query-worker/index.ts';
 
 it('an installed manager can start its query worker', async () => {
   const destination = mkdtempSync(join(tmpdir(), 'nyx-installed-'));

@@ -3,7 +3,7 @@ import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
 import type { ClusterCommand } from '../../src/contract/commands.ts';
-import { PromotionClaims } from '../../src/io/latest-data.ts';
+import { PromotionClaims } from '../../src/io/promotion-claims.ts';
 import type { ReplicatedCopy } from '../../src/ports.ts';
 import { document, settledState } from '../controller/two-nodes.ts';
 

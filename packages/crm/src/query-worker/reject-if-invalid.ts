@@ -2,7 +2,7 @@
 import { isNyxError, NyxError } from '@nyx/foundation';
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
-import type { QueryWorker } from './advisor.ts';
+import type { QueryWorker } from './query-worker.ts';
 
 /**
  * Rejects if the configuration is invalid or too large to parse, so that it never reaches the main thread of any node.

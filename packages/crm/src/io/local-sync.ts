@@ -12,7 +12,7 @@ import { type ClusterConfiguration, localDifferences, mayFollow } from '../confi
 import { replicatedDisks } from '../configuration/replicated-disks.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 import type { ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
-import type { LocalFile } from './own-file.ts';
+import type { LocalFile } from './local-file.ts';
 
 export interface LocalSyncOptions {
   readonly self: string;

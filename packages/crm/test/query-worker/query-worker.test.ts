@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { QueryWorker, type QueryWorkerLimits } from '../../src/advice/advisor.ts';
-import { RoundRobinQueue } from '../../src/advice/caller-turns.ts';
-import { rejectIfInvalid } from '../../src/advice/refuse-mistakes.ts';
 import { emptyState } from '../../src/controller/state/cluster-state.ts';
+import { QueryWorker, type QueryWorkerLimits } from '../../src/query-worker/query-worker.ts';
+import { rejectIfInvalid } from '../../src/query-worker/reject-if-invalid.ts';
+import { RoundRobinQueue } from '../../src/query-worker/round-robin-queue.ts';
 
-const PROGRAM = new URL('./advisor-program.ts', import.meta.url);
+const PROGRAM = new URL('./worker-program.ts', import.meta.url);
 const queryWorkers: QueryWorker[] = [];
 afterEach(() => {
   for (const queryWorker of queryWorkers.splice(0)) queryWorker.close();

@@ -1,7 +1,7 @@
 import { assert, silentLog } from '@nyx/foundation';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
-import { LocalSync } from '../../src/io/own-part.ts';
+import { LocalSync } from '../../src/io/local-sync.ts';
 import { document } from '../controller/two-nodes.ts';
 
 test('retries a failed update of the local file until it succeeds', async () => {
