@@ -8,15 +8,15 @@ import type { OptionDescriptions } from './command.ts';
 import { UsageError } from './usage-error.ts';
 
 const NODE_STATES: Readonly<Record<string, { readonly state: InjectedNodeState; readonly help: string }>> = {
-  'node-up': { state: 'up', help: 'The node is a member' },
-  'node-down': { state: 'down', help: 'The node has left in good order' },
-  'node-unclean': { state: 'unclean', help: 'The node is gone without a word' },
-  'node-standby': { state: 'standby', help: 'The node is in standby' },
-  'node-online': { state: 'online', help: 'The node is not in standby' },
-  'node-maintenance': { state: 'maintenance', help: 'The node is in maintenance' },
-  'node-managed': { state: 'managed', help: 'The node is not in maintenance' },
-  'node-shutdown': { state: 'shutdown', help: 'The node asks to leave' },
-  'node-fence': { state: 'fence', help: 'Someone asks for the fencing of the node' },
+  'node-up': { state: 'up', help: 'Assume the node is online' },
+  'node-down': { state: 'down', help: 'Assume the node has shut down cleanly' },
+  'node-unclean': { state: 'unclean', help: 'Assume the node is lost (unclean)' },
+  'node-standby': { state: 'standby', help: 'Assume the node is in standby' },
+  'node-online': { state: 'online', help: 'Assume the node is not in standby' },
+  'node-maintenance': { state: 'maintenance', help: 'Assume the node is in maintenance mode' },
+  'node-managed': { state: 'managed', help: 'Assume the node is not in maintenance mode' },
+  'node-shutdown': { state: 'shutdown', help: 'Assume the node requests a shutdown' },
+  'node-fence': { state: 'fence', help: 'Assume fencing of the node is requested' },
 };
 
 const TICKET_STATES = {
@@ -31,15 +31,15 @@ const isTicketOption = (name: string): name is keyof typeof TICKET_STATES => Obj
 /** Options that inject a hypothetical change. Each may be repeated. */
 export const ASSUMPTION_OPTIONS: OptionDescriptions = {
   ...Object.fromEntries(Object.entries(NODE_STATES).map(([name, { help }]) => [name, { value: 'NODE', help }])),
-  'op-inject': { value: 'OP@NODE=CODE', help: 'The operation has ended so' },
-  quorum: { value: 'yes|no', help: 'This partition has quorum, or has not' },
-  'ticket-grant': { value: 'TICKET', help: 'The ticket is granted' },
-  'ticket-revoke': { value: 'TICKET', help: 'The ticket is revoked' },
-  'ticket-standby': { value: 'TICKET', help: 'The ticket is in standby' },
-  'ticket-activate': { value: 'TICKET', help: 'The ticket is not in standby' },
-  attribute: { value: 'NODE:NAME=VALUE', help: 'The node has the attribute; without = it has not' },
-  utilization: { value: 'ID:NAME=NUMBER', help: 'A node offers, or a resource needs, so much' },
-  cleanup: { value: 'RESOURCE[@NODE]', help: 'Its failures are forgotten' },
+  'op-inject': { value: 'OP@NODE=CODE', help: 'Assume the operation has returned CODE' },
+  quorum: { value: 'yes|no', help: 'Assume this partition has or lacks quorum' },
+  'ticket-grant': { value: 'TICKET', help: 'Assume the ticket is granted' },
+  'ticket-revoke': { value: 'TICKET', help: 'Assume the ticket is revoked' },
+  'ticket-standby': { value: 'TICKET', help: 'Assume the ticket is in standby' },
+  'ticket-activate': { value: 'TICKET', help: 'Assume the ticket is not in standby' },
+  attribute: { value: 'NODE:NAME=VALUE', help: 'Set a node attribute; omit =VALUE to unset it' },
+  utilization: { value: 'ID:NAME=NUMBER', help: "Set a node's capacity or a resource's utilization" },
+  cleanup: { value: 'RESOURCE[@NODE]', help: "Assume the resource's failures are cleared" },
 };
 
 /**
@@ -72,20 +72,20 @@ const YES_OR_NO: Readonly<Record<string, boolean>> = { yes: true, true: true, no
 
 function readYesOrNo(name: string, value: string): boolean {
   const answer = YES_OR_NO[value.toLowerCase()];
-  if (answer === undefined) throw new UsageError(`--${name} ${value} is neither yes nor no.`);
+  if (answer === undefined) throw new UsageError(`Invalid value for --${name}: ${value}. Use yes or no.`);
   return answer;
 }
 
 function readAttribute(text: string): Injection {
   const match = /^([^:]+):([^=]+)(?:=(.*))?$/s.exec(text);
-  if (!match) throw new UsageError(`--attribute ${text} is not NODE:NAME=VALUE.`);
+  if (!match) throw new UsageError(`Invalid value for --attribute: ${text}. Use NODE:NAME=VALUE.`);
   const [, node = '', name = '', value] = match;
   return { kind: 'attribute', node, name, value: value ?? null };
 }
 
 function readUtilization(text: string): Injection {
   const match = /^([^:]+):([^=]+)=(-?\d{1,9})$/.exec(text);
-  if (!match) throw new UsageError(`--utilization ${text} is not ID:NAME=NUMBER.`);
+  if (!match) throw new UsageError(`Invalid value for --utilization: ${text}. Use ID:NAME=NUMBER.`);
   const [, of = '', name = '', value] = match;
   return { kind: 'utilization', of, name, value: Number(value) };
 }
@@ -115,8 +115,8 @@ export function readOutcome(option: string, text: string): OperationOutcome {
   const outcome = /^\d{1,3}$/.test(code) ? { exitCode: Number(code) } : CODES[code];
   if (!match || intervalMs === null || outcome === undefined) {
     throw new UsageError(
-      `--${option} ${text} is not RESOURCE_OPERATION_INTERVAL@NODE=CODE.`,
-      `Such as web_monitor_10s@node1=7 or web_start_0@node1=timeout; codes: a number, ${Object.keys(CODES).join(', ')}.`,
+      `Invalid value for --${option}: ${text}. Use RESOURCE_OPERATION_INTERVAL@NODE=CODE.`,
+      `Examples: web_monitor_10s@node1=7, web_start_0@node1=timeout. CODE is a number or one of: ${Object.keys(CODES).join(', ')}.`,
     );
   }
   return { resource, operation, intervalMs, node, ...outcome };

@@ -64,7 +64,7 @@ function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number
 }
 
 /** Prefix of a reason that only repeats the "→ nowhere" printed before it. */
-const NOWHERE = /^it (runs|is promoted) nowhere: /;
+const NOWHERE = /^it (runs nowhere|is not promoted on any node): /;
 
 export function printMoves(context: CommandContext, outcome: Outcome): void {
   const { terminal } = context;

@@ -13,34 +13,35 @@ const API_SOCKET_PATH = '/run/nyx/api.sock';
 function readTokenFile(path: string, terminal: Terminal): string {
   try {
     if ((statSync(path).mode & 0o077) !== 0) {
-      terminal.note(`${terminal.noteStyles.warn('warning:')} others can read the token in ${path}; chmod 0600 it.`);
+      terminal.note(
+        `${terminal.noteStyles.warn('warning:')} the token file ${path} is accessible to other users. Restrict it with chmod 0600.`,
+      );
     }
     return readFileSync(path, 'utf8').trim();
   } catch (cause) {
-    throw new NyxError(
-      'NYX_CLI_FILE_UNREADABLE',
-      `The token file ${path} cannot be read: ${(cause as Error).message}.`,
-      {
-        cause,
-      },
-    );
+    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read the token file ${path}: ${(cause as Error).message}.`, {
+      cause,
+    });
   }
 }
 
 function remoteEndpoint(url: string, options: GivenOptions, terminal: Terminal): Endpoint {
   if (!URL.canParse(url) || new URL(url).protocol !== 'https:') {
-    throw new UsageError(`--url ${url} is no address of an API.`, 'Write it as https://NODE:2224');
+    throw new UsageError(`Invalid value for --url: ${url}.`, 'Use the form https://NODE:2224');
   }
   const tokenFile = options.value('token-file');
   const fingerprint = options.value('fingerprint');
   if (tokenFile === null || fingerprint === null) {
     throw new UsageError(
-      '--url needs --token-file and --fingerprint.',
-      'Both are shown on the node itself by: nyxctl token create NAME',
+      '--url requires --token-file and --fingerprint.',
+      'To get a token and the fingerprint, run on the node: nyxctl token create NAME',
     );
   }
   if (!/^(sha-?256[:=])?([0-9a-f]{2}:?){32}$/i.test(fingerprint.trim())) {
-    throw new UsageError('--fingerprint is no SHA-256 fingerprint.', 'It has 32 pairs of hexadecimal digits.');
+    throw new UsageError(
+      'The value of --fingerprint is not a SHA-256 fingerprint.',
+      'A fingerprint consists of 32 pairs of hexadecimal digits.',
+    );
   }
   return { url, token: readTokenFile(tokenFile, terminal), fingerprint };
 }
@@ -73,9 +74,10 @@ export function connectionOf(
   terminal: Terminal,
 ): Pick<CommandContext, 'api' | 'ringStatus' | 'withRing' | 'isRemote' | 'program'> {
   const url = options.value('url');
-  if (url !== null && options.value('socket') !== null) throw new UsageError('--url and --socket exclude each other.');
+  if (url !== null && options.value('socket') !== null)
+    throw new UsageError('--url and --socket cannot be used together.');
   if (url === null && (options.value('token-file') ?? options.value('fingerprint')) !== null) {
-    throw new UsageError('--token-file and --fingerprint belong to --url.');
+    throw new UsageError('--token-file and --fingerprint require --url.');
   }
   const endpoint: Endpoint =
     url === null

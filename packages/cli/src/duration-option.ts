@@ -12,7 +12,7 @@ export function durationOption(options: GivenOptions, name: string, fallbackMs: 
   if (text === null) return fallbackMs;
   const milliseconds = parseDurationMs(text);
   if (milliseconds === null || milliseconds <= 0) {
-    throw new UsageError(`--${name} ${text} is no duration.`, 'Write a number and a unit, such as 30s or 5min.');
+    throw new UsageError(`Invalid duration for --${name}: ${text}.`, 'Use a number and a unit, such as 30s or 5min.');
   }
   return milliseconds;
 }

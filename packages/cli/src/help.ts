@@ -25,7 +25,7 @@ export function mainHelp({ styles, columns }: Paper): string[] {
   const options = { ...GLOBAL_OPTIONS, version: { help: 'Show the version' } };
   const width = Math.max(...COMMANDS.flatMap(({ entries }) => entries.map(({ words }) => words.length))) + 4;
   return [
-    'nyxctl shows a Nyx cluster and changes it.',
+    'nyxctl inspects and manages a Nyx high-availability cluster.',
     '',
     `${styles.bold('Usage')}  nyxctl COMMAND [ARGUMENT...] [OPTION...]`,
     ...COMMANDS.flatMap(({ heading, entries }) => [
@@ -34,10 +34,10 @@ export function mainHelp({ styles, columns }: Paper): string[] {
       ...entries.flatMap(({ words, summary }) => hangingText(`  ${words}`.padEnd(width), summary, columns)),
     ]),
     '',
-    styles.bold('Options of every command'),
+    styles.bold('Global options'),
     ...optionLines(options, optionWidth(options), columns),
     '',
-    `${styles.bold('Exit code')}  0 done  1 failed  2 usage  3 unreachable  4 refused  5 timed out`,
+    `${styles.bold('Exit codes')}  0 success  1 failed  2 usage  3 unreachable  4 refused  5 timed out`,
   ].flatMap((line) => foldLine(line, columns));
 }
 
@@ -48,7 +48,7 @@ export function nounHelp(noun: string, { columns }: Paper): string[] {
   return [
     ...own.flatMap(({ words, summary }) => hangingText(`nyxctl ${words}`.padEnd(width), summary, columns)),
     '',
-    `See each with: nyxctl ${noun} COMMAND --help`,
+    `For details: nyxctl ${noun} COMMAND --help`,
   ];
 }
 
@@ -63,7 +63,7 @@ export function commandHelp(words: string, command: Command, { styles, columns }
       ? []
       : ['', styles.bold('Options'), ...optionLines(command.options, width, columns)]),
     '',
-    styles.bold('Options of every command'),
+    styles.bold('Global options'),
     ...optionLines(GLOBAL_OPTIONS, width, columns),
     ...command.details.flatMap((text) => ['', ...wrapText(text, columns)]),
     ...(command.examples.length === 0

@@ -30,10 +30,10 @@ async function ask<Answer>(...words: readonly string[]): Promise<readonly Answer
   } catch (cause) {
     throw new NyxError(
       'NYX_CLI_FILE_UNREADABLE',
-      `The networks of this host are not known: ${(cause as Error).message}.`,
+      `Cannot list the network interfaces of this host: ${(cause as Error).message}.`,
       {
         cause,
-        remedy: 'Install what shows them: apt install iproute2. Or name the address of each link with --link.',
+        remedy: 'Install the ip command: apt install iproute2. Or specify the address of each link with --link.',
       },
     );
   }
@@ -54,7 +54,7 @@ export async function hostInterfaces(): Promise<readonly HostInterface[]> {
     isLoopback: flags.includes('LOOPBACK'),
     isConnected: flags.includes('UP') && flags.includes('LOWER_UP'),
     partOf,
-    isWayOut: routes.some(({ dev }) => dev === ifname),
+    hasDefaultRoute: routes.some(({ dev }) => dev === ifname),
     addresses: addresses.flatMap(({ local, prefixlen, scope, temporary, deprecated, tentative }) =>
       local === undefined || prefixlen === undefined
         ? []

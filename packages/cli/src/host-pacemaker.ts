@@ -27,7 +27,7 @@ export async function outputOf(program: string, words: readonly string[], what: 
   try {
     return (await promisify(execFile)(program, words, { maxBuffer: OUTPUT_MAX })).stdout;
   } catch (cause) {
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `${what} cannot be read: ${lastLineOf(cause as Failure)}.`, {
+    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${what}: ${lastLineOf(cause as Failure)}.`, {
       cause,
     });
   }

@@ -20,11 +20,11 @@ const written = (bytes: Uint8Array): string => {
   return path;
 };
 
-it('a packed file is its contents', () => {
+it('decompresses a bzip2 file', () => {
   expect(readInputFile(written(PACKED))).toBe('<cib/>\n');
 });
 
-it('a file that is packed and damaged is refused by name', () => {
+it('rejects a corrupt bzip2 file as unreadable', () => {
   const path = written(PACKED.subarray(0, 20));
   expect(() => readInputFile(path)).toThrow(expect.objectContaining({ code: 'NYX_CLI_FILE_UNREADABLE' }));
 });

@@ -4,8 +4,8 @@ import { NyxError } from '@nyx/foundation';
 import bunzip from 'seek-bzip';
 
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file',
-  EACCES: 'this user may not read it',
+  ENOENT: 'no such file',
+  EACCES: 'permission denied',
   EISDIR: 'it is a directory',
 };
 
@@ -23,6 +23,6 @@ export function readInputFile(path: string): string {
   } catch (cause) {
     const errno = (cause as NodeJS.ErrnoException).code ?? '';
     const because = REASON_OF_ERRNO[errno] ?? (cause as Error).message;
-    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `${path} cannot be read: ${because}.`, { cause, data: { path } });
+    throw new NyxError('NYX_CLI_FILE_UNREADABLE', `Cannot read ${path}: ${because}.`, { cause, data: { path } });
   }
 }

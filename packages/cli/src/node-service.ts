@@ -13,7 +13,7 @@ const SYSTEMD = '/run/systemd/system';
 /** Enables and starts `nyxd` with systemd. On a host without systemd, asks the operator to start it. */
 export async function startService({ terminal }: CommandContext): Promise<void> {
   if (!existsSync(SYSTEMD)) {
-    terminal.note('This host has no systemd: start nyxd the way that services are started here. It is waited for.');
+    terminal.note('This host does not use systemd. Start nyxd with your service manager. Waiting for nyxd to start.');
     return;
   }
   try {

@@ -10,9 +10,9 @@ import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
 export const FILE_OPTIONS: OptionDescriptions = {
-  cib: { value: 'FILE', help: "Plan from a document in Pacemaker's format" },
-  config: { value: 'FILE', help: 'Plan from a configuration of which nothing runs yet' },
-  at: { value: 'TIME', help: 'Plan as if it were then, such as 2026-11-22T14:30:00Z' },
+  cib: { value: 'FILE', help: 'Use a Pacemaker CIB instead of the live cluster' },
+  config: { value: 'FILE', help: 'Use a configuration file, with no resources running yet' },
+  at: { value: 'TIME', help: 'Evaluate at this time, such as 2026-11-22T14:30:00Z' },
 };
 
 /**
@@ -24,7 +24,7 @@ export function momentOption(options: GivenOptions): number | null {
   if (text === null) return null;
   const moment = Date.parse(text);
   if (Number.isNaN(moment)) {
-    throw new UsageError(`--at ${text} is no moment.`, 'Write it as 2026-11-22T14:30:00Z.');
+    throw new UsageError(`Invalid time for --at: ${text}.`, 'Use the form 2026-11-22T14:30:00Z.');
   }
   return moment;
 }
@@ -49,7 +49,7 @@ async function modelOfCib(path: string, atMs: number | null, terminal: Terminal)
   const model = readCib(readInputFile(path), { nowMs, asSaved: atMs === null });
   if (model.nowMs !== nowMs) {
     terminal.note(
-      `As of ${new Date(model.nowMs).toISOString()}, when the document was saved; --at TIME asks for another time.`,
+      `Evaluating at ${new Date(model.nowMs).toISOString()}, when the CIB was saved. Use --at TIME for another time.`,
     );
   }
   return model;
@@ -59,7 +59,7 @@ async function modelOfCib(path: string, atMs: number | null, terminal: Terminal)
 export async function modelOfFile(options: GivenOptions, terminal: Terminal): Promise<ClusterModel | null> {
   const cib = options.value('cib');
   const configuration = options.value('config');
-  if (cib !== null && configuration !== null) throw new UsageError('--cib and --config exclude each other.');
+  if (cib !== null && configuration !== null) throw new UsageError('--cib and --config cannot be used together.');
   const atMs = momentOption(options);
   if (cib !== null) return modelOfCib(cib, atMs, terminal);
   return configuration === null ? null : modelOfConfiguration(configuration, atMs ?? Date.now());

@@ -6,8 +6,8 @@ import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@ny
 import type { NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 
-const UNKNOWN = 'not known while the manager is down';
-const STARTING = 'nyxd has started it, and it does not answer yet';
+const UNKNOWN = 'unknown while the manager is down';
+const STARTING = 'started by nyxd, but not responding yet';
 /** A manager that has been running longer than this should have opened its API. */
 const START_MAX_MS = 60_000;
 
@@ -43,8 +43,8 @@ function nodesOf(ring: RingStatus): NodeStatus[] {
 const warningsOf = (ring: RingStatus): Warning[] =>
   ring.refusedPeers.map(({ peer, reason }) => ({
     code: 'NYX_CLUSTER_SETTINGS_DIFFER',
-    message: `${peer} is refused: ${reason}`,
-    remedy: 'Make the key and the settings equal on both nodes, then: systemctl restart nyxd',
+    message: `Peer ${peer} was rejected: ${reason}`,
+    remedy: 'Use the same cluster key and settings on both nodes, then: systemctl restart nyxd',
   }));
 
 /**

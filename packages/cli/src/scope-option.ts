@@ -6,5 +6,5 @@ import { UsageError } from './usage-error.ts';
 export function scopeOption(options: GivenOptions): TokenScope | null {
   const scope = options.value('scope');
   if (scope === null || scope === 'read' || scope === 'admin') return scope;
-  throw new UsageError(`--scope ${scope} does not exist.`, 'A scope is read or admin.');
+  throw new UsageError(`Invalid value for --scope: ${scope}.`, 'Use read or admin.');
 }

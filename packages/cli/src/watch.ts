@@ -34,7 +34,7 @@ export async function watchStatus(
       } catch {
         const status = await readStatus().catch(() => null);
         if (status !== null) draw(context, asJson, status);
-        else terminal.note('Nothing answers on this host; waiting for it.');
+        else terminal.note('nyxd is not responding on this host. Retrying.');
         await delay(RETRY_MS, undefined, { signal }).catch(() => {});
       }
     }

@@ -88,11 +88,11 @@ describe('completion', () => {
     [['what-if', 'node', 'nyx-p'], ['nyx-primary']],
     [['config', 'apply', ''], []],
     [['frobnicate', ''], []],
-  ])('of %j offers %j', async (words, expected) => {
+  ])('completes %j to %j', async (words, expected) => {
     expect(await offered(...words)).toEqual(expected);
   });
 
-  it('needs no cluster for commands', async () => {
+  it('completes commands and options without a cluster', async () => {
     const { code, stdout } = await runHere('--socket', '/nonexistent', 'completion', '--', 'move', '--t');
     expect([code, stdout]).toEqual([0, '--timeout\n--token-file\n']);
   });
@@ -102,7 +102,7 @@ describe('completion', () => {
     ['nyxctl maintenance ', '', 'on off'],
     ['nyxctl agents ocf:h', 'h', 'heartbeat:IPaddr2'],
     ['nyxctl recover --confirm=nyx-p', 'nyx-p', 'nyx-primary'],
-  ])('works in bash, which takes the end of "%s" for "%s"', async (line, last, expected) => {
+  ])('completes "%s" in bash, which passes "%s" as the last word', async (line, last, expected) => {
     const program = fileURLToPath(new URL('../src/nyxctl.ts', import.meta.url));
     const script = `nyxctl() { "${process.execPath}" "${program}" ${bed.sockets.join(' ')} "$@"; }
 source <(nyxctl completion)

@@ -15,26 +15,26 @@ const well: Examination = {
   seenBy: alpha,
   nodes: [alpha, beta],
   findings: [],
-  passed: [`${alpha} and ${beta} hear each other on links 0 and 1`],
+  passed: [`${alpha} and ${beta} are connected on links 0 and 1`],
 };
 const hint = {
   kind: 'never-rehearsed',
   severity: 'hint',
   nodes: [],
-  message: 'no failover was ever rehearsed: that one works is a guess',
-  remedy: 'Rehearse one.',
+  message: 'failover has never been tested',
+  remedy: 'Run a test.',
   commands: [],
 } as const;
 const fault = {
   kind: 'nyx-not-enabled',
   severity: 'fault',
   nodes: [beta],
-  message: `${beta} does not start Nyx at boot: after a power cut or its isolation it stays out of the cluster`,
-  remedy: 'Have the host start it.',
+  message: `Nyx is not enabled at boot on ${beta}: the node will not rejoin after a power failure or fencing`,
+  remedy: 'Enable the service.',
   commands: [alpha, beta].map((node) => ({ node, command: `systemctl enable nyxd.service # ${'long '.repeat(12)}` })),
 } as const;
 
-it('shows what is amiss with the whole command to type, and what is well', async () => {
+it('prints findings with unwrapped commands, followed by the passed checks', async () => {
   bed.service.examination = { ...well, findings: [{ ...fault, nodes: [beta], commands: [...fault.commands] }] };
   const { stdout } = await bed.ask('doctor');
   await expect(stdout).toMatchFileSnapshot('golden/doctor.txt');
@@ -44,7 +44,7 @@ it.each([
   ['nothing', [], 0],
   ['hints', [hint], 0],
   ['a fault', [fault, hint], 1],
-] as const)('ends, where there is %s, with its exit code', async (_, findings, code) => {
+] as const)('sets the exit code when it finds %s', async (_, findings, code) => {
   const found = findings.map((finding) => ({ ...finding, nodes: [...finding.nodes], commands: [...finding.commands] }));
   bed.service.examination = { ...well, findings: found };
   const { code: given, stdout } = await bed.ask('doctor', '--json');
@@ -52,8 +52,8 @@ it.each([
   expect(JSON.parse(stdout)).toEqual(bed.service.examination);
 });
 
-it('looks at this host alone where no manager answers, and says so', async () => {
+it('checks only this host if the manager is unreachable, and says so', async () => {
   const { stdout, stderr } = await runHere('--socket', '/nonexistent', 'doctor', '--json');
-  expect(stderr).toContain('this host alone was looked at');
+  expect(stderr).toContain('Only this host was checked');
   expect(JSON.parse(stdout)).toMatchObject({ nodes: [expect.any(String)], findings: expect.any(Array) });
 });

@@ -14,6 +14,6 @@ it.each([
   ['attributes', 0, /nyx-secondary +rack +r2/],
   ['fence test power', 0, /works {2}power answers/],
   ['alert test chat', 1, /FAILS {2}chat is silent/],
-])('nyxctl %s ends with %i and says what was found', async (words, code, said) => {
+])('nyxctl %s exits with %i and prints its result', async (words, code, said) => {
   expect(await bed.ask(...words.split(' '))).toMatchObject({ code, stdout: expect.stringMatching(said) });
 });

@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => bed.remove());
 
-it('writes a configuration with comments, and accounts for all that was there', async () => {
+it('writes a commented configuration and reports on every input item', async () => {
   const { code, stdout, stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out);
   expect([code, stderr]).toEqual([1, '']);
   await expect(timeless(stdout, bed)).toMatchFileSnapshot('golden/import.txt');
@@ -36,10 +36,10 @@ it.each([
   writeFileSync(corosync, readFileSync(COROSYNC, 'utf8').replace('two_node: 1', quorum));
   const { stdout } = await runHere('import', cib, '--corosync', corosync, '--out', out);
   expect(stdout.includes('The import is blocked')).toBe(!isReported);
-  expect(stdout.includes('Nyx runs everything where Pacemaker does')).toBe(isReported);
+  expect(stdout.includes('Nyx places every resource on the same node as Pacemaker')).toBe(isReported);
 });
 
-it('writes passwords to files that only their owner reads, and nowhere else', async () => {
+it('writes passwords only to files that only their owner can read', async () => {
   const { stdout } = await runHere('import', CIB, '--corosync', COROSYNC, '--out', out);
   const secrets = readdirSync(join(out, 'secrets'));
   expect(secrets).toEqual(['fence-alpha-password', 'fence-beta-password', 'pager-api_token', 'pager-night-api_token']);
@@ -47,7 +47,7 @@ it('writes passwords to files that only their owner reads, and nowhere else', as
   expect(stdout + readFileSync(join(out, 'nyx.yaml'), 'utf8')).not.toMatch(/geheim/);
 });
 
-it('reads a backup of pcs, which has both files', async () => {
+it('reads the CIB and corosync.conf from a pcs backup', async () => {
   const backup = join(bed.directory, 'backup.tar.bz2');
   mkdirSync(join(bed.directory, 'files'));
   for (const name of ['cib.xml', 'corosync.conf']) {
@@ -59,7 +59,7 @@ it('reads a backup of pcs, which has both files', async () => {
   expect(readFileSync(join(out, 'nyx.yaml'), 'utf8')).toContain('10.77.1.1');
 });
 
-it('has Nyx look on beside Pacemaker, on ports of its own, until one line is taken out', async () => {
+it('with --beside, uses separate ports and manages nothing until management is enabled', async () => {
   const { stderr } = await runHere('import', CIB, '--corosync', COROSYNC, '--beside', '--out', out);
   expect(stderr).toBe('');
   const looking = readFileSync(join(out, 'nyx.yaml'), 'utf8');
@@ -78,24 +78,24 @@ it('has Nyx look on beside Pacemaker, on ports of its own, until one line is tak
   );
 });
 
-it('says which addresses only a person knows', async () => {
+it('asks for corosync.conf if the link addresses are unknown', async () => {
   const { code, stdout } = await runHere('import', CIB, '--out', out);
   expect(code).toBe(1);
   expect(stdout.indexOf('--corosync FILE')).toBeGreaterThan(0);
   expect(stdout.indexOf('--corosync FILE')).toBeLessThan(stdout.indexOf('nodes.alpha.links[0]'));
-  expect(stdout).toContain('`nodes.alpha.links[0]` is `0.0.0.0`, which no host can have');
+  expect(stdout).toContain('`nodes.alpha.links[0]` is `0.0.0.0`, which is not a valid host address');
 });
 
-it('says what to do where no Pacemaker runs on this host', async () => {
+it('suggests a CIB file if Pacemaker is not running on this host', async () => {
   const { code, stderr } = await runHere('import', '--out', out);
   expect(code).toBe(1);
   expect(stderr).toContain('nyxctl import cib.xml');
 });
 
-it('replaces no configuration that is there', async () => {
+it('does not overwrite an existing configuration', async () => {
   mkdirSync(out);
   writeFileSync(join(out, 'nyx.yaml'), 'cluster: mine\n');
   const { code, stderr } = await runHere('import', CIB, '--out', out);
   expect([code, readFileSync(join(out, 'nyx.yaml'), 'utf8')]).toEqual([4, 'cluster: mine\n']);
-  expect(stderr).toContain('name another --out');
+  expect(stderr).toContain('Choose another directory with --out');
 });

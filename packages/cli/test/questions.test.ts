@@ -15,7 +15,7 @@ import { smallCluster } from './questions/small-cluster.ts';
 
 const cases = resolve(import.meta.dirname, '../../../../shared/cases/why');
 const hasCases = existsSync(cases);
-if (!hasCases) console.log(`The questions of real people are not in ${cases}; their tests are skipped.`);
+if (!hasCases) console.log(`No real-world cases found in ${cases}; skipping those tests.`);
 
 let directory: string;
 beforeAll(() => {
@@ -51,7 +51,7 @@ const askedIn = (readme: string): readonly (readonly string[])[] =>
     (line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', '')),
   );
 
-describe.skipIf(!hasCases)('questions of real people', () => {
+describe.skipIf(!hasCases)('real-world cases', () => {
   const names = hasCases ? readdirSync(cases) : [];
   const asked = names.map((name) => [name, askedIn(readFileSync(join(cases, name, 'README.md'), 'utf8'))] as const);
   it.each(asked.filter(([, lines]) => lines.length > 0))('%s', async (name, lines) => {

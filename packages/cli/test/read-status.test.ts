@@ -42,14 +42,14 @@ it('prints the status as nyxctl does', async () => {
 });
 
 it.each([
-  ['nobody answers', null],
-  ['the API refuses', answering(503, '{}')],
+  ['no server is listening', null],
+  ['the API returns an error', answering(503, '{}')],
   [
-    'the answer breaks off',
+    'the response is truncated',
     (_: unknown, response: Parameters<RequestListener>[1]) => {
       response.writeHead(200, { 'content-length': 100 }).write('{"cluster":', () => response.destroy());
     },
   ],
-] as const)('leaves it to nyxctl where %s', async (_, answer) => {
+] as const)('falls back to nyxctl if %s', async (_, answer) => {
   expect(await printed(answer)).toBe('nyxctl status --json\n');
 });

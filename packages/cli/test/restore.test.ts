@@ -10,9 +10,9 @@ import { nyxctlBed } from './nyxctl-bed.ts';
 const document = 'cluster: nyx\nnodes:\n  no-such-host: { id: 1, links: [10.1.0.1] }\nfencing: unfenced\n';
 
 it.each([
-  ['a backup that may be from before the other nodes', {}, [], 'would run twice'],
+  ['a single-node backup that may predate other nodes', {}, [], 'would be started a second time'],
   ['a backup of another host', {}, ['--alone'], 'is not in the backup'],
-  ['a damaged backup', null, [], 'is no backup'],
+  ['a damaged backup', null, [], 'is not a backup'],
 ])('refuses %s', async (_, secrets, options, words) => {
   const bed = nyxctlBed();
   onTestFinished(() => bed.remove());
@@ -22,7 +22,7 @@ it.each([
   expect(stderr.replace(/\s+/g, ' ')).toContain(words);
 });
 
-it('names what was stopped at the time of a backup, which is made although a secret is missing', async () => {
+it('backs up despite a missing secret, and restore warns about resources that were stopped', async () => {
   const bed = nyxctlBed();
   onTestFinished(() => bed.remove());
   const [key, path] = [join(bed.directory, 'key'), join(bed.directory, 'backup')];
@@ -36,7 +36,7 @@ it('names what was stopped at the time of a backup, which is made although a sec
   await bed.startApi();
   expect(await bed.ask('backup', path)).toMatchObject({
     code: 0,
-    stderr: expect.stringContaining('Not kept: the secret no-such-secret'),
+    stderr: expect.stringContaining('The secret no-such-secret is missing on this host'),
   });
   expect((await bed.ask('restore', path, '--alone')).stderr).toMatch(/web\s+is\s+stopped/);
   expect((await bed.ask('restore', path, '--alone', '--yes')).stderr).toContain('This host');

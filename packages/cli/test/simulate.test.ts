@@ -19,7 +19,7 @@ afterAll(() => bed.remove());
 
 const golden = (name: string): string => `golden/simulate-${name}.txt`;
 
-describe('a file', () => {
+describe('simulating from a file', () => {
   it.each([
     ['a node lost', ['--node-unclean', 'east', '--run'], 'node-lost'],
     ['a fencing that fails', ['--node-unclean', 'east', '--fencing-fail', 'east', '--run'], 'fencing-fails'],
@@ -33,7 +33,7 @@ describe('a file', () => {
     await expect(stdout).toMatchFileSnapshot(golden(name));
   });
 
-  it('of a configuration begins with nothing running', async () => {
+  it('starts with no resources running for a configuration file', async () => {
     const { code, stdout } = await runHere('simulate', '--config', configuration, '--run');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot(golden('configuration'));
@@ -47,7 +47,7 @@ describe('a file', () => {
     }
   });
 
-  it('gives the same plan as JSON', async () => {
+  it('prints the same plan as JSON', async () => {
     const { stdout } = await runHere('simulate', '--cib', cib, '--node-standby', 'east', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       settled: null,
@@ -65,14 +65,14 @@ describe('a file', () => {
 });
 
 describe('a live cluster', () => {
-  it('is asked through its API and answers as a file does', async () => {
+  it('is simulated through its API, with the same output format as a file', async () => {
     await bed.startApi();
     const { code, stdout } = await bed.ask('simulate', '--node-unclean', 'nyx-primary', '--run');
     expect(code).toBe(0);
     await expect(stdout).toMatchFileSnapshot(golden('live'));
   });
 
-  it('refuses a name that it has not', async () => {
+  it('rejects an unknown node', async () => {
     const { code, stderr } = await bed.ask('simulate', '--node-down', 'nyx-primry');
     expect(code).toBe(4);
     expect(stderr).toContain('there is no node "nyx-primry"');
@@ -80,7 +80,7 @@ describe('a live cluster', () => {
   });
 });
 
-describe('what cannot be understood is refused in words', () => {
+describe('invalid input is rejected with a clear message', () => {
   it.each([
     [['--op-fail', 'web@east=1'], 2],
     [['--op-inject', 'web_start_0@east=crashed'], 2],

@@ -169,7 +169,7 @@ describe('the status while the manager is down', () => {
 
   it.each([
     [['votes', 'expect', '1'], 'NYX_RING_QUORUM_IMPOSSIBLE'],
-    [['reload'], 'The process of this ring does not do that.'],
+    [['reload'], 'This ring process does not support that request.'],
   ])('sends %j directly to the ring process', async (words, refusal) => {
     const ring = await aloneRing();
     try {
@@ -214,7 +214,7 @@ describe('the status while the manager is down', () => {
   it('exits with 3 and names the socket if no process responds', async () => {
     const { code, stdout, stderr } = await bed.ask('status');
     expect([code, stdout]).toEqual([3, '']);
-    expect(timeless(stderr, bed)).toContain('The API does not answer at /bed/api.sock: there is no such socket.');
+    expect(timeless(stderr, bed)).toContain('Cannot reach the API at /bed/api.sock: the socket does not exist.');
     expect(await bed.ask('quorum')).toMatchObject({ code: 3 });
   });
 });

@@ -10,30 +10,30 @@ beforeAll(() => bed.startApi({ tls: { host: '127.0.0.1', port: 0 } }));
 afterAll(() => bed.remove());
 
 describe('passwd', () => {
-  it('takes what is typed twice alike, and shows it nowhere', async () => {
+  it('accepts a password that is typed identically twice, and never prints it', async () => {
     const { code, stdout, stderr } = await bed.answer(['correct horse', 'correct horse'], 'passwd');
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('console');
     expect(stdout).not.toContain('correct horse');
     expect(await signIn('hacluster', 'correct horse')).toMatchObject({ scope: 'admin' });
     const differing = await bed.answer(['battery staple', 'battery stable'], 'passwd');
-    expect(differing).toMatchObject({ code: 2, stderr: expect.stringContaining('The passwords differ') });
+    expect(differing).toMatchObject({ code: 2, stderr: expect.stringContaining('The passwords do not match') });
     expect(await signIn('hacluster', 'correct horse')).toMatchObject({ scope: 'admin' });
   });
 
-  it('takes one line of standard input, and leaves the scope of a user as it is', async () => {
+  it("reads one line from stdin and keeps an existing user's scope", async () => {
     expect(await bed.pipe('correct horse\n', 'passwd', 'alice', '--scope', 'read')).toMatchObject({ code: 0 });
     expect(await bed.pipe('battery staple\nmore\n', 'passwd', 'alice')).toMatchObject({ code: 0 });
     expect(await signIn('alice', 'battery staple')).toMatchObject({ scope: 'read' });
     expect(await bed.pipe('', 'passwd', 'alice')).toMatchObject({ code: 2 });
     const short = await bed.pipe('short\n', 'passwd', 'alice');
-    expect(short).toMatchObject({ code: 2, stderr: expect.stringContaining('A password has at least 10 characters') });
+    expect(short).toMatchObject({ code: 2, stderr: expect.stringContaining('must have at least 10 characters') });
     expect(await bed.ask('passwd', 'alice', 'battery staple')).toMatchObject({ code: 2 });
   });
 });
 
 describe('user', () => {
-  it('lists, signs out and removes', async () => {
+  it('lists users, ends their sessions and deletes them', async () => {
     await bed.pipe('correct horse', 'passwd', 'bob', '--scope', 'read');
     expect((await bed.ask('user', 'list')).stdout).toMatch(/^bob +read$/m);
     expect((await bed.ask('completion', '--', 'user', 'remove', 'bo')).stdout).toBe('bob\n');
@@ -47,7 +47,7 @@ describe('user', () => {
 });
 
 describe('console', () => {
-  it('prints a link that signs in once, and the certificate to compare', async () => {
+  it('prints a one-time sign-in link and the certificate fingerprint', async () => {
     await bed.pipe('correct horse', 'passwd');
     const { stdout, stderr } = await bed.ask('console');
     const [, code = ''] = /^https:\/\/nyx-primary:\d+\/#code=([\w-]+)\n$/.exec(stdout) ?? [];
@@ -55,7 +55,7 @@ describe('console', () => {
     await expect(api().signIn({ code })).rejects.toMatchObject({ code: 'NYX_API_SIGN_IN_FAILED' });
     const { fingerprint } = await api().certificate();
     expect(stderr.replaceAll(/\s/g, '')).toContain(fingerprint);
-    const nobody = await bed.ask('console', 'nobody');
-    expect(nobody).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl passwd nobody') });
+    const unknown = await bed.ask('console', 'mallory');
+    expect(unknown).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl passwd mallory') });
   });
 });

@@ -50,7 +50,7 @@ describe('on a file', () => {
   it('prints the whole answer as JSON', async () => {
     const { stdout } = await runHere('why', 'service', '--cib', files.preferring, '--json');
     const { reasons, suggestion, members } = JSON.parse(stdout);
-    expect(reasons[0]).toEqual({ sentence: 'constraint prefer-west wants service on west (50)', depth: 0 });
+    expect(reasons[0]).toEqual({ sentence: 'constraint prefer-west prefers west for service (50)', depth: 0 });
     expect(suggestion).toMatchObject({ assumption: 'set service resource-stickiness=51' });
     expect(members[0].candidates[0]).toMatchObject({ node: 'west', verdict: 'chosen', score: 50 });
   });
@@ -102,7 +102,7 @@ describe('a live cluster', () => {
     expect(unknown.stderr).toContain('Did you mean "res_ip"?');
     const unclear = await bed.ask('what-if', 'the', 'moon', 'falls');
     expect(unclear.code).toBe(4);
-    expect(unclear.stderr).toContain('"the moon falls" is nothing that can be assumed');
+    expect(unclear.stderr).toContain('"the moon falls" is not a valid assumption');
   });
 });
 
@@ -112,7 +112,7 @@ describe('invalid input is rejected with a clear message', () => {
     [['why-not', 'web', 'wst'], 'Did you mean "west"?'],
     [['why-not', 'web', 'west', '--role', 'king'], 'Use --role promoted'],
     [['what-if', 'node', 'east', 'lots'], 'Did you mean "lost"?'],
-    [['what-if', 'remove', 'constraint', 'x'], 'there is none'],
+    [['what-if', 'remove', 'constraint', 'x'], 'none is configured'],
   ])('%j', async (argv, words) => {
     const { code, stdout, stderr } = await runHere(...argv, '--cib', files.plain);
     expect(code).not.toBe(0);

@@ -33,13 +33,13 @@ it.each(Object.entries(statuses))('%s fits, and names every node and resource', 
     expect(narrow).toContain(name);
 });
 
-it('reasons and events fit, but for commands, which stay whole to be copied', async () => {
+it('reasons and events fit, except for commands, which are never wrapped', async () => {
   const cluster = new ScriptedCluster();
   const shown = { program: 'nyxctl', files: '', scores: true, actions: true };
   const why = await cluster.why('res_ip');
   const whyNot = await cluster.whyNot('res_ip', 'nyx-secondary', null);
   const whatIf = await cluster.whatIf(['node nyx-primary lost']);
-  const event = cluster.append('fencing-succeeded', 'nyx-secondary was isolated by power-of-nyx-secondary', {
+  const event = cluster.append('fencing-succeeded', 'nyx-secondary was fenced by power-of-nyx-secondary', {
     cause: 1,
   });
   const screen = (paper: ScreenOptions) => [
@@ -51,7 +51,7 @@ it('reasons and events fit, but for commands, which stay whole to be copied', as
   expect(tooWide(screen)).toEqual([]);
 });
 
-it('the help fits, but for examples', async () => {
+it('the help fits, except for examples', async () => {
   expect(tooWide(mainHelp)).toEqual([]);
   for (const { words, load } of ENTRIES) {
     const command = { ...(await load()), examples: [] };
@@ -61,7 +61,7 @@ it('the help fits, but for examples', async () => {
   }
 });
 
-it('a table fits a terminal, and keeps its rows in a pipe', () => {
+it('a table fits a terminal, and keeps one line per row in a pipe', () => {
   const table = (isInteractive: boolean) => (paper: ScreenOptions) =>
     formatTable(['PEER', 'ROUND TRIP', 'PATH'], [['nyx-secondary', '182 µs', '192.168.100.1 → 192.168.100.2']], {
       ...paper,

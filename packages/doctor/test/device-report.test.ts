@@ -7,19 +7,23 @@ const asked = (node: string, device: string, target: string, trouble = '') => ({
 });
 
 it.each([
-  ['answers every node', [asked('beta', 'bmc', 'alpha'), asked('gamma', 'bmc', 'alpha')], true],
-  ['fails one node of two', [asked('beta', 'bmc', 'alpha'), asked('gamma', 'bmc', 'alpha', 'no route')], false],
-  ['answers beside one that fails', [asked('beta', 'bmc', 'alpha'), asked('beta', 'pdu', 'alpha', 'no route')], true],
-  ['was asked by nobody', [asked('alpha', 'pdu', 'beta')], false],
-])('whether a device works that %s', (_, hosts, works) => {
+  ['replies to every node', [asked('beta', 'bmc', 'alpha'), asked('gamma', 'bmc', 'alpha')], true],
+  ['fails for one of two nodes', [asked('beta', 'bmc', 'alpha'), asked('gamma', 'bmc', 'alpha', 'no route')], false],
+  [
+    'replies while another device fails',
+    [asked('beta', 'bmc', 'alpha'), asked('beta', 'pdu', 'alpha', 'no route')],
+    true,
+  ],
+  ['was not queried by any node', [asked('alpha', 'pdu', 'beta')], false],
+])('evaluates a device that %s', (_, hosts, works) => {
   expect(deviceReport('bmc', ['alpha'], hosts).works).toBe(works);
 });
 
 it.each([
-  ['on', true, true, /: it is on$/],
-  ['off', false, true, /: it is off$/],
-  ['off', true, false, /: it is off, although alpha answers/],
-] as const)('tells that a target is %s (it answers: %s)', (power, answers, works, words) => {
+  ['on', true, true, /: on$/],
+  ['off', false, true, /: off$/],
+  ['off', true, false, /: off, although alpha is running/],
+] as const)('reports a target that is %s (target responds: %s)', (power, answers, works, words) => {
   const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
   const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];
   expect(deviceReport('bmc', ['alpha'], hosts).attempts).toEqual([{ works, message: expect.stringMatching(words) }]);
@@ -27,14 +31,19 @@ it.each([
 
 it.each([
   ['is on', 'on', true, { failedFor: [], onFor: ['alpha'], reason: '' }],
-  ['is away and off', 'off', false, { failedFor: [], onFor: [], reason: '' }],
-  ['answers and is off', 'off', true, { failedFor: ['alpha'], onFor: [], reason: expect.stringContaining('although') }],
-] as const)('has the cluster keep what is said of a target that %s', (_, power, answers, kept) => {
+  ['is absent and off', 'off', false, { failedFor: [], onFor: [], reason: '' }],
+  [
+    'responds but is reported as off',
+    'off',
+    true,
+    { failedFor: ['alpha'], onFor: [], reason: expect.stringContaining('although') },
+  ],
+] as const)('records the test result for a target that %s', (_, power, answers, kept) => {
   const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
   const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];
   expect(deviceTest('bmc', ['alpha'], hosts)).toEqual({ device: 'bmc', ...kept });
 });
 
-it('has the cluster keep nothing of a device that nobody could ask', () => {
+it('records no result for a device that no node could query', () => {
   expect(deviceTest('bmc', ['alpha'], [asked('alpha', 'pdu', 'beta')])).toBeNull();
 });

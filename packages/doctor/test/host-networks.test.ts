@@ -11,6 +11,6 @@ it.each([
   expect(networkOf(address, prefixLength)).toBe(network);
 });
 
-test('the addresses of this host are known with their interfaces', async () => {
+test("lists this host's addresses with their interfaces", async () => {
   expect((await addressesHere())?.get('127.0.0.1')).toMatchObject({ name: 'lo', isUp: true, network: '127.0.0.0/8' });
 });

@@ -3,13 +3,13 @@ import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 
 export const certificate: Command = {
-  summary: 'Print the authority of the cluster, for browsers to trust',
+  summary: "Print the cluster's CA certificate",
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print it as JSON, with the fingerprint and the end of the certificate of this node' } },
+  options: { json: { help: "Print as JSON, with the fingerprint and the expiry date of this node's certificate" } },
   details: [
-    'The certificate is printed on stdout and everything else on stderr. Import it into the browsers of those who run the cluster, or name ' +
-      'it to Prometheus and curl. All nodes have the same one. `nyxctl key rotate` makes another.',
+    "The certificate goes to stdout and all other output to stderr. Import it into the administrators' browsers, or pass it to " +
+      'Prometheus or curl. All nodes share one CA. `nyxctl key rotate` replaces it.',
   ],
   examples: ['nyxctl certificate > nyx-authority.pem'],
   async run(context, _given, options) {
@@ -20,13 +20,13 @@ export const certificate: Command = {
       return EXIT.done;
     }
     if (fingerprint === null) {
-      terminal.note('The API of this node is not reachable from elsewhere; nyxctl status says why.');
+      terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
       return EXIT.failed;
     }
     if (authority === null) {
       terminal.note(
-        'This node shows a certificate of its own, /var/lib/nyx/api/certificate.pem. Clients may have pinned it: without that file it ' +
-          'has one from the authority of the cluster, and another fingerprint.',
+        'This node uses its own certificate, /var/lib/nyx/api/certificate.pem. Without that file, the node uses a certificate from the ' +
+          "cluster's CA. That changes the fingerprint, which clients may have pinned.",
       );
       return EXIT.failed;
     }

@@ -20,13 +20,13 @@ const SCRIPT = `_nyxctl() {
 complete -o default -F _nyxctl nyxctl`;
 
 export const completion: Command = {
-  summary: 'Have bash complete commands and names',
+  summary: 'Print the bash completion script',
   argumentsUsage: '[-- WORD...]',
   argumentCount: [0, 1000],
   options: {},
   details: [
-    'Without words it prints what bash has to read, once in each shell. With the words of a command line after -- it prints what may take ' +
-      'the place of the last one.',
+    'Without arguments, prints the script for bash to source. With a partial command line after --, prints the ' +
+      'completions for its last word.',
   ],
   examples: ['source <(nyxctl completion)', 'nyxctl completion > /etc/bash_completion.d/nyxctl'],
   async run(context, words) {

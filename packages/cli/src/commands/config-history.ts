@@ -11,17 +11,17 @@ import { UsageError } from '../usage-error.ts';
 /** Parses a configuration version number. Throws a {@link UsageError} for invalid input. */
 export function versionIn(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw new UsageError(`${text} is no version.`, 'See them with: nyxctl config history');
+  throw new UsageError(`Invalid version number: ${text}.`, 'List the versions: nyxctl config history');
 }
 
 export const configHistory: Command = {
-  summary: 'List earlier configurations, with who, when and why',
+  summary: 'List previous configuration versions',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print them as JSON' } },
+  options: { json: { help: 'Print as JSON' } },
   details: [
-    'A number of them is kept on every node. Why is what was said with --message, else where the document came from.',
-    'Versions in between changed no document: each standby, stop and maintenance, and the end of it, is one too. See them with: nyxctl events',
+    'Every node keeps a limited number of versions. The WHY column shows the --message of the change, or else its source.',
+    'Version numbers have gaps because turning standby, stop or maintenance mode on or off also creates a version. To see those changes: nyxctl events',
   ],
   examples: ['nyxctl config history'],
   async run(context, _given, options) {
@@ -41,17 +41,20 @@ export const configHistory: Command = {
     for (const line of formatTable(['VERSION', 'WHEN', 'WHO', 'WHY'], rows, terminal)) terminal.print(line);
     const versions = history.map(({ version }) => version);
     const isGap = versions.some((version, index) => index > 0 && (versions[index - 1] ?? 0) - version > 1);
-    if (isGap) terminal.print(terminal.styles.dim('Versions in between changed no document, as standby and stop do.'));
+    if (isGap)
+      terminal.print(
+        terminal.styles.dim('Missing versions are changes such as standby or stop, which do not edit the file.'),
+      );
     return EXIT.done;
   },
 };
 
 export const configDiff: Command = {
-  summary: 'Show what has changed since a version',
+  summary: 'Compare two configuration versions',
   argumentsUsage: 'VERSION [VERSION]',
   argumentCount: [1, 2],
   options: {},
-  details: ['With a second version: what changed between the two; without, between the first and what is in force.'],
+  details: ['With one VERSION, compares that version with the current configuration.'],
   examples: ['nyxctl config diff 4', 'nyxctl config diff 4 6'],
   async run(context, [first = '', second], _options) {
     const { terminal } = context;
@@ -61,17 +64,17 @@ export const configDiff: Command = {
     );
     const lines = differenceLines(before?.document ?? '', after.document, terminal.styles);
     for (const line of lines) terminal.print(line);
-    if (lines.length === 0) terminal.print('The document is the same.');
+    if (lines.length === 0) terminal.print('No differences.');
     return EXIT.done;
   },
 };
 
 export const configRestore: Command = {
-  summary: 'Go back to an earlier configuration',
+  summary: 'Roll back to a previous configuration version',
   argumentsUsage: 'VERSION',
   argumentCount: [1, 1],
   options: DRAFT_OPTIONS,
-  details: ['The earlier document comes into force as a new version, so that this can be taken back too.'],
+  details: ['The old configuration is applied as a new version, so the rollback can be undone too.'],
   examples: ['nyxctl config restore 4', 'nyxctl config restore 4 -m "the new address was wrong"'],
   async run(context, [given = ''], options) {
     const version = versionIn(given);

@@ -5,14 +5,14 @@ import { EXIT } from '../exit-code.ts';
 import { USER_DEFAULT } from './user.ts';
 
 export const consoleLink: Command = {
-  summary: 'Print a link that opens the web console, signed in',
+  summary: 'Print a one-time sign-in link for the web console',
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
-  options: { json: { help: 'Print it as JSON' } },
+  options: { json: { help: 'Print as JSON' } },
   details: [
-    `It signs in as ${USER_DEFAULT}, or the user that is named, once and within five minutes: whoever has it first is signed in.`,
-    'The browser warns until it trusts the authority of the cluster, which nyxctl certificate prints. The fingerprint is that of the authority, which the ' +
-      'browser shows behind the certificate of the node.',
+    `The link signs in as USER (default: ${USER_DEFAULT}). It works once and expires after five minutes. Anyone who has the link can use it.`,
+    "The browser shows a warning until it trusts the cluster's CA certificate, which nyxctl certificate prints. The fingerprint " +
+      "shown here is the CA's; the browser lists the CA as the issuer of the node's certificate.",
   ],
   examples: ['nyxctl console', 'nyxctl console alice'],
   async run(context, [name = USER_DEFAULT], options) {
@@ -20,7 +20,10 @@ export const consoleLink: Command = {
     const api = context.api();
     const [{ seenBy }, { fingerprint, address, authority }] = [await api.status(), await api.certificate()];
     if (fingerprint === null || address === null) {
-      throw new NyxError('NYX_API_LISTENER_DOWN', 'This node cannot be reached by a browser.');
+      throw new NyxError(
+        'NYX_API_LISTENER_DOWN',
+        "This node's API is not listening for remote clients, so a browser cannot connect.",
+      );
     }
     const { code, expires } = await api.createSignInCode(name);
     const url = `https://${seenBy}:${address.slice(address.lastIndexOf(':') + 1)}/#code=${code}`;
@@ -29,9 +32,11 @@ export const consoleLink: Command = {
       return EXIT.done;
     }
     terminal.print(url);
-    terminal.note(`Signs in as ${name}, once, until ${new Date(expires).toTimeString().slice(0, 5)}.`);
-    const whose = authority === null ? 'certificate' : 'authority behind the certificate';
-    terminal.note(`Compare the ${whose} that the browser warns of. Its SHA-256 fingerprint is`);
+    terminal.note(
+      `This link signs in as ${name}. It works once and expires at ${new Date(expires).toTimeString().slice(0, 5)}.`,
+    );
+    const whose = authority === null ? 'certificate' : 'CA certificate';
+    terminal.note(`If the browser warns, verify the SHA-256 fingerprint of the ${whose}:`);
     for (const half of [fingerprint.slice(0, 48), fingerprint.slice(48)]) terminal.note(`  ${half}`);
     return EXIT.done;
   },

@@ -20,8 +20,10 @@ async function examine(context: CommandContext): Promise<Examination> {
     if (context.isRemote || !isNyxError(error) || !MANAGER_SILENT.has(error.code)) throw error;
     const isThere = existsSync(CONFIGURATION_FILE);
     const { terminal } = context;
-    const file = isThere ? '' : ` There is no ${CONFIGURATION_FILE} yet, so only what every node needs was looked at.`;
-    terminal.note(`No manager answers here: this host alone was looked at, and no other looked at it.${file}`);
+    const file = isThere
+      ? ''
+      : ` ${CONFIGURATION_FILE} does not exist yet, so only the basic requirements were checked.`;
+    terminal.note(`The manager is not responding. Only this host was checked, without tests from other nodes.${file}`);
     terminal.note();
     const { examineHost } = await import('../host-inspection.ts');
     return examineHost(isThere ? readInputFile(CONFIGURATION_FILE) : '', CONFIGURATION_FILE);
@@ -29,15 +31,15 @@ async function examine(context: CommandContext): Promise<Examination> {
 }
 
 export const doctor: Command = {
-  summary: 'Say what would go wrong on the hosts, and what to type',
+  summary: 'Check the hosts for problems and suggest fixes',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print what was found as JSON' } },
+  options: { json: { help: 'Print the findings as JSON' } },
   details: [
-    'Every node looks at its host and at the others: names, clocks, links and what fits through them, ports, services that ' +
-      'Debian starts at boot, programs, secrets, fence devices, watchdogs, disks. That takes half a minute at most and changes nothing.',
-    'Without nyxd, or before there is a configuration, it looks at this host alone.',
-    'The exit code is 1 where there is a fault or a warning, and 0 where there are hints at most.',
+    'Every node checks its own host and its connections to the others: host names, clocks, links and their MTU, ports, services ' +
+      'enabled at boot, programs, secrets, fence devices, watchdogs and disks. The checks take at most 30 seconds and change nothing.',
+    'If nyxd is not running or there is no configuration yet, only this host is checked.',
+    'The exit code is 1 if there are faults or warnings, and 0 if there are only hints or no findings.',
   ],
   examples: ['nyxctl doctor', "nyxctl doctor --json | jq -r '.findings[].message'"],
   async run(context, _given, options): Promise<ExitCode> {

@@ -6,13 +6,13 @@ import { EXIT } from '../exit-code.ts';
 const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);
 
 export const invite: Command = {
-  summary: 'Invite another host to join',
+  summary: 'Create an invitation for a new node',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print the invitation and its end as JSON' } },
+  options: { json: { help: 'Print the invitation and its expiry time as JSON' } },
   details: [
-    'The invitation is good for one host and for an hour. Whoever has it can become a node, and is then trusted with everything; ' +
-      'it also tells the new host by which certificate this node is known.',
+    'The invitation is valid for one host and one hour. Anyone who has it can join as a fully trusted node. It includes the ' +
+      'certificate fingerprint with which the new host verifies this node.',
   ],
   examples: ['nyxctl invite'],
   async run(context, _given, options) {
@@ -22,7 +22,7 @@ export const invite: Command = {
       terminal.print(JSON.stringify(created, null, 2));
       return EXIT.done;
     }
-    terminal.note(`An invitation for one host, until ${timeOf(created.expires)}. It is shown this once:`);
+    terminal.note(`Invitation for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`);
     terminal.print(created.invitation);
     terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${await ownAddress(context)}`));
     return EXIT.done;

@@ -33,37 +33,37 @@ function writeKeyFile(path: string, force: boolean): void {
     renameSync(`${path}.${process.pid}.new`, path);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') {
-      throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} exists, and nodes may depend on that key.`, {
+      throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists, and nodes may be using that key.`, {
         data: { path },
       });
     }
-    throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `${path} cannot be written: ${(cause as Error).message}.`, {
+    throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${(cause as Error).message}.`, {
       cause,
     });
   }
 }
 
 export const keygen: Command = {
-  summary: 'Make a cluster key',
+  summary: 'Generate a cluster key',
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {
-    out: { value: 'FILE', help: `Where to write it (${KEY_FILE})` },
-    force: { help: 'Replace a key that is there' },
+    out: { value: 'FILE', help: `Output file (default: ${KEY_FILE})` },
+    force: { help: 'Overwrite an existing key' },
   },
   details: [
-    'The nodes of a cluster know and protect each other by this key. Make it on one node, and copy it to the same path ' +
-      'on the others over a safe way. Whoever has it can join the cluster.',
+    'Nodes use this key to authenticate each other and encrypt their traffic. Generate it on one node and copy it securely to the ' +
+      'same path on the other nodes. Anyone who has the key can join the cluster.',
   ],
   examples: ['nyxctl keygen', 'nyxctl keygen --out ./cluster.key'],
   async run(context, [named], options) {
     const out = options.value('out');
-    if (named !== undefined && out !== null) throw new UsageError('Name one file.');
+    if (named !== undefined && out !== null) throw new UsageError('Specify either FILE or --out, not both.');
     const path = named ?? out ?? KEY_FILE;
     writeKeyFile(path, options.has('force'));
-    context.terminal.print(`Wrote a new cluster key to ${path}, for its owner alone.`);
+    context.terminal.print(`Wrote a new cluster key to ${path}, readable only by its owner.`);
     const copy = `ssh root@NODE install -D -m 0600 /dev/stdin ${resolve(path)} < ${path}`;
-    context.terminal.print(context.terminal.styles.dim(`Next: copy it to every node, such as: ${copy}`));
+    context.terminal.print(context.terminal.styles.dim(`Next, copy it to every node, for example: ${copy}`));
     return EXIT.done;
   },
 };

@@ -28,25 +28,25 @@ function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string 
   const [newest] = stalls;
   const widened =
     suspicionTimeoutMs > timing.suspicionTimeoutMs
-      ? `; others are suspected after ${Math.round(suspicionTimeoutMs)} ms for now`
+      ? `; suspicion timeout temporarily raised to ${Math.round(suspicionTimeoutMs)} ms`
       : '';
   if (newest === undefined) return `none${widened}`;
   const longest = Math.max(...stalls.map((stall) => stall.stallMs));
-  return `${stalls.length}, the longest ${spokenDuration(longest)}, the last ${spokenDuration(newest.agoMs)} ago${widened}`;
+  return `${stalls.length}, longest ${spokenDuration(longest)}, most recent ${spokenDuration(newest.agoMs)} ago${widened}`;
 }
 
 function watchdogText({ watchdog }: RingStatus): string {
   if (watchdog.state === 'unusable') return `no: ${watchdog.reason}`;
   const timeout = spokenDuration(watchdog.timeoutMs ?? 0);
-  return watchdog.state === 'fed' ? `fed, timeout ${timeout}` : `not fed, resets this host: ${watchdog.reason}`;
+  return watchdog.state === 'fed' ? `fed, timeout ${timeout}` : `not fed, will reset this host: ${watchdog.reason}`;
 }
 
 function trafficText({ statistics }: RingStatus): string {
   const { datagramsSent, datagramsReceived, messagesDelivered, gathers, sendErrors } = statistics;
-  const errors = Object.entries(sendErrors).map(([code, count]) => `, ${count} times ${code}`);
+  const errors = Object.entries(sendErrors).map(([code, count]) => `, ${count} failed with ${code}`);
   return (
     `${datagramsSent} datagrams sent${errors.join('')}, ${datagramsReceived} received, ` +
-    `${messagesDelivered} messages delivered, ${gathers} times formed`
+    `${messagesDelivered} messages delivered, ${gathers} membership rounds`
   );
 }
 
@@ -58,7 +58,7 @@ function clientsText({ statistics }: RingStatus): string {
       .join(', ');
   const gone = counted(clientsGone);
   const refused = counted(refusals);
-  return `${clients.length} connected${gone && `; gone: ${gone}`}${refused && `; refused: ${refused}`}`;
+  return `${clients.length} connected${gone && `; disconnected: ${gone}`}${refused && `; refused: ${refused}`}`;
 }
 
 function guardText({ membership }: RingStatus, node: number): string {
@@ -95,7 +95,11 @@ function ringLines(context: CommandContext, ring: RingStatus): string[] {
   const drops = Object.entries(ring.drops).filter(([, count]) => count > 0);
   return [
     ...fact(context, 'Cluster', ring.cluster),
-    ...fact(context, 'Ring', `${configuration.ring.seq} of node ${configuration.ring.representative}, ${ring.state}`),
+    ...fact(
+      context,
+      'Ring',
+      `${configuration.ring.seq} (representative: node ${configuration.ring.representative}), ${ring.state}`,
+    ),
     ...fact(
       context,
       'Timing',
@@ -140,7 +144,7 @@ function quorumLines(context: CommandContext, ring: RingStatus): string[] {
     ...fact(context, 'Quorum', `${quorate ? 'quorate' : 'not quorate'}: ${quorumReason(reason)}`),
     ...fact(context, 'Votes', `${votes} of ${expectedVotes}`),
     ...fact(context, 'Rules', rules.length === 0 ? 'majority' : listed(rules)),
-    ...(waitingFor.length === 0 ? [] : fact(context, 'Waits for', listed(waitingFor))),
+    ...(waitingFor.length === 0 ? [] : fact(context, 'Waiting on', listed(waitingFor))),
   ];
 }
 
@@ -156,16 +160,18 @@ function groupLines(context: CommandContext, ring: RingStatus): string[] {
   );
   const { terminal } = context;
   const groupTable =
-    rows.length === 0 ? ['No program has joined a group.'] : formatTable(['GROUP', 'NODE', 'CLIENT'], rows, terminal);
+    rows.length === 0
+      ? ['No client has joined a process group.']
+      : formatTable(['GROUP', 'NODE', 'CLIENT'], rows, terminal);
   const clients = ring.statistics.clients.filter((client) => client.groups.length > 0);
   if (clients.length === 0) return groupTable;
   const clientRows = clients.map(({ client, multicasts, unreadBytes, throttled }) => [
     String(client),
     String(multicasts),
     String(unreadBytes),
-    throttled ? 'held back' : 'free',
+    throttled ? 'throttled' : 'free',
   ]);
-  return [...groupTable, '', ...formatTable(['CLIENT HERE', 'SENT', 'UNREAD BYTES', 'SENDING'], clientRows, terminal)];
+  return [...groupTable, '', ...formatTable(['LOCAL CLIENT', 'SENT', 'UNREAD BYTES', 'SENDING'], clientRows, terminal)];
 }
 
 /** Prints each new ring status until the user presses Ctrl-C or the ring process exits. */
@@ -212,10 +218,12 @@ function ringCommand(
     argumentsUsage: '',
     argumentCount: [0, 0],
     options: {
-      json: { help: 'Print it as JSON; with --watch one line each time' },
-      watch: { help: 'Keep it up, anew every second' },
+      json: { help: 'Print as JSON; with --watch, one line per update' },
+      watch: { help: 'Refresh every second until Ctrl-C' },
     },
-    details: ['It asks the ring process on this host and needs no manager; with --url it asks the API there.'],
+    details: [
+      'Queries the local ring process directly, so it works while the manager is down. With --url, queries the remote API.',
+    ],
     examples: [],
     async run(context, _given, options) {
       if (options.has('watch')) return watchRing(context, options.has('json'), lines, json);
@@ -227,11 +235,11 @@ function ringCommand(
   };
 }
 
-export const ring: Command = ringCommand('Show the members and the timing of the ring', ringLines, (status) => status);
-export const links: Command = ringCommand('Show every link to every peer', linkLines, (status) => status.links);
-export const quorum: Command = ringCommand('Show the vote', quorumLines, (status) => status.membership.quorum);
+export const ring: Command = ringCommand('Show ring membership, timing and statistics', ringLines, (status) => status);
+export const links: Command = ringCommand('Show the network links to each peer', linkLines, (status) => status.links);
+export const quorum: Command = ringCommand('Show quorum and votes', quorumLines, (status) => status.membership.quorum);
 export const groups: Command = ringCommand(
-  'Show the process groups and their members',
+  'Show process groups and their members',
   groupLines,
   (status) => status.groups,
 );

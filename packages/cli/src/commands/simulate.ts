@@ -34,29 +34,29 @@ async function answer(context: CommandContext, options: GivenOptions, request: S
 function graphOption(options: GivenOptions): 'dot' | 'json' | null {
   const form = options.value('graph');
   if (form === null || form === 'dot' || form === 'json') return form;
-  throw new UsageError(`--graph ${form} is no form of a graph.`, 'A graph is dot or json.');
+  throw new UsageError(`Invalid value for --graph: ${form}.`, 'Use dot or json.');
 }
 
 export const simulateCommand: Command = {
-  summary: 'Show what the cluster would do if something happened',
+  summary: 'Simulate the actions that the cluster would take',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
     ...FILE_OPTIONS,
     ...ASSUMPTION_OPTIONS,
-    'op-fail': { value: 'OP@NODE=CODE', help: 'The operation ends so when it is run, once' },
-    'fencing-fail': { value: 'NODE', help: 'The fencing of the node fails' },
-    run: { help: 'Carry plans out, on paper, until nothing is left to do' },
-    scores: { help: 'Show what each node counts for each resource' },
-    graph: { value: 'dot|json', help: 'Print the actions of the plan and their order' },
-    json: { help: 'Print the answer as JSON' },
+    'op-fail': { value: 'OP@NODE=CODE', help: 'Make the next run of the operation return CODE' },
+    'fencing-fail': { value: 'NODE', help: 'Make fencing of the node fail' },
+    run: { help: 'Simulate transitions until no actions remain' },
+    scores: { help: "Show each resource's score on each node" },
+    graph: { value: 'dot|json', help: 'Print the transition graph' },
+    json: { help: 'Print the result as JSON' },
   },
   details: [
-    'Without --cib or --config the live cluster is asked; nothing is changed anywhere, and a token that may read is ' +
-      'enough. FILE may be - for stdin. Options that assume something may be given more than once and hold in order.',
+    'Without --cib or --config, uses the state of the live cluster. Nothing is changed, and a read-only token is ' +
+      'enough. Use - as FILE to read from stdin. Options that make an assumption can be repeated and apply in order.',
     'OP is RESOURCE_OPERATION_INTERVAL, such as web_monitor_10s or web_start_0. CODE is an exit code, or one of ok, ' +
       'error, not-installed, not-configured, not-running, promoted, failed-promoted, timeout.',
-    'With --run the exit code is 1 where work is left at the end.',
+    'With --run, the exit code is 1 if actions remain at the end.',
   ],
   examples: [
     'nyxctl simulate --node-unclean nyx-primary --run',
@@ -65,7 +65,7 @@ export const simulateCommand: Command = {
   ],
   async run(context, _given, options): Promise<ExitCode> {
     const graph = graphOption(options);
-    if (graph !== null && options.has('json')) throw new UsageError('--graph and --json exclude each other.');
+    if (graph !== null && options.has('json')) throw new UsageError('--graph and --json cannot be used together.');
     const request = requestOf(options);
     const simulation = await answer(context, options, request);
     const [{ actions, edges }] = simulation.transitions;

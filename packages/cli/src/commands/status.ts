@@ -37,16 +37,16 @@ function show(context: CommandContext, options: GivenOptions, status: StatusView
 }
 
 export const status: Command = {
-  summary: 'Show the cluster on one screen',
+  summary: 'Show the status of nodes and resources',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
-    watch: { help: 'Keep showing it; end with Ctrl-C' },
-    json: { help: 'Print it as JSON; with --watch, one line each time' },
+    watch: { help: 'Refresh continuously until Ctrl-C' },
+    json: { help: 'Print as JSON; with --watch, one line per update' },
   },
   details: [
-    'Where the manager is down, what the ring still knows is shown: nodes, links and quorum. In JSON, manager.state is ' +
-      '"down" then. The exit code tells whether the status could be shown, not whether all is well.',
+    'If the manager is down, shows only nodes, links and quorum, as the ring process sees them. In JSON, manager.state is then ' +
+      '"down". The exit code indicates whether the status could be retrieved, not whether the cluster is healthy.',
   ],
   examples: ['nyxctl status --watch', "nyxctl status --json | jq -r '.resources[] | [.id, .node, .state] | @tsv'"],
   async run(context, _given, options): Promise<ExitCode> {

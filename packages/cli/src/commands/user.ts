@@ -14,25 +14,25 @@ export const USER_DEFAULT = 'hacluster';
 async function newPassword(terminal: Terminal, name: string): Promise<string> {
   const line = async (question: string): Promise<string> =>
     (await terminal.askSecret(question)).split(/\r?\n/, 1)[0] ?? '';
-  const password = await line(`New password of ${name}: `);
-  if (password === '') throw new UsageError('No password was given, so nothing was changed.');
+  const password = await line(`New password for ${name}: `);
+  if (password === '') throw new UsageError('No password was given. Nothing was changed.');
   if ([...password].length < PASSWORD_LENGTH_MIN)
-    throw new UsageError(`A password has at least ${PASSWORD_LENGTH_MIN} characters, so nothing was changed.`);
-  if (terminal.confirm !== null && (await line('Once more: ')) !== password) {
-    throw new UsageError('The passwords differ, so nothing was changed.');
+    throw new UsageError(`The password must have at least ${PASSWORD_LENGTH_MIN} characters. Nothing was changed.`);
+  if (terminal.confirm !== null && (await line('Repeat the password: ')) !== password) {
+    throw new UsageError('The passwords do not match. Nothing was changed.');
   }
   return password;
 }
 
 export const passwd: Command = {
-  summary: 'Set the password by which somebody signs in at every node',
+  summary: "Create a user or change a user's password",
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
-  options: { scope: { value: 'SCOPE', help: 'read, or admin, which may change things (the default for a new user)' } },
+  options: { scope: { value: 'SCOPE', help: 'read or admin (default for a new user); only admin can make changes' } },
   details: [
-    `Users belong to the cluster, not to its hosts; ${USER_DEFAULT} unless another one is named, who is added where there is none. There is no default ` +
-      'password. It is asked for, or read as one line from standard input, and has at least 10 characters. Whoever is signed in with the ' +
-      'old one is signed out.',
+    `Users are cluster-wide and separate from the hosts' accounts. USER defaults to ${USER_DEFAULT} and is created if needed. There is no default ` +
+      'password. The command prompts for the password or reads one line from stdin; the minimum length is 10 characters. ' +
+      "Changing the password ends the user's sessions.",
   ],
   examples: ['nyxctl passwd', 'nyxctl passwd alice --scope read', 'pass show cluster | nyxctl passwd'],
   async run(context, [name = USER_DEFAULT], options) {
@@ -50,17 +50,17 @@ const scopeOf = async (api: ApiClient, name: string) =>
   (await api.users()).find((user) => user.name === name)?.scope ?? 'admin';
 
 export const userList: Command = {
-  summary: 'List the users of the cluster',
+  summary: 'List users',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print it as JSON' } },
+  options: { json: { help: 'Print as JSON' } },
   details: [],
   examples: [],
   async run(context, _given, options) {
     const { terminal, program } = context;
     const users = await context.api().users();
     if (options.has('json')) terminal.print(JSON.stringify(users, null, 2));
-    else if (users.length === 0) terminal.print(`There are no users. To add one: ${program} passwd`);
+    else if (users.length === 0) terminal.print(`There are no users. To create one: ${program} passwd`);
     else {
       const rows = users.map(({ name, scope }) => [name, scope]);
       for (const line of formatTable(['NAME', 'SCOPE'], rows, terminal)) terminal.print(line);
@@ -70,11 +70,11 @@ export const userList: Command = {
 };
 
 export const userRemove: Command = {
-  summary: 'Let somebody sign in no more',
+  summary: 'Delete a user',
   argumentsUsage: 'USER',
   argumentCount: [1, 1],
   options: {},
-  details: ['Whoever is signed in as that user is signed out at once, on every node.'],
+  details: ["The user's sessions end immediately on all nodes."],
   examples: ['nyxctl user remove alice'],
   async run(context, [name = '']) {
     const { acceptance } = await context.api().removeUser(name);
@@ -84,11 +84,13 @@ export const userRemove: Command = {
 };
 
 export const userSignOut: Command = {
-  summary: 'Sign somebody out everywhere',
+  summary: 'End all sessions of a user',
   argumentsUsage: 'USER',
   argumentCount: [1, 1],
   options: {},
-  details: ['Such as when a phone is lost. The password stays as it is; to change it too: nyxctl passwd USER'],
+  details: [
+    'Use this when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl passwd USER',
+  ],
   examples: ['nyxctl user sign-out alice'],
   async run(context, [name = '']) {
     const { acceptance } = await context.api().endSessions(name);

@@ -10,13 +10,13 @@ import { arrivalLines, whyLines, whyNotLines } from '../screens/reason-lines.ts'
 import { UsageError } from '../usage-error.ts';
 
 const SHOWN_OPTIONS = {
-  scores: { help: 'Show what counts for and against each node' },
-  json: { help: 'Print the answer as JSON, with all scores and actions' },
+  scores: { help: "Show what contributes to each node's score" },
+  json: { help: 'Print the result as JSON, with all scores and actions' },
 } as const;
 
 const WHERE_FROM =
-  'Without --cib or --config the live cluster is asked; nothing is changed, and a token that may read is enough. ' +
-  'FILE may be - for stdin.';
+  'Without --cib or --config, uses the state of the live cluster. Nothing is changed, and a read-only token is enough. ' +
+  'Use - as FILE to read from stdin.';
 
 function show(
   context: CommandContext,
@@ -43,15 +43,15 @@ async function askWhy(context: CommandContext, options: GivenOptions, resource: 
 }
 
 export const whyCommand: Command = {
-  summary: 'Say why a resource is where it is',
+  summary: 'Explain where a resource runs and why',
   argumentsUsage: 'RESOURCE',
   argumentCount: [1, 1],
   options: {
     ...FILE_OPTIONS,
-    actions: { help: 'Show what is done, and what each action waits for' },
+    actions: { help: 'Show the planned actions and what each one waits for' },
     ...SHOWN_OPTIONS,
   },
-  details: ['Where all is well the answer is one sentence, and another says since when and after what.', WHERE_FROM],
+  details: ['For a healthy resource, prints where it runs, since when, and which event put it there.', WHERE_FROM],
   examples: ['nyxctl why res_nginx', 'nyxctl why nyx-service --actions', 'nyxctl why web --cib cib.xml'],
   async run(context, [resource = ''], options) {
     const answer = await askWhy(context, options, resource);
@@ -67,7 +67,7 @@ export const whyCommand: Command = {
 function roleOption(options: GivenOptions): 'Promoted' | null {
   const text = options.value('role');
   if (text === null || text.toLowerCase() === 'promoted') return text === null ? null : 'Promoted';
-  throw new UsageError(`--role ${text} is no role that can be asked for.`, 'Write --role promoted, or leave it out.');
+  throw new UsageError(`Invalid value for --role: ${text}.`, 'Use --role promoted, or omit the option.');
 }
 
 async function askWhyNot(
@@ -84,11 +84,15 @@ async function askWhyNot(
 }
 
 export const whyNotCommand: Command = {
-  summary: 'Say why a resource is not on a node',
+  summary: 'Explain why a resource does not run on a node',
   argumentsUsage: 'RESOURCE NODE',
   argumentCount: [2, 2],
-  options: { ...FILE_OPTIONS, role: { value: 'promoted', help: 'Why it is not promoted there' }, ...SHOWN_OPTIONS },
-  details: ['Where the resource is to be on the node after all, it says so.', WHERE_FROM],
+  options: {
+    ...FILE_OPTIONS,
+    role: { value: 'promoted', help: 'Explain why the resource is not promoted on NODE' },
+    ...SHOWN_OPTIONS,
+  },
+  details: ['If the resource does run on NODE, or is about to, the command says so.', WHERE_FROM],
   examples: ['nyxctl why-not nyx-service nyx-secondary', 'nyxctl why-not nyx-data nyx-secondary --role promoted'],
   async run(context, [resource = '', node = ''], options) {
     const answer = await askWhyNot(context, options, resource, node);

@@ -33,7 +33,7 @@ export function examinationLines(examination: Examination, screen: Screen): read
     return number === 0 ? [] : [counted(number, severity)];
   };
   const counts = [...count('fault'), ...count('warning'), ...count('hint')];
-  const what = counts.length === 0 ? 'Nothing is amiss' : listed(counts);
+  const what = counts.length === 0 ? 'No problems found' : listed(counts);
   const well = passed.flatMap((text) => {
     const [first = '', ...more] = hangingText('  ', printable(text), columns);
     return [`${styles.good('✓')} ${first.slice(2)}`, ...more];

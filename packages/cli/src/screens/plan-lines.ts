@@ -11,15 +11,15 @@ export function consequenceLines(
 ): readonly string[] {
   const interruptions = changes.filter(({ interrupts }) => interrupts).length;
   return [
-    ...(changes.length === 0 ? [] : [styles.bold('What would be done')]),
+    ...(changes.length === 0 ? [] : [styles.bold('Planned actions')]),
     ...changes.flatMap(({ sentence, interrupts }) =>
       hangingText(interrupts ? `  ${styles.warn('●')} ` : '  ○ ', printable(sentence), columns),
     ),
     ...blocked.flatMap(({ resource, sentence }) =>
-      hangingText(`  ${styles.bad('✗')} `, printable(`${resource} would wait: ${sentence}`), columns),
+      hangingText(`  ${styles.bad('✗')} `, printable(`${resource} would be blocked: ${sentence}`), columns),
     ),
     interruptions === 0
-      ? 'Nothing that runs is touched.'
-      : `${counted(interruptions, 'interruption')} of what runs: marked with ●.`,
+      ? 'No running resource is interrupted.'
+      : `${counted(interruptions, 'action')} (marked ●) would interrupt a running resource.`,
   ];
 }

@@ -20,12 +20,12 @@ function facts(entries: readonly (readonly [label: string, text: string])[], col
 
 function nodeLines(node: UnconfirmedNode, now: string, { columns, styles }: RecoveryScreenOptions): string[] {
   const { name, how, at, addresses, answers, mayRun } = node;
-  const silent = addresses.length === 0 ? 'no' : `no, on none of ${listed(addresses)}`;
+  const silent = addresses.length === 0 ? 'no' : `no (tried ${listed(addresses)})`;
   const lines = facts(
     [
-      ['last known', at === null ? how : `${momentNear(at, now)}  ${how}`],
-      ['answers now', answers === null ? silent : `YES: ${answers}`],
-      ['may run', mayRun.length === 0 ? 'nothing' : listed(mayRun)],
+      ['last state', at === null ? how : `${momentNear(at, now)}  ${how}`],
+      ['responding', answers === null ? silent : `YES: ${answers}`],
+      ['may be running', mayRun.length === 0 ? 'nothing' : listed(mayRun)],
     ],
     columns,
   );
@@ -35,11 +35,13 @@ function nodeLines(node: UnconfirmedNode, now: string, { columns, styles }: Reco
 function diskLines({ disks, at }: Recovery, { columns, styles }: RecoveryScreenOptions): string[] {
   const entries = disks.map(({ node, version, decidedWith, lastEventAt }): readonly [string, string] => {
     const others = decidedWith.filter((name) => name !== node);
-    const last = others.length === 0 ? 'last decided alone' : `last decided with ${listed(others)}`;
+    const last = others.length === 0 ? 'last ran the cluster alone' : `last ran the cluster with ${listed(others)}`;
     const events = lastEventAt === null ? 'no events' : `events until ${momentNear(lastEventAt, at)}`;
     return [node, `configuration version ${version}, ${events}, ${last}`];
   });
-  return entries.length === 0 ? [] : ['', styles.bold('What the disks here know'), ...facts(entries, columns)];
+  return entries.length === 0
+    ? []
+    : ['', styles.bold('State stored on the reachable nodes'), ...facts(entries, columns)];
 }
 
 function lastRanLines({ lastRan }: Recovery, { columns, styles }: RecoveryScreenOptions): string[] {
@@ -48,7 +50,7 @@ function lastRanLines({ lastRan }: Recovery, { columns, styles }: RecoveryScreen
     const resources = lastRan.filter(({ node }) => node === name).map(({ resource }) => resource);
     return [name, listed(resources)];
   });
-  return entries.length === 0 ? [] : ['', styles.bold('Who ran what last'), ...facts(entries, columns)];
+  return entries.length === 0 ? [] : ['', styles.bold('Last known resource locations'), ...facts(entries, columns)];
 }
 
 function endLines(recovery: Recovery, program: string, { columns, styles }: RecoveryScreenOptions): string[] {
@@ -57,17 +59,14 @@ function endLines(recovery: Recovery, program: string, { columns, styles }: Reco
   const names = absent.map((node) => node.name);
   const [isAre, itThem] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];
   if (answering.length > 0) {
-    const text = `${listed(answering)} ${answering.length === 1 ? 'is' : 'are'} not off. Bring back what does not take part there, or switch it off, and look again.`;
+    const text = `${listed(answering)} ${answering.length === 1 ? 'is' : 'are'} still powered on. Either bring nyxd and the cluster network back up there, or power off the host. Then run this command again.`;
     return ['', ...wrapText(text, columns).map(styles.bad)];
   }
   return [
     '',
     ...(risk === null ? [] : wrapText(printable(risk), columns).map(styles.warn)),
     '',
-    ...wrapText(
-      `Go and look, or have somebody look. If ${listed(names)} ${isAre} off, go on without ${itThem}:`,
-      columns,
-    ),
+    ...wrapText(`Verify that ${listed(names)} ${isAre} powered off. Only then, continue without ${itThem}:`, columns),
     `  ${program} recover --confirm=${names.join(',')}`,
   ];
 }
@@ -79,7 +78,7 @@ function endLines(recovery: Recovery, program: string, { columns, styles }: Reco
 export function recoveryLines(recovery: Recovery, program: string, options: RecoveryScreenOptions): string[] {
   const { seenBy, at, blockedBy, absent } = recovery;
   const { columns, styles } = options;
-  const head = blockedBy === null ? `${seenBy} waits for no absent node.` : printable(blockedBy);
+  const head = blockedBy === null ? `${seenBy} is not waiting for any absent node.` : printable(blockedBy);
   if (absent.length === 0) return [...wrapText(head, columns), styles.dim(`Next: ${program} status`)];
   return [
     ...wrapText(head, columns),

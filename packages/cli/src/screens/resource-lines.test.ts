@@ -7,10 +7,10 @@ import { resourcesLines } from './resource-lines.ts';
 const same = (text: string): string => text;
 const plain = { dim: same, bold: same, good: same, warn: same, bad: same };
 
-it('puts a clone that is left alone on no single node', () => {
+it('does not show a single node for a clone in maintenance mode', () => {
   const { resources, ...status } = statuses.healthyStatus();
   const [first] = resources;
-  const why = 'in maintenance by root. Nobody watches it; when that began it ran on nyx-primary and nyx-secondary';
+  const why = 'put in maintenance mode by root and not monitored; it was running on nyx-primary and nyx-secondary';
   const clone = resources.slice(0, 1).map(
     (resource): ResourceStatus => ({
       ...resource,

@@ -10,15 +10,15 @@ import { clusterStatusLines } from './cluster-status-lines.ts';
 import { widest } from './text.ts';
 
 const NODE_WORDS = {
-  up: 'is a member',
-  down: 'has left in good order',
-  unclean: 'is gone without a word',
+  up: 'is online',
+  down: 'has shut down cleanly',
+  unclean: 'is lost (unclean)',
   standby: 'is in standby',
   online: 'is not in standby',
-  maintenance: 'is in maintenance',
-  managed: 'is not in maintenance',
-  shutdown: 'asks to leave',
-  fence: 'shall be fenced',
+  maintenance: 'is in maintenance mode',
+  managed: 'is not in maintenance mode',
+  shutdown: 'requests a shutdown',
+  fence: 'is to be fenced',
 } as const;
 
 function assumptionLine(change: Injection): string {
@@ -34,11 +34,11 @@ function assumptionLine(change: Injection): string {
         ? `${change.node} has no attribute ${change.name}`
         : `${change.node} has ${change.name}=${change.value}`;
     case 'utilization':
-      return `${change.of} has ${change.name}=${change.value} to offer or need`;
+      return `${change.of} has utilization ${change.name}=${change.value}`;
     case 'operation':
       return `${operationWords(change)} has ended with ${codeWords(change)}`;
     case 'cleanup':
-      return `failures of ${change.resource}${change.node === undefined ? '' : ` on ${change.node}`} are forgotten`;
+      return `failures of ${change.resource}${change.node === undefined ? '' : ` on ${change.node}`} are cleared`;
     default:
       return assertNever(change, 'kind of assumption');
   }
@@ -63,8 +63,8 @@ const codeWords = ({ exitCode, status }: { readonly exitCode: number; readonly s
 export function assumptionLines({ changes, failures, fencingFails }: SimulationRequest): readonly string[] {
   const lines = [
     ...changes.map(assumptionLine),
-    ...failures.map((failure) => `${operationWords(failure)} ends with ${codeWords(failure)} when it is run`),
-    ...fencingFails.map((node) => `the fencing of ${node} fails`),
+    ...failures.map((failure) => `the next ${operationWords(failure)} ends with ${codeWords(failure)}`),
+    ...fencingFails.map((node) => `fencing of ${node} fails`),
   ];
   return lines.length === 0 ? [] : ['Assumed:', ...lines.map((line) => `  * ${printable(line)}`), ''];
 }
@@ -82,7 +82,7 @@ function moveWords({ fromRole, fromNode, toRole, toNode }: SummaryEntry): string
 }
 
 function summaryLines(summary: readonly SummaryEntry[]): readonly string[] {
-  if (summary.length === 0) return ['  * Nothing changes'];
+  if (summary.length === 0) return ['  * No changes'];
   const rows = summary.map((entry) => ({
     verb: entry.verb,
     what: printable(entry.resource ?? `(${entry.fenceOperation}) ${entry.node}`),
@@ -109,9 +109,9 @@ function actionWords(action: SimulatedAction): string {
     case 'shutdown':
       return `Cluster action: shutdown on ${node}`;
     case 'clearFailCount':
-      return `Cluster action: forget failures of ${resource} on ${node}`;
+      return `Cluster action: clear failures of ${resource} on ${node}`;
     case 'deleteHistory':
-      return `Cluster action: forget history of ${resource} on ${node}`;
+      return `Cluster action: delete history of ${resource} on ${node}`;
     case 'cancel':
       return `Resource action: ${resource} cancel=${intervalMs} on ${node}`;
     case 'notify':
@@ -124,7 +124,7 @@ function actionWords(action: SimulatedAction): string {
 function executionLine(action: SimulatedAction, styles: Styles): string {
   const words = printable(actionWords(action));
   if (action.outcome === 'failed') return `  * ${words}  ${styles.bad('failed')}`;
-  return action.outcome === 'skipped' ? styles.dim(`  * ${words}  not begun`) : `  * ${words}`;
+  return action.outcome === 'skipped' ? styles.dim(`  * ${words}  skipped`) : `  * ${words}`;
 }
 
 const scoreLines = ({ scores }: SimulatedTransition): readonly string[] => [
@@ -163,6 +163,6 @@ export function simulationLines(simulation: Simulation, { scores, styles }: Simu
     ...(remarks.length === 0 ? [] : ['', 'Warnings:', ...remarks.map((remark) => `  * ${printable(remark)}`)]),
     ...rounds,
     ...(after === null ? [] : ['', 'Cluster status afterwards:', ...clusterStatusLines(after)]),
-    ...(settled === false ? ['', styles.bad('Work is still left after these transitions.')] : []),
+    ...(settled === false ? ['', styles.bad('Actions still remain after these transitions.')] : []),
   ];
 }

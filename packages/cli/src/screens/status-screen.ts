@@ -62,8 +62,8 @@ function failureLines(failures: readonly FailureStatus[], now: string, { columns
   const last = failures.reduce((latest, failure) => (failure.at > latest.at ? failure : latest));
   return [
     ...lines,
-    `    → the log of ${last.node}: journalctl --since "${logTime(last.at)}"`,
-    `    → when the cause is gone: nyxctl cleanup${only}`,
+    `    → see the log on ${last.node}: journalctl --since "${logTime(last.at)}"`,
+    `    → after fixing the cause: nyxctl cleanup${only}`,
   ];
 }
 

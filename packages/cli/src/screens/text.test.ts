@@ -17,7 +17,7 @@ describe('wrapping', () => {
     );
   });
 
-  it('fills lines: the first word of the next would not have fitted', () => {
+  it('breaks a line only when the next word does not fit', () => {
     fc.assert(
       fc.property(words, fc.integer({ min: 12, max: 80 }), (text, width) => {
         const lines = wrapText(text.join(' '), width);
@@ -28,7 +28,7 @@ describe('wrapping', () => {
     );
   });
 
-  it('indents what follows the first line as far as that begins', () => {
+  it('aligns continuation lines with the text of the first line', () => {
     expect(hangingText('DC    ', 'one two three four five six seven', 26)).toEqual([
       'DC    one two three four',
       '      five six seven',
@@ -36,7 +36,7 @@ describe('wrapping', () => {
   });
 });
 
-describe('figures in words', () => {
+describe('formatting', () => {
   it.each([
     [0, '0 ms'],
     [999, '999 ms'],
@@ -47,14 +47,14 @@ describe('figures in words', () => {
     [7_380_000, '2 h 3 min'],
     [7_200_000, '2 h'],
     [400_000_000, '4 d'],
-  ])('%d ms is %s', (milliseconds, text) => {
+  ])('formats %d ms as %s', (milliseconds, text) => {
     expect(spokenDuration(milliseconds)).toBe(text);
   });
 
   it.each([
     [182.4, '182 µs'],
     [1240, '1.24 ms'],
-  ])('a round trip of %d µs is %s', (microseconds, text) => {
+  ])('formats a round trip of %d µs as %s', (microseconds, text) => {
     expect(spokenRoundTrip(microseconds)).toBe(text);
   });
 
@@ -62,11 +62,11 @@ describe('figures in words', () => {
     [[], ''],
     [['a'], 'a'],
     [['a', 'b', 'c'], 'a, b and c'],
-  ])('%j is listed as %s', (names, text) => {
+  ])('formats the list %j as %s', (names, text) => {
     expect(listed(names)).toBe(text);
   });
 });
 
-it('a number is not parted from its unit', () => {
+it('does not break a line between a number and its unit', () => {
   expect(wrapText('it gets 1.5 s to pass', 11)).toEqual(['it gets', '1.5 s to', 'pass']);
 });

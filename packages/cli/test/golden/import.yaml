@@ -1,5 +1,5 @@
-# The configuration of this cluster, made from that of its Pacemaker by "nyxctl import".
-# Read its report, then check it on every node: nyxctl config check nyx.yaml
+# Cluster configuration imported from Pacemaker by "nyxctl import".
+# Read the import report, then check this file on every node: nyxctl config check nyx.yaml
 # INCOMPLETE: everything that the report lists under "Blocking" is missing from this file.
 
 cluster: office
@@ -30,7 +30,7 @@ resources:
       operations: { monitor: [ { interval: 29s, role: Promoted }, { interval: 31s, role: Unpromoted } ] }
   site:
     group:
-      # Pacemaker does not watch it. Without `monitor: []` Nyx does, as its agent advises.
+      # Not monitored, as in Pacemaker. Remove `monitor: []` to use the agent's recommended monitors.
       files:
         agent: ocf:heartbeat:Filesystem
         parameters: { device: /dev/drbd0, directory: /srv/site, fstype: ext4 }

@@ -42,8 +42,8 @@ const nameUnknown: FindingKind = {
   look: (examined) =>
     names(examined, (addresses) => addresses.length === 0).map(({ node, other }) => ({
       nodes: [node],
-      message: `${node} does not know the name ${other}`,
-      remedy: 'Write it into /etc/hosts, so that it is known without a name server too.',
+      message: `${node} cannot resolve the name ${other}`,
+      remedy: 'Add the name to /etc/hosts, so that it resolves even without DNS.',
       commands: [{ node, command: nameCommand(examined, other) }],
     })),
 };
@@ -55,8 +55,8 @@ const nameElsewhere: FindingKind = {
     names(examined, (addresses, other) => addresses.some((address) => isElsewhere(examined, address, other))).map(
       ({ node, other, addresses }) => ({
         nodes: [node],
-        message: `on ${node} the name ${other} means ${listed(addresses)}, which is not an address of ${other}: whoever uses the name ends elsewhere`,
-        remedy: 'Correct /etc/hosts, or the name server.',
+        message: `on ${node}, the name ${other} resolves to ${listed(addresses)}, which is not an address of ${other}: connections by name reach the wrong host`,
+        remedy: 'Correct /etc/hosts or the DNS record.',
         commands: [{ node, command: nameCommand(examined, other) }],
       }),
     ),
@@ -64,7 +64,7 @@ const nameElsewhere: FindingKind = {
 
 const clockDiffers: FindingKind = {
   severity: 'warning',
-  commands: { untriedBecause: 'the hosts of a test share the clock of the machine that it runs on' },
+  commands: { untriedBecause: "all hosts in a test share the test machine's clock" },
   look({ hosts }): readonly Occurrence[] {
     const known = hosts.flatMap(({ node, clockMs }) => (clockMs === null ? [] : [{ node, clockMs }]));
     const [first, ...others] = known.toSorted((one, other) => one.clockMs - other.clockMs);
@@ -74,8 +74,8 @@ const clockDiffers: FindingKind = {
     return [
       {
         nodes: [first.node, last.node],
-        message: `the clock of ${last.node} is ${ahead} ahead of that of ${first.node}: what their logs tell cannot be put in order`,
-        remedy: 'Have both follow a time server.',
+        message: `the clock of ${last.node} is ${ahead} ahead of ${first.node}: their logs cannot be compared by time`,
+        remedy: 'Enable time synchronization (NTP) on both nodes.',
         commands: [first, last].map(({ node }) => ({ node, command: 'timedatectl set-ntp true' })),
       },
     ];

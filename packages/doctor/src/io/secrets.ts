@@ -12,19 +12,19 @@ const GROUP_AND_OTHERS = 0o077;
 export function secretsIn(directory: string): (name: string) => Promise<string> {
   return async (name) => {
     if (!isIdentifier(name)) {
-      throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" cannot be the name of a secret`);
+      throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" is not a valid secret name`);
     }
     const path = join(directory, name);
     const facts = await stat(path).catch((cause: unknown) => {
-      throw new NyxError('NYX_HOST_SECRET_MISSING', `There is no secret "${name}" at ${path}`, {
+      throw new NyxError('NYX_HOST_SECRET_MISSING', `The secret "${name}" was not found at ${path}`, {
         data: { path },
         cause,
       });
     });
     if ((facts.mode & GROUP_AND_OTHERS) !== 0) {
-      throw new NyxError('NYX_HOST_SECRET_EXPOSED', `${path} can be read by others than its owner`, {
+      throw new NyxError('NYX_HOST_SECRET_EXPOSED', `${path} is accessible to users other than its owner`, {
         data: { path },
-        remedy: `chmod 600 ${path}, and replace the secret if others may have read it.`,
+        remedy: `Run chmod 600 ${path}, and change the secret if other users may have read it.`,
       });
     }
     return (await readFile(path, 'utf8')).replace(/\r?\n$/, '');
