@@ -39,7 +39,7 @@ export function runSupervision(random: SeededRandom): { readonly property: strin
   watchdog.step({ type: 'opened', timeoutMs: WATCHDOG_MS, nowMs: queue.nowMs });
   const look = (): void => {
     judge.look(host);
-    const facts = { ...WELL, troubles: host.core.unhealthy };
+    const facts = { ...WELL, unhealthy: host.core.unhealthy };
     const { device } = watchdog.step({ type: 'check', facts, nowMs: queue.nowMs });
     if (device === 'feed' && !host.isStalled) judge.onFed(host);
     queue.after(LOOK_MS, look);

@@ -50,7 +50,7 @@ describe('the dry run of a configuration change', () => {
       { variants: { address: 2 } },
       [
         'restart address on node-1: its parameters have changed',
-        'restart web on node-1: web comes after address in its group, and address is to be restarted on node-1',
+        'restart web on node-1: web comes after address in its group, and address will be restarted on node-1',
       ],
       ['start address', 'start web', 'stop address', 'stop web'],
     ],
