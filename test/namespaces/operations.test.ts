@@ -120,7 +120,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
       const device = await outputOf(session, node, 'sh', '-c', "ip -o -4 address | awk '/ 10\\.77\\.1\\./ {print $2}'");
       await outputOf(session, node, 'ip', 'address', 'add', `10.78.1.${index + 1}/24`, 'dev', device);
       await outputOf(session, node, 'sed', '-i', 's/10\\.77\\.1\\./10.78.1./g', '/etc/nyx/nyx.yaml');
-      expect(await outputOf(session, node, 'nyxctl', 'reload')).toContain('The links are changed');
+      expect(await outputOf(session, node, 'nyxctl', 'reload')).toContain('The links have changed');
     }
     const hasLink = ({ nodes }: { nodes: readonly { links: readonly { peerAddress: string; state: string }[] }[] }) =>
       nodes.some(({ links }) =>

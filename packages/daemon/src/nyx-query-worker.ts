@@ -3,7 +3,7 @@
  * queries.
  */
 import { hostname } from 'node:os';
-import { serveQueries } from '@nyx/crm/advice';
+import { serveQueries } from '@nyx/crm/query-worker';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { timingProblem } from './local-configuration.ts';
 

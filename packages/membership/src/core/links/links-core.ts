@@ -29,17 +29,11 @@ import { PeerLinks } from './peer-links.ts';
 import { describeDifferences, NOT_LISTED_REASON, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
-/**
- * After a long local stall, this node must run for this many heartbeat intervals before it suspects a peer that has
- * exceeded the maximum timeout.
- */
+/** After a local stall, this node must run this many heartbeat intervals before it applies the timeout cap. */
 const INTERVALS_AFTER_STALL = 2;
 /** A peer's heartbeat triggers this node's own heartbeats if they are due within this fraction of an interval. */
 const FOLLOWING_SHARE = 1 / 2;
-/**
- * After syncing to a peer's heartbeat, this node delays its own timer by this fraction of an interval, so that the
- * peer's next heartbeat arrives first.
- */
+/** After syncing to a peer's heartbeat, the local timer waits this extra fraction of an interval for the next one. */
 const FOLLOWER_SLACK = 1 / 8;
 /** Number of extra heartbeats per interval on a link that has missed a reply, subject to `ASK_INTERVAL_MIN_MS`. */
 const ASKS_IN_INTERVAL = 4;
@@ -112,10 +106,7 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
-  /**
-   * Switches to new cluster keys and announces them to all peers. Each peer's traffic is encrypted with the first key
-   * that the peer also has.
-   */
+  /** Switches to new cluster keys and announces them. Traffic to a peer uses the first key that both nodes have. */
   replaceKeyring(keyring: Keyring, nowMs: number): LinksEffects {
     this.#sender.replaceKeyring(keyring);
     this.#admission.replaceKeyring(keyring);
@@ -148,10 +139,7 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
-  /**
-   * Suspects this incarnation immediately, because a client knows that it is dead. If the node responds after all, its
-   * links come back up.
-   */
+  /** Suspects this incarnation now, because a client knows it is dead. If the node responds, its links come up again. */
   giveUp(node: NodeId, incarnation: Incarnation, nowMs: number): LinksEffects {
     const peer = this.#peers.find(({ id }) => id === node);
     if (peer?.isReachable && peer.handshake.accepted?.incarnation === incarnation) {
@@ -321,8 +309,7 @@ export class LinksCore {
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
     if (finding !== 'nothing' && peer.isReportedSilent) this.#reportSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
-    // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips instead of a
-    // few heartbeat intervals.
+    // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips.
     const wantsAnswer =
       heartbeat.asks || (detector.state === 'down' && (finding === 'proof' || heartbeat.echoSeq === 0));
     if (this.#mayFollow(nowMs)) this.#follow(nowMs);
@@ -360,8 +347,7 @@ export class LinksCore {
     const roundTripUs = peer.detectors[link]?.roundTripUs ?? null;
     this.#trace({ type: 'link-up', peer: peer.node.name, link, roundTripUs });
     this.#conflictingPeers.forget(peer.id);
-    // Datagrams from the peer's old addresses were sent while only one side had been reconfigured, so clear those
-    // rejections.
+    // Clear rejections of the peer's old addresses: they date from when only one side had been reconfigured.
     for (const address of peer.formerAddresses) this.#ledger.clearRejections(address);
     const session = peer.handshake.accepted;
     if (peer.isReachable || !session) return;
@@ -481,10 +467,7 @@ export class LinksCore {
     return Math.max(nowMs + 1, earliestMs);
   }
 
-  /**
-   * Returns when to send extra heartbeats. Missed replies are noticed on the heartbeat timer, because a dedicated timer
-   * would mostly wake this node for nothing.
-   */
+  /** Returns when to send extra heartbeats. The heartbeat timer detects missed replies, which saves a wake-up. */
   #nextAskMs(nowMs: number): number {
     const hasDoubt = this.#peers.some((peer) => peer.hasDoubt(nowMs));
     return hasDoubt ? Math.max(nowMs + 1, this.#askDueMs) : Number.POSITIVE_INFINITY;
