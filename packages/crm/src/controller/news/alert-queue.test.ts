@@ -26,7 +26,7 @@ const seqs = (alerts: readonly AlertEffect[]): readonly number[] => alerts.map((
 
 test('sends one alert at a time to each recipient, in order', () => {
   const queue = new AlertQueue();
-  queue.setPending([alert(1), alert(2), alert(3, 'mail')]);
+  queue.owe([alert(1), alert(2), alert(3, 'mail')]);
   expect(seqs(queue.due(0))).toEqual([1, 3]);
   expect(queue.due(0)).toEqual([]);
   queue.delivered(alert(1));
@@ -35,7 +35,7 @@ test('sends one alert at a time to each recipient, in order', () => {
 
 test('backs off from an unreachable recipient and delivers every alert once it recovers', () => {
   const queue = new AlertQueue();
-  queue.setPending([alert(1), alert(2), alert(3)]);
+  queue.owe([alert(1), alert(2), alert(3)]);
   const pauses: number[] = [];
   let nowMs = 0;
   for (let attempt = 0; attempt < 12; attempt++) {
@@ -61,25 +61,25 @@ test('backs off from an unreachable recipient and delivers every alert once it r
 
 test('a rejected alert does not block later alerts', () => {
   const queue = new AlertQueue();
-  queue.setPending([alert(1), alert(2)]);
+  queue.owe([alert(1), alert(2)]);
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
   expect(seqs(queue.due(1000))).toEqual([2]);
 });
 
 test('drops alerts that are older than a day', () => {
   const queue = new AlertQueue();
-  queue.setPending([alert(1), alert(2, 'chat', DAY_MS)]);
+  queue.owe([alert(1), alert(2, 'chat', DAY_MS)]);
   expect(seqs(queue.due(DAY_MS + 1))).toEqual([2]);
 });
 
 test('drops alerts that are no longer pending and keeps the order of the rest', () => {
   const queue = new AlertQueue();
-  queue.setPending([alert(1), alert(2), alert(3, 'mail')]);
+  queue.owe([alert(1), alert(2), alert(3, 'mail')]);
   for (const tried of queue.due(0)) queue.failed(tried, 'refused', 0);
-  queue.setPending([alert(1), alert(2)]);
+  queue.owe([alert(1), alert(2)]);
   expect(queue.trouble()).toBe('2 alerts to chat: refused');
   expect(seqs(queue.due(1000))).toEqual([2]);
-  queue.setPending([]);
+  queue.owe([]);
   queue.delivered(alert(2));
   expect([queue.trouble(), queue.nextAtMs(), queue.due(2000)]).toEqual([null, null, []]);
 });
@@ -97,7 +97,7 @@ test('never repeats a delivered alert, and every pending alert eventually become
         const [next] = what === 'add' ? [] : queue.due(nowMs);
         if (what === 'add') {
           owed = [...owed, alert(seq)];
-          queue.setPending(owed);
+          queue.owe(owed);
         } else if (!next) expect(owed).toEqual([]);
         else {
           expect(delivered).not.toContain(next.news.seq);
@@ -116,7 +116,7 @@ test.each(['service', 'redundancy'] as const)(
   'never sends a %s recovery alert before the alert that opened the incident',
   (kind) => {
     const queue = new AlertQueue();
-    queue.setPending([alert(1), alert(2)].map((each) => ({ ...each, news: { ...each.news, kind } })));
+    queue.owe([alert(1), alert(2)].map((each) => ({ ...each, news: { ...each.news, kind } })));
     for (const tried of queue.due(0)) queue.failed(tried, 'no response', 0);
     expect(seqs(queue.due(1000))).toEqual([1]);
   },

@@ -38,7 +38,7 @@ export class AlertQueue {
   readonly #lanes = new Map<string, Lane>();
 
   /** Everything that is to be delivered from now on. What is not among it any more is forgotten, also while it is under way. */
-  setPending(alerts: readonly AlertEffect[]): void {
+  owe(alerts: readonly AlertEffect[]): void {
     for (const id of new Set([...this.#lanes.keys(), ...alerts.map(({ alert }) => alert)])) {
       const lane = this.#lanes.get(id) ?? { kept: [], underWay: null, failures: 0, notBeforeMs: 0, reason: '' };
       lane.kept = alerts
